@@ -17,6 +17,9 @@ info:
     Callers can be limited to fleets. For them, operations marked `x-fleet-scoped` behave as if other
     fleets did not exist. All other operations return 403, except that read-only ones are open to
     callers who can see all fleets.
+
+    Hosts call the operations with `x-for-hosts: true`. They are the only ones on the agents' listener
+    (`opamp.listenAddr`), and the main listener omits them if `opamp.onMainListener` is false.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -30,6 +33,7 @@ paths:
     get:
       operationId: getAuthConfig
       x-permission: public
+      x-for-hosts: false
       tags: [auth]
       summary: List sign-in methods
       responses:
@@ -43,6 +47,7 @@ paths:
     get:
       operationId: startOidcLogin
       x-permission: public
+      x-for-hosts: false
       tags: [auth]
       summary: Go to the identity provider to sign in
       description: |
@@ -85,6 +90,7 @@ paths:
     get:
       operationId: oidcCallback
       x-permission: public
+      x-for-hosts: false
       tags: [auth]
       summary: Handle the identity provider's callback
       description: |
@@ -113,6 +119,7 @@ paths:
     post:
       operationId: devLogin
       x-permission: public
+      x-for-hosts: false
       x-max-body: 8192
       tags: [auth]
       summary: Sign in with a development account
@@ -133,6 +140,7 @@ paths:
     post:
       operationId: bootstrapLogin
       x-permission: public
+      x-for-hosts: false
       x-max-body: 8192
       tags: [auth]
       summary: Sign in as the bootstrap administrator
@@ -175,6 +183,7 @@ paths:
     post:
       operationId: programLogin
       x-permission: public
+      x-for-hosts: false
       x-max-body: 1024
       tags: [auth]
       summary: Exchange the browser's code for a session
@@ -1761,6 +1770,7 @@ paths:
     get:
       operationId: downloadArtifact
       x-permission: custom
+      x-for-hosts: true
       tags: [artifacts]
       summary: Download an artifact that was offered to an updater
       description: >-
@@ -1788,6 +1798,7 @@ paths:
     get:
       operationId: getTufMetadata
       x-permission: public
+      x-for-hosts: true
       tags: [artifacts]
       summary: Download metadata from the server's mirror of Sigstore's TUF repository
       description: >-
@@ -1809,6 +1820,7 @@ paths:
     get:
       operationId: getTufTarget
       x-permission: public
+      x-for-hosts: true
       tags: [artifacts]
       summary: Download the trusted root from the server's mirror of Sigstore's TUF repository
       description: >-
@@ -1983,6 +1995,7 @@ paths:
     post:
       operationId: gitopsWebhook
       x-permission: custom
+      x-for-hosts: false
       x-max-body: 5242880
       tags: [gitops]
       summary: Receive a push webhook
@@ -3360,6 +3373,7 @@ paths:
     post:
       operationId: getInstallPlan
       x-permission: custom
+      x-for-hosts: true
       x-max-body: 16384
       tags: [install]
       summary: Get the installation plan for a new host
@@ -3404,6 +3418,7 @@ paths:
     get:
       operationId: downloadInstallBundle
       x-permission: custom
+      x-for-hosts: true
       tags: [install]
       summary: Download an installer archive
       description: |
@@ -5633,7 +5648,7 @@ components:
       required: [endpoint, hasUrl, requests, hosts, url, caBundle, token, items, total]
       properties:
         endpoint: {type: string, description: The OpAMP endpoint that hosts should use}
-        hasUrl: {type: boolean, description: False if the endpoint comes from server.publicUrl and not from hosts.connection.url}
+        hasUrl: {type: boolean, description: False if the endpoint comes from opamp.publicUrl or server.publicUrl and not from hosts.connection.url}
         bundle: {$ref: "#/components/schemas/CaBundleInfo"}
         bundleProblem: {type: string, description: Why hosts.connection.caFile cannot be used}
         requests: {type: array, items: {$ref: "#/components/schemas/FleetConnection"}}

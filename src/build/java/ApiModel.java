@@ -9,6 +9,7 @@ record ApiModel(List<Operation> operations, List<Schema> schemas) {
             String operationId,
             String permission,
             boolean isFleetScoped,
+            boolean isForHosts,
             String deprecatedSince,
             int maxBodyBytes,
             List<Parameter> query) {}

@@ -83,9 +83,23 @@ final class DocumentReader {
                 operationId,
                 permission,
                 node.flag("x-fleet-scoped"),
+                isForHosts(node, permission),
                 deprecatedSince(node),
                 maxBodyBytes(node),
                 query(node, shared, types));
+    }
+
+    /** An operation that needs a role is for users. Any other one has to declare its callers. */
+    private static boolean isForHosts(Node operation, String permission) {
+        boolean isOpen = permission.equals("public") || permission.equals("custom");
+        if (isOpen != operation.map().containsKey("x-for-hosts")) {
+            throw new DocumentException(
+                    operation.where(),
+                    isOpen
+                            ? "has no x-for-hosts; true puts it on the agents' listener, false on the main one"
+                            : "x-for-hosts needs x-permission public or custom, because hosts have no role");
+        }
+        return operation.flag("x-for-hosts");
     }
 
     /** A date, because callers are told; empty for what is not deprecated. */

@@ -34,6 +34,8 @@ final class OperationSource {
                 .append(",\n            ")
                 .append(operation.isFleetScoped())
                 .append(",\n            ")
+                .append(operation.isForHosts())
+                .append(",\n            ")
                 .append(Java.quote(operation.deprecatedSince()))
                 .append(",\n            ")
                 .append(operation.maxBodyBytes())
@@ -102,6 +104,7 @@ final class OperationSource {
                 private final String operationId;
                 private final String permission;
                 private final boolean isFleetScoped;
+                private final boolean isForHosts;
                 private final String deprecatedSince;
                 private final int maxBodyBytes;
                 private final List<Parameter> query;
@@ -112,6 +115,7 @@ final class OperationSource {
                         String operationId,
                         String permission,
                         boolean isFleetScoped,
+                        boolean isForHosts,
                         String deprecatedSince,
                         int maxBodyBytes,
                         List<Parameter> query) {
@@ -120,6 +124,7 @@ final class OperationSource {
                     this.operationId = operationId;
                     this.permission = permission;
                     this.isFleetScoped = isFleetScoped;
+                    this.isForHosts = isForHosts;
                     this.deprecatedSince = deprecatedSince;
                     this.maxBodyBytes = maxBodyBytes;
                     this.query = query;
@@ -150,6 +155,11 @@ final class OperationSource {
                  */
                 public boolean isFleetScoped() {
                     return isFleetScoped;
+                }
+
+                /** Whether hosts call it, which decides the listeners that serve it. */
+                public boolean isForHosts() {
+                    return isForHosts;
                 }
 
                 /** When callers were told first to use something else; empty: they are not. */

@@ -92,7 +92,7 @@ function ByHand({ bundles }: { bundles: InstallBundles }) {
 function Steps({ bundles }: { bundles: InstallBundles }) {
   const platforms = platformsOf(bundles);
   const info = useQuery(systemInfoQuery);
-  const plain = info.data?.publicUrl.startsWith('http:') ?? false;
+  const plain = info.data?.opampEndpoint.startsWith('ws:') ?? false;
   const [search] = useSearchParams();
   const [token, setToken] = useState('');
   const [request, setRequest] = useState<InstallCommandsRequest>();

@@ -181,6 +181,14 @@ final class HealthCheck {
             return "opamp ok: %s was refused with 401 (no token given, as expected)"
                     .formatted(what);
         }
+        if (status == 421) {
+            String reason = "this listener serves no agents (421); set --url to opamp.publicUrl";
+            // The image's own health check has no token, and asks the main listener.
+            if (token.isEmpty()) {
+                return "opamp not checked: " + reason;
+            }
+            throw new FailedException(UNHEALTHY, "opamp failed: " + reason);
+        }
         throw new FailedException(
                 UNHEALTHY,
                 "opamp failed: %s answered %d, want %s"

@@ -83,6 +83,7 @@ public final class ServeCommand implements Callable<Integer> {
     private void print(ProductionServer server) {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         out.println("listening on: " + server.address());
+        server.agentsAddress().ifPresent(address -> out.println("agents on: " + address));
         server.metricsAddress().ifPresent(address -> out.println("metrics on: " + address));
         out.println("ready in " + ServerRunner.millisSinceStart() + " ms");
         out.flush();

@@ -172,6 +172,7 @@ public final class DevCommand implements Callable<Integer> {
         PrintWriter out = java.util.Objects.requireNonNull(spec).commandLine().getOut();
         DevCredentials credentials = server.credentials();
         out.println("url: " + server.url());
+        server.agentsAddress().ifPresent(address -> out.println("agents on: " + address));
         server.metricsAddress().ifPresent(address -> out.println("metrics on: " + address));
         out.println("username: " + credentials.username());
         out.println("password: " + credentials.password().reveal());

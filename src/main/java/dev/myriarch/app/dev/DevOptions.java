@@ -76,6 +76,13 @@ record DevOptions(
                     "--listen %s exposes a development server to other".formatted(listen)
                             + " machines: add --allow-nonlocal if you want that");
         }
+        Optional<ListenAddress> exposed =
+                config.opamp().listener().listenAddr().filter(own -> !own.isLoopback());
+        if (exposed.isPresent() && !given.address().others()) {
+            throw new StartupException(
+                    "opamp.listenAddr %s exposes a development server to other machines: add --allow-nonlocal if you want that"
+                            .formatted(exposed.get()));
+        }
         return new DevOptions(address, gitops, state, config, given.fleet(), given.scenario());
     }
 

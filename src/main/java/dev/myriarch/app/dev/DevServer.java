@@ -32,8 +32,6 @@ import dev.myriarch.lib.db.SchemaException;
 import dev.myriarch.lib.db.embedded.EmbeddedPostgres;
 import dev.myriarch.lib.db.embedded.EmbeddedPostgresException;
 import dev.myriarch.lib.http.filter.HttpMetrics;
-import dev.myriarch.lib.http.server.ThreadHttpServer;
-import dev.myriarch.lib.http.server.TlsIdentity;
 import dev.myriarch.lib.metrics.MetricRegistry;
 import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.lib.settings.ConfigException;
@@ -63,17 +61,14 @@ final class DevServer implements AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     private final DevCredentials credentials;
-    private final Optional<String> metricsAddress;
+    private final Listeners listeners;
 
     private DevServer(
-            Lifecycle lifecycle,
-            URI url,
-            DevCredentials credentials,
-            Optional<String> metricsAddress) {
+            Lifecycle lifecycle, URI url, DevCredentials credentials, Listeners listeners) {
         this.lifecycle = lifecycle;
         this.url = url;
         this.credentials = credentials;
-        this.metricsAddress = metricsAddress;
+        this.listeners = listeners;
     }
 
     /**
@@ -100,21 +95,23 @@ final class DevServer implements AutoCloseable {
     private static DevServer start(
             DevOptions options, Lifecycle lifecycle, InstantSource clock, Runnable databaseEnded) {
         SettingsResolver resolver = new SettingsResolver(options.config());
-        Optional<TlsIdentity> tls = Listeners.identity(resolver, clock);
-        ThreadHttpServer listener = Listeners.bind(options.listen(), resolver, tls, "--listen");
-        lifecycle.add("bound listener", () -> listener.stop(0));
+        Listeners listeners =
+                Listeners.bind(options.listen(), "--listen", options.config(), lifecycle, clock);
         MetricRegistry metrics = new MetricRegistry(MetricAliases::expand);
         HttpMetrics requests = new HttpMetrics(metrics);
-        Optional<ThreadHttpServer> metricsListener =
-                Listeners.bindMetrics(options.config(), resolver, lifecycle);
         DevCredentials generated = DevCredentials.in(options.state());
         DevCredentials credentials = credentials(generated, options.config(), resolver);
         PooledDatabase database =
                 database(options, resolver.pool("dev"), lifecycle, clock, databaseEnded);
-        URI url = url(tls.isPresent() ? "https" : "http", listener.getAddress());
+        String scheme = listeners.tls().isPresent() ? "https" : "http";
+        URI url = url(scheme, listeners.main().getAddress());
+        URI hostUrl = url(scheme, listeners.agents().orElse(listeners.main()).getAddress());
         ServerSettings settings =
                 resolver.resolve(
-                        url, generated.password(), Optional.of(names(options.config(), url)));
+                        url,
+                        hostUrl,
+                        generated.password(),
+                        Optional.of(names(options.config(), url)));
         Outbound outbound = new Outbound(settings.outbound());
         RepositorySource repository = repository(options, resolver, outbound, clock, lifecycle);
         Core core =
@@ -133,10 +130,10 @@ final class DevServer implements AutoCloseable {
         core.repository().snapshot().reload();
         // A Git server may be away, so the first look at it is the one of the job.
         options.gitops().ifPresent(folder -> firstSync(core, folder.toString()));
-        new Server(settings, core, lifecycle).start(listener, metricsListener, tls);
-        DevFleet.start(options, url, credentials, core)
+        new Server(settings, core, lifecycle).start(listeners);
+        DevFleet.start(options, hostUrl, credentials, core)
                 .ifPresent(fleet -> lifecycle.add("simulated agents", fleet));
-        return new DevServer(lifecycle, url, credentials, metricsListener.map(Listeners::text));
+        return new DevServer(lifecycle, url, credentials, listeners);
     }
 
     private static RepositorySource repository(
@@ -172,7 +169,12 @@ final class DevServer implements AutoCloseable {
 
     /** Empty when the metrics have no listener of their own. */
     Optional<String> metricsAddress() {
-        return metricsAddress;
+        return listeners.metrics().map(Listeners::text);
+    }
+
+    /** Empty when agents have no listener of their own. */
+    Optional<String> agentsAddress() {
+        return listeners.agents().map(Listeners::text);
     }
 
     DevCredentials credentials() {
@@ -181,7 +183,10 @@ final class DevServer implements AutoCloseable {
 
     /** Names of this server; with any other one a browser was led here by somebody else. */
     private static Set<String> names(Config config, URI url) {
-        return Stream.of(config.server().publicUrl(), url.toString())
+        return Stream.of(
+                        config.server().publicUrl(),
+                        config.opamp().listener().publicUrl(),
+                        url.toString())
                 .map(text -> URI.create(text).getHost())
                 .filter(Objects::nonNull)
                 .map(host -> host.toLowerCase(Locale.ROOT))

@@ -24,7 +24,7 @@ public final class CatalogueCapability implements Capability {
                 new ChartCommandHandler(
                         core.repository().snapshot()::current,
                         core.repository().renderings(),
-                        ServerIdentity.opampEndpoint(web.publicUrl(), web.opampPath()));
+                        ServerIdentity.opampEndpoint(web.hosts().url(), web.opampPath()));
         this.catalogue =
                 new CatalogueHandlers(
                         core.repository().snapshot()::current,

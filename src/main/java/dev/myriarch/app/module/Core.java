@@ -105,7 +105,7 @@ public record Core(
         GroupCommitDatabase grouped = new GroupCommitDatabase(ground.database());
         Stores stores = Stores.of(ground.database(), grouped, settings.timings().replicaTimeout());
         register(ground.metrics(), grouped, stores.inventory().agents());
-        String publicUrl = settings.web().publicUrl().toString();
+        String publicUrl = settings.web().hosts().url().toString();
         ActiveSnapshot snapshot = new ActiveSnapshot(stores.repository().gitops(), publicUrl);
         lifecycle.add("snapshot", snapshot.follow(bus));
         Versions versions = versions(ground, stores, snapshot);

@@ -52,7 +52,7 @@ public final class HostConnectionCapability implements Capability {
                                 core.stores().inventory().agents(),
                                 credentials,
                                 this::fleet,
-                                settings.web().publicUrl().toString()),
+                                settings.web().hosts().url().toString()),
                         () -> settings.hostConnection().read(settings.web()),
                         this::fleetNames,
                         readOnly,

@@ -126,7 +126,7 @@ public final class InstallCapability implements Capability {
                                 others.certificates()
                                         .judge(request.certificate(others.certificates().known())),
                         core.clock());
-        String url = settings.web().publicUrl().toString();
+        String url = settings.web().hosts().url().toString();
         ReleaseStorePg releases = new ReleaseStorePg(core.database());
         HostPlanner planner =
                 new HostPlanner(

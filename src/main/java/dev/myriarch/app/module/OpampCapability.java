@@ -166,19 +166,21 @@ public final class OpampCapability implements Capability {
 
     private OpampPorts.Packages packages() {
         ServerSettings.Downloads downloads = settings.agents().downloads();
-        String publicUrl = settings.web().publicUrl().toString();
+        ServerSettings.HostAccess hosts = settings.web().hosts();
+        String hostUrl = hosts.url().toString();
+        Stream<String> served =
+                hosts.onMainListener()
+                        ? Stream.of(hostUrl, settings.web().publicUrl().toString()).distinct()
+                        : Stream.of(hostUrl);
         List<String> known =
                 KnownServerUrls.record(
                         new KeyValueStorePg(core.database(), core.clock()),
-                        Stream.concat(
-                                        Stream.of(publicUrl),
-                                        settings.hostConnection().url().stream())
-                                .toList());
+                        Stream.concat(served, settings.hostConnection().url().stream()).toList());
         return new OpampPorts.Packages(
                 new PackageOfferStorePg(core.database()),
                 new ArtifactStorePg(core.database())::bundle,
                 new DownloadAddresses(
-                        publicUrl,
+                        hostUrl,
                         Stream.concat(downloads.baseUrls().stream(), known.stream()).toList()),
                 DownloadKey.tokens(downloads, core),
                 SiteRelays.of(settings.artifacts().relays(), core));

@@ -72,7 +72,8 @@ public final class SystemCapability implements Capability {
                         settings.replica(),
                         Version.current(),
                         settings.web().publicUrl(),
-                        settings.web().opampPath(),
+                        ServerIdentity.opampEndpoint(
+                                settings.web().hosts().url(), settings.web().opampPath()),
                         core.clock().instant());
         handlers =
                 new SystemHandlers(

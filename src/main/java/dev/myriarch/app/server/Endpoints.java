@@ -22,6 +22,9 @@ import dev.myriarch.lib.http.filter.LogContextFilter;
 import dev.myriarch.lib.http.filter.SecurityHeadersFilter;
 import dev.myriarch.lib.http.filter.TraceFilter;
 import dev.myriarch.lib.http.net.PeerMemory;
+import dev.myriarch.lib.http.rest.ApiFilter;
+import dev.myriarch.lib.http.rest.ApiHandler;
+import dev.myriarch.lib.http.rest.RouteAliases;
 import dev.myriarch.lib.http.rest.Router;
 import dev.myriarch.lib.http.rest.RouterOptions;
 import dev.myriarch.lib.http.server.ThreadHttpServer;
@@ -31,24 +34,23 @@ import dev.myriarch.platform.auth.api.AuthFilter;
 import dev.myriarch.platform.auth.api.HostRoutes;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.system.api.ApiRoutes;
 import dev.myriarch.platform.system.api.DeprecationFilter;
 import dev.myriarch.platform.system.api.IdempotencyFilter;
 import dev.myriarch.platform.system.api.QueryCheck;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts everything that answers HTTP on one listener. */
+/** Puts each handler on the listeners that serve its {@link Audience}. */
 final class Endpoints {
     private static final String API = "/api/v1";
-
-    /** The label of the listener for everybody in the metrics. */
-    private static final String MAIN = "main";
 
     private final ServerSettings settings;
     private final Core core;
@@ -63,6 +65,11 @@ final class Endpoints {
             HttpHandler selfTelemetry,
             HttpHandler temporaryRecords,
             Function<HttpExchange, AgentAuthentication> authenticator) {}
+
+    /**
+     * @param name its label in the metrics
+     */
+    private record Listener(String name, ThreadHttpServer server, Set<Audience> audiences) {}
 
     Endpoints(ServerSettings settings, Core core, ClientAddress clients) {
         this.settings = settings;
@@ -82,52 +89,75 @@ final class Endpoints {
     }
 
     void mount(
-            ThreadHttpServer listener,
-            Optional<ThreadHttpServer> metricsListener,
-            AuthFilter auth,
-            List<Capability> capabilities,
-            ForAgents agents) {
-        HttpHandler ui = StaticFiles.ofClassPath("META-INF/ui", clients);
-        core.requests().watch(MAIN, listener);
-        PeerMemoryMetrics.register(core.metrics(), listener.memory());
-        List<Filter> forPeople =
-                settings.web()
-                        .allowedHosts()
-                        .<List<Filter>>map(names -> List.of(new AllowedHosts(names)))
-                        .orElse(List.of());
-        mount(listener, "/", ui).addAll(forPeople);
-        List<Filter> api = mount(listener, "/api", router(listener.memory(), auth, capabilities));
-        api.addAll(forPeople);
-        api.add(CrossOriginGuard.forBrowserEndpoints());
-        HttpHandler forHosts =
+            Listeners listeners, AuthFilter auth, List<Capability> capabilities, ForAgents agents) {
+        PeerMemoryMetrics.register(core.metrics(), listeners.main().memory());
+        Readiness readiness =
+                new Readiness(core.database(), core.cluster().connected(), System::nanoTime)
+                        .askedAhead();
+        // The metrics listener goes on answering while the others drain.
+        HttpHandler ready =
+                PlainHandlers.readiness(() -> !listeners.isStopping() && readiness.getAsBoolean());
+        // Made once, so that two listeners share their rate limits and quotas.
+        Map<String, HttpHandler> forHosts = hostPaths(capabilities, agents);
+        List<ApiFilter> apiFilters = apiFilters(auth);
+        for (Listener listener : withAudiences(listeners)) {
+            core.requests().watch(listener.name(), listener.server());
+            HttpHandler other =
+                    listener.audiences().contains(Audience.USERS)
+                            ? mountForUsers(listener)
+                            : mountNotFound(listener);
+            mountForHosts(listener, forHosts);
+            List<Filter> api = mount(listener, "/api", router(listener, apiFilters, capabilities));
+            api.addAll(allowedHosts());
+            api.add(CrossOriginGuard.forBrowserEndpoints());
+            mountExactly(listener, "/healthz", PlainHandlers.health(), other);
+            mountExactly(listener, "/readyz", ready, other);
+        }
+        listeners.metrics().ifPresent(listener -> mountMetrics(listener, ready));
+    }
+
+    private List<Listener> withAudiences(Listeners listeners) {
+        Set<Audience> onMain =
+                settings.web().hosts().onMainListener()
+                        ? Set.of(Audience.USERS, Audience.HOSTS)
+                        : Set.of(Audience.USERS);
+        return Stream.concat(
+                        Stream.of(new Listener("main", listeners.main(), onMain)),
+                        listeners.agents().stream()
+                                .map(own -> new Listener("agents", own, Set.of(Audience.HOSTS))))
+                .toList();
+    }
+
+    /** What hosts call outside the REST API, by path. */
+    private Map<String, HttpHandler> hostPaths(List<Capability> capabilities, ForAgents agents) {
+        Map<String, HttpHandler> paths = new HashMap<>();
+        SelfTelemetryEndpoint.PATHS.forEach(path -> paths.put(path, agents.selfTelemetry()));
+        RecordsEndpoint.PATHS.forEach(path -> paths.put(path, agents.temporaryRecords()));
+        // Last: agents must stay connected, so an opamp.path that is the same wins.
+        paths.put(
+                settings.web().opampPath(),
                 new HostRoutes(
                         settings.web().opampPath(),
                         capabilities.stream().flatMap(each -> each.hostRoutes().stream()).toList(),
                         agents.authenticator(),
                         agents.opamp(),
-                        core.clock());
-        mount(listener, settings.web().opampPath(), forHosts)
-                .add(CrossOriginGuard.forAgentEndpoints());
-        for (String path : SelfTelemetryEndpoint.PATHS) {
-            // Agents must stay connected, so an opamp.path that is the same wins.
-            if (!path.equals(settings.web().opampPath())) {
-                mount(listener, path, agents.selfTelemetry())
-                        .add(CrossOriginGuard.forAgentEndpoints());
-            }
-        }
-        for (String path : RecordsEndpoint.PATHS) {
-            mount(listener, path, agents.temporaryRecords())
-                    .add(CrossOriginGuard.forAgentEndpoints());
-        }
-        mountExactly(listener, "/healthz", PlainHandlers.health(), ui);
-        Readiness readiness =
-                new Readiness(core.database(), core.cluster().connected(), System::nanoTime)
-                        .askedAhead();
-        // The metrics listener goes on answering while the main one drains.
-        HttpHandler ready =
-                PlainHandlers.readiness(() -> !listener.isStopping() && readiness.getAsBoolean());
-        mountExactly(listener, "/readyz", ready, ui);
-        metricsListener.ifPresent(second -> mountMetrics(second, ready));
+                        core.clock()));
+        return paths;
+    }
+
+    /** A host at the wrong listener gets an error, where the UI would respond with 200. */
+    private void mountForHosts(Listener listener, Map<String, HttpHandler> paths) {
+        boolean serves = listener.audiences().contains(Audience.HOSTS);
+        HttpHandler misdirected = PlainHandlers.misdirected();
+        paths.forEach((path, handler) ->
+                mount(listener, path, serves ? handler : misdirected)
+                        .add(CrossOriginGuard.forAgentEndpoints()));
+    }
+
+    /** Mounts what users call outside the REST API, and returns the handler of all other paths. */
+    private HttpHandler mountForUsers(Listener listener) {
+        HttpHandler ui = StaticFiles.ofClassPath("META-INF/ui", clients);
+        mount(listener, "/", ui).addAll(allowedHosts());
         if (settings.web().metrics()) {
             mountExactly(listener, "/metrics", PlainHandlers.metrics(core.metrics()), ui);
         }
@@ -144,6 +174,20 @@ final class Endpoints {
                 PlainHandlers.signingKeys(
                         new Coalesced<>(EvidenceCapability.keys(core, settings.signingKey())::pem)),
                 ui);
+        return ui;
+    }
+
+    private HttpHandler mountNotFound(Listener listener) {
+        HttpHandler notFound = PlainHandlers.notFound();
+        mount(listener, "/", notFound);
+        return notFound;
+    }
+
+    private List<Filter> allowedHosts() {
+        return settings.web()
+                .allowedHosts()
+                .<List<Filter>>map(names -> List.of(new AllowedHosts(names)))
+                .orElse(List.of());
     }
 
     /** Metrics and probes only. Here a probe does not queue behind the TLS handshakes of agents. */
@@ -166,14 +210,16 @@ final class Endpoints {
     }
 
     private void mountExactly(
-            ThreadHttpServer listener, String path, HttpHandler handler, HttpHandler otherwise) {
+            Listener listener, String path, HttpHandler handler, HttpHandler otherwise) {
         mount(listener, path, PlainHandlers.exactly(path, handler, otherwise));
     }
 
     /** The filters, to which more may be added behind the first ones. */
-    private List<Filter> mount(ThreadHttpServer listener, String path, HttpHandler handler) {
-        List<Filter> filters = listener.createContext(path, handler).getFilters();
-        filters.add(pages);
+    private List<Filter> mount(Listener listener, String path, HttpHandler handler) {
+        List<Filter> filters = listener.server().createContext(path, handler).getFilters();
+        if (listener.audiences().contains(Audience.USERS)) {
+            filters.add(pages);
+        }
         filters.add(new TraceFilter(core.tracer(), quiet::contains));
         filters.add(new LogContextFilter(clients, core.clock()));
         filters.add(
@@ -181,33 +227,49 @@ final class Endpoints {
                         clients,
                         core.clock(),
                         request -> !settings.web().accessLog() || quiet.contains(request)));
-        filters.add(core.requests().requests(MAIN));
+        filters.add(core.requests().requests(listener.name()));
         filters.add(new SecurityHeadersFilter(clients));
         return filters;
     }
 
-    private Router router(PeerMemory memory, AuthFilter auth, List<Capability> capabilities) {
+    private Router router(
+            Listener listener, List<ApiFilter> filters, List<Capability> capabilities) {
         int usual = settings.web().maxBodyBytes();
-        int room = memory.largestBody(PeerMemory.Kind.PEOPLE);
+        int room = listener.server().memory().largestBody(PeerMemory.Kind.PEOPLE);
+        Set<String> served =
+                Arrays.stream(Operation.values())
+                        .filter(operation -> listener.audiences().contains(Audience.of(operation)))
+                        .map(Operation::operationId)
+                        .collect(Collectors.toSet());
+        Map<String, ApiHandler> handlers =
+                new HashMap<>(
+                        ApiRoutes.handlers(
+                                capabilities.stream().map(Capability::handlers).toList()));
+        handlers.keySet().retainAll(served);
         return new Router(
                 RouterOptions.of(API, usual, clients, core.clock())
                         .withBodyLimits(ApiRoutes.bodyLimits(usual, room)),
-                ApiRoutes.all(),
-                ApiRoutes.handlers(capabilities.stream().map(Capability::handlers).toList()),
-                List.of(
-                        new DatabaseOutageFilter(
-                                settings.web().publicUrl().getPath().replaceAll("/$", "")),
-                        new ApiPoolQuotaFilter(core.database()),
-                        new AuditFilter(
-                                new AuditLogPg(core.database()),
-                                core.clock(),
-                                IdempotencyFilter.REPLAYED),
-                        new DeprecationFilter(),
-                        auth,
-                        new KnownSecretsFilter(core::knownSecrets),
-                        new QueryCheck(),
-                        new IdempotencyFilter(
-                                new KeyValueStorePg(core.database(), core.clock()), core.clock())),
-                new ApiAliases());
+                ApiRoutes.all().stream()
+                        .filter(route -> served.contains(route.operationId()))
+                        .toList(),
+                handlers,
+                filters,
+                listener.audiences().contains(Audience.USERS)
+                        ? new ApiAliases()
+                        : RouteAliases.NONE);
+    }
+
+    private List<ApiFilter> apiFilters(AuthFilter auth) {
+        return List.of(
+                new DatabaseOutageFilter(settings.web().publicUrl().getPath().replaceAll("/$", "")),
+                new ApiPoolQuotaFilter(core.database()),
+                new AuditFilter(
+                        new AuditLogPg(core.database()), core.clock(), IdempotencyFilter.REPLAYED),
+                new DeprecationFilter(),
+                auth,
+                new KnownSecretsFilter(core::knownSecrets),
+                new QueryCheck(),
+                new IdempotencyFilter(
+                        new KeyValueStorePg(core.database(), core.clock()), core.clock()));
     }
 }

@@ -40,6 +40,16 @@ final class PlainHandlers {
         return exchange -> answer(exchange, 404, TEXT, "not found\n");
     }
 
+    /** A path for hosts on a listener that serves none. */
+    static HttpHandler misdirected() {
+        return exchange ->
+                answer(
+                        exchange,
+                        421,
+                        TEXT,
+                        "this listener serves no agents; connect to the server's opamp.publicUrl\n");
+    }
+
     /**
      * {@code /readyz}. The reason for a no is in the log only.
      *

@@ -22,8 +22,6 @@ import dev.myriarch.lib.db.PooledDatabase;
 import dev.myriarch.lib.db.PoolerCheck;
 import dev.myriarch.lib.db.SchemaException;
 import dev.myriarch.lib.http.filter.HttpMetrics;
-import dev.myriarch.lib.http.server.ThreadHttpServer;
-import dev.myriarch.lib.http.server.TlsIdentity;
 import dev.myriarch.lib.metrics.MetricRegistry;
 import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.platform.auth.token.TokenIssuer;
@@ -43,19 +41,13 @@ public final class ProductionServer implements AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
     private final Lifecycle lifecycle;
-    private final ThreadHttpServer listener;
-    private final Optional<ThreadHttpServer> metricsListener;
+    private final Listeners listeners;
     private final MetricRegistry metrics;
 
-    private ProductionServer(
-            Lifecycle lifecycle,
-            ThreadHttpServer listener,
-            Optional<ThreadHttpServer> metricsListener,
-            MetricRegistry metrics) {
+    private ProductionServer(Lifecycle lifecycle, Listeners listeners, MetricRegistry metrics) {
         this.lifecycle = lifecycle;
+        this.listeners = listeners;
         this.metrics = metrics;
-        this.listener = listener;
-        this.metricsListener = metricsListener;
     }
 
     /**
@@ -86,12 +78,16 @@ public final class ProductionServer implements AutoCloseable {
                         URI.create(config.server().publicUrl()), new Secret(""), Optional.empty());
         Optional<Secret> token = BootstrapSecrets.apiToken(config.auth().bootstrapAdmin());
         List<SeededToken> enrollmentTokens = SeededToken.read(config.opamp());
-        Optional<TlsIdentity> tls = Listeners.identity(resolver, clock);
-        ThreadHttpServer listener = bindMain(config, resolver, tls, lifecycle);
+        String setting = "server.listenAddr";
+        Listeners listeners =
+                Listeners.bind(
+                        Listeners.resolve(config.server().listenAddr(), setting),
+                        setting,
+                        config,
+                        lifecycle,
+                        clock);
         MetricRegistry metrics = new MetricRegistry(MetricAliases::expand);
         HttpMetrics requests = new HttpMetrics(metrics);
-        Optional<ThreadHttpServer> metricsListener =
-                Listeners.bindMetrics(config, resolver, lifecycle);
         PooledDatabase database =
                 database(config, resolver.pool(settings.replica()), lifecycle, clock);
         DatabaseClock time = new DatabaseClock(database);
@@ -119,19 +115,8 @@ public final class ProductionServer implements AutoCloseable {
         token.ifPresent(text -> ensureToken(core, issuer, text));
         enrollmentTokens.forEach(each -> each.ensure(issuer));
         core.repository().snapshot().reload();
-        new Server(settings, core, lifecycle).start(listener, metricsListener, tls);
-        return new ProductionServer(lifecycle, listener, metricsListener, metrics);
-    }
-
-    private static ThreadHttpServer bindMain(
-            Config config,
-            SettingsResolver resolver,
-            Optional<TlsIdentity> tls,
-            Lifecycle lifecycle) {
-        ThreadHttpServer listener =
-                Listeners.bind(config.server().listenAddr(), resolver, tls, "server.listenAddr");
-        lifecycle.add("bound listener", () -> listener.stop(0));
-        return listener;
+        new Server(settings, core, lifecycle).start(listeners);
+        return new ProductionServer(lifecycle, listeners, metrics);
     }
 
     private static PooledDatabase database(
@@ -173,12 +158,17 @@ public final class ProductionServer implements AutoCloseable {
 
     /** Where it listens. */
     public String address() {
-        return Listeners.text(listener);
+        return Listeners.text(listeners.main());
+    }
+
+    /** Where agents connect, when they have a listener of their own. */
+    public Optional<String> agentsAddress() {
+        return listeners.agents().map(Listeners::text);
     }
 
     /** Where the metrics are, when they have a listener of their own. */
     public Optional<String> metricsAddress() {
-        return metricsListener.map(Listeners::text);
+        return listeners.metrics().map(Listeners::text);
     }
 
     /** Everything that it measures. */

@@ -37,13 +37,10 @@ import dev.myriarch.app.observe.JobMetrics;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.delivery.hostpackage.ProgramSource;
 import dev.myriarch.lib.http.filter.ClientAddress;
-import dev.myriarch.lib.http.server.ThreadHttpServer;
-import dev.myriarch.lib.http.server.TlsIdentity;
 import dev.myriarch.platform.cluster.JobRunner;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Starts the jobs and endpoints of one replica on top of {@link Core}, and says how each is
@@ -55,20 +52,16 @@ public final class Server {
     private final ServerSettings settings;
     private final Core core;
     private final Lifecycle lifecycle;
-    private final ClientAddress clients;
 
     public Server(ServerSettings settings, Core core, Lifecycle lifecycle) {
         this.settings = settings;
         this.core = core;
         this.lifecycle = lifecycle;
-        this.clients = new ClientAddress(settings.web().trustedProxies());
     }
 
-    /** Starts everything on a listener that is bound and lets people and agents in. */
-    public void start(
-            ThreadHttpServer listener,
-            Optional<ThreadHttpServer> metricsListener,
-            Optional<TlsIdentity> tls) {
+    /** Starts everything on listeners that are bound, and lets people and agents in. */
+    public void start(Listeners listeners) {
+        ClientAddress clients = clients(listeners);
         // Removed after the jobs ended, so that no heartbeat brings it back.
         lifecycle.add("registration", () -> core.stores().replicas().remove(settings.replica()));
         JobRunner jobs =
@@ -76,7 +69,7 @@ public final class Server {
                         "jobs", new JobRunner(core.leadership(), new JobMetrics(core.metrics())));
         SecretsCapability secrets = new SecretsCapability(core, lifecycle);
         AuthCapability auth = new AuthCapability(settings, core, lifecycle);
-        lifecycle.add("listener", () -> listener.stop(settings.timings().stopLimit()));
+        lifecycle.add("listeners", () -> listeners.stop(settings.timings().stopLimit()));
         ReadOnlyCapability readOnly = new ReadOnlyCapability(core, lifecycle);
         GitopsCapability gitops = new GitopsCapability(settings, core, lifecycle);
         LiveCapability live = new LiveCapability(core, lifecycle);
@@ -91,7 +84,10 @@ public final class Server {
                         clients,
                         readOnly.readOnly(),
                         lifecycle);
-        listener.paceNewAgents(opamp.server().capacity());
+        listeners.agents().ifPresent(own -> own.paceNewAgents(opamp.server().capacity()));
+        if (settings.web().hosts().onMainListener()) {
+            listeners.main().paceNewAgents(opamp.server().capacity());
+        }
         ArtifactCapability artifacts = new ArtifactCapability(settings, core, lifecycle);
         InstallCapability install =
                 new InstallCapability(
@@ -190,7 +186,7 @@ public final class Server {
                                 settings,
                                 core,
                                 readOnly::current,
-                                () -> tls.map(TlsIdentity::expiresAt),
+                                listeners::certificateExpiry,
                                 new SystemCapability.Sources(
                                         agents,
                                         fleets,
@@ -200,8 +196,7 @@ public final class Server {
                                         notifications)));
         new Endpoints(settings, core, clients)
                 .mount(
-                        listener,
-                        metricsListener,
+                        listeners,
                         auth.filter(),
                         capabilities,
                         new Endpoints.ForAgents(
@@ -211,12 +206,19 @@ public final class Server {
                                 opamp::authenticate));
         replicas.register();
         capabilities.forEach(capability -> capability.start(jobs));
-        listener.start();
-        metricsListener.ifPresent(ThreadHttpServer::start);
+        listeners.start();
         LOG.log(
                 Level.INFO,
                 "replica {0} is listening at {1}",
                 settings.replica(),
                 settings.web().publicUrl());
+    }
+
+    private ClientAddress clients(Listeners listeners) {
+        ClientAddress main = new ClientAddress(settings.web().trustedProxies());
+        return listeners
+                .agents()
+                .map(own -> main.withListener(own, settings.web().hosts().trustedProxies()))
+                .orElse(main);
     }
 }

@@ -30,6 +30,7 @@ final class ConsistencyRules {
                 problems);
         checkHa(config.ha(), problems);
         checkOpamp(config, problems);
+        config.opamp().listener().check(config, problems);
         checkGitops(config.gitops(), problems);
         checkAuth(config.auth(), problems);
         checkUrls(config, problems);
@@ -48,7 +49,7 @@ final class ConsistencyRules {
         config.hosts().connection().check(config, problems);
         checkChannels(config.notifications(), problems);
         NameRules.check(config, problems);
-        config.hosts().secrets().check(config.server(), problems);
+        config.hosts().secrets().check(config, problems);
         checkRetention(config.retention(), problems);
         String token = config.dev().seedEnrollmentToken().reveal();
         problems.addIf(
@@ -151,9 +152,10 @@ final class ConsistencyRules {
                 "opamp.clientCertHeader",
                 "must be the name of a header such as X-Client-Cert");
         problems.addIf(
-                forwarded && config.server().trustedProxies().isEmpty(),
+                forwarded && !opamp.listener().hasProxies(config.server()),
                 "opamp.clientCertHeader",
-                "needs server.trustedProxies: the header is trusted only from those proxies");
+                "needs %s.trustedProxies: the header is trusted only from those proxies"
+                        .formatted(opamp.listener().listenAddr().isPresent() ? "opamp" : "server"));
     }
 
     private static void checkEnrollmentTokens(
@@ -358,8 +360,7 @@ final class ConsistencyRules {
         }
     }
 
-    private static void checkNetworks(
-            String path, List<String> networks, SettingProblems problems) {
+    static void checkNetworks(String path, List<String> networks, SettingProblems problems) {
         for (String network : networks) {
             problems.addIf(
                     !isNetwork(network),

@@ -41,7 +41,12 @@ public record HostSecretsConfig(
                 hosts.duration("secretsSettleTime", "10s", "1s", "1h"));
     }
 
-    void check(ServerConfig server, SettingProblems problems) {
+    void check(Config config, SettingProblems problems) {
+        ServerConfig server = config.server();
+        AgentListenerConfig agents = config.opamp().listener();
+        boolean isExposed =
+                (agents.onMainListener() && !server.listenAddr().isLoopback())
+                        || agents.listenAddr().filter(address -> !address.isLoopback()).isPresent();
         problems.addIf(
                 !grants.isEmpty() && keyFile.isEmpty(),
                 "hosts.secretsKeyFile",
@@ -51,7 +56,7 @@ public record HostSecretsConfig(
                 !grants.isEmpty()
                         && !server.tls().isEnabled()
                         && !server.tls().terminatedUpstream()
-                        && !server.listenAddr().isLoopback(),
+                        && isExposed,
                 "hosts.secrets",
                 "would travel over plain HTTP: set server.tls, or listen on a loopback address");
         Set<String> names = new HashSet<>();

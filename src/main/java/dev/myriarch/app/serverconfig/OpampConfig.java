@@ -15,6 +15,7 @@ import java.util.Optional;
  */
 public record OpampConfig(
         String path,
+        AgentListenerConfig listener,
         Admission admission,
         Messages messages,
         Timing timing,
@@ -93,6 +94,7 @@ public record OpampConfig(
     static OpampConfig decode(Section section) {
         return new OpampConfig(
                 section.text("path", "/v1/opamp"),
+                AgentListenerConfig.decode(section),
                 admission(section),
                 messages(section),
                 timing(section),

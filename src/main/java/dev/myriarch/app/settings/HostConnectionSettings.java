@@ -29,7 +29,7 @@ public record HostConnectionSettings(Optional<String> url, Optional<Path> caFile
         }
         return new ConnectionValues(
                 url.map(base -> endpoint(base, web)),
-                endpoint(web.publicUrl().toString(), web),
+                endpoint(web.hosts().url().toString(), web),
                 bundle,
                 problem);
     }

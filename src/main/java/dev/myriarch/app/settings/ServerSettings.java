@@ -68,8 +68,9 @@ public record ServerSettings(
     public record Install(InstallConfig settings, Optional<Path> bundles, boolean isDevelopment) {}
 
     /**
-     * @param publicUrl where people and agents reach the server
-     * @param trustedProxies whose forwarded headers count
+     * @param publicUrl where people reach the server
+     * @param hosts where hosts reach it
+     * @param trustedProxies whose forwarded headers count on the main listener
      * @param opampPath of the endpoint for agents
      * @param metrics whether the listener serves the metrics too
      * @param accessLog whether every request is logged; at level debug if not
@@ -78,6 +79,7 @@ public record ServerSettings(
      */
     public record Web(
             URI publicUrl,
+            HostAccess hosts,
             List<Cidr> trustedProxies,
             int maxBodyBytes,
             String opampPath,
@@ -88,6 +90,17 @@ public record ServerSettings(
         public Web {
             trustedProxies = List.copyOf(trustedProxies);
             allowedHosts = allowedHosts.map(Set::copyOf);
+        }
+    }
+
+    /**
+     * @param url the base of every URL that the server gives to hosts
+     * @param onMainListener whether the main listener serves hosts
+     * @param trustedProxies whose forwarded headers count on the agents' listener
+     */
+    public record HostAccess(URI url, boolean onMainListener, List<Cidr> trustedProxies) {
+        public HostAccess {
+            trustedProxies = List.copyOf(trustedProxies);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.myriarch.app.settings;
 
+import dev.myriarch.app.serverconfig.AgentListenerConfig;
 import dev.myriarch.app.serverconfig.AuthConfig;
 import dev.myriarch.app.serverconfig.Config;
 import dev.myriarch.app.serverconfig.OpampConfig;
@@ -58,6 +59,13 @@ public final class SettingWarnings {
                 "server.trustedProxies",
                 "is empty, so rate limits and the audit log see everyone behind the proxy"
                         + " as one client");
+        AgentListenerConfig agents = config.opamp().listener();
+        warnIf(
+                server.tls().terminatedUpstream()
+                        && agents.listenAddr().isPresent()
+                        && agents.trustedProxies().isEmpty(),
+                "opamp.trustedProxies",
+                "is empty, so rate limits see all agents behind the proxy as one client");
         warnIf(
                 config.telemetry().metrics() && server.metricsListenAddr().isEmpty(),
                 "server.metricsListenAddr",

@@ -1,5 +1,6 @@
 package dev.myriarch.app.settings;
 
+import dev.myriarch.app.serverconfig.AgentListenerConfig;
 import dev.myriarch.app.serverconfig.ArtifactsConfig;
 import dev.myriarch.app.serverconfig.AuthConfig;
 import dev.myriarch.app.serverconfig.Config;
@@ -70,7 +71,7 @@ public final class SettingsResolver {
 
     public SettingsResolver(Config config) {
         this.config = config;
-        connectionLimits = ConnectionLimits.of(config);
+        connectionLimits = ConnectionLimits.ofListener(config);
         memory =
                 PeerMemory.ofHeap(
                         Runtime.getRuntime().maxMemory(),
@@ -90,6 +91,20 @@ public final class SettingsResolver {
      */
     public ServerSettings resolve(
             URI publicUrl, Secret generatedPassword, Optional<Set<String>> allowedHosts) {
+        return resolve(publicUrl, publicUrl, generatedPassword, allowedHosts);
+    }
+
+    /**
+     * As {@link #resolve(URI, Secret, Optional)}.
+     *
+     * @param defaultHostUrl where hosts reach the server unless {@code opamp.publicUrl} is set
+     */
+    public ServerSettings resolve(
+            URI publicUrl,
+            URI defaultHostUrl,
+            Secret generatedPassword,
+            Optional<Set<String>> allowedHosts) {
+        AgentListenerConfig listener = config.opamp().listener();
         String replica =
                 config.ha().replicaId().isEmpty()
                         ? ReplicaId.create(hostName(), new SecureRandom()).text()
@@ -100,6 +115,12 @@ public final class SettingsResolver {
                 replica,
                 new ServerSettings.Web(
                         publicUrl,
+                        new ServerSettings.HostAccess(
+                                listener.publicUrl().isEmpty()
+                                        ? defaultHostUrl
+                                        : URI.create(listener.publicUrl()),
+                                listener.onMainListener(),
+                                listener.trustedProxies().stream().map(Cidr::parse).toList()),
                         server.trustedProxies().stream().map(Cidr::parse).toList(),
                         server.http().maxBodyBytes(),
                         config.opamp().path(),
@@ -274,7 +295,7 @@ public final class SettingsResolver {
         return new OpampSettings(
                 replica,
                 new OpampSettings.Limits(
-                        connectionLimits.agents(),
+                        ConnectionLimits.of(config).agents(),
                         admission.connectRateLimit(),
                         admission.connectRatePerIp(),
                         admission.maxConnectionsPerToken(),
@@ -396,8 +417,25 @@ public final class SettingsResolver {
                         idleConnections);
     }
 
-    /** Limits of the listener; what has no setting keeps its default. */
+    /** Limits of the main listener. */
     public HttpLimits limits() {
+        return limits(config.opamp().listener().onMainListener(), config.server().trustedProxies());
+    }
+
+    /** Limits of the agents' listener. */
+    public HttpLimits agentLimits() {
+        return limits(true, config.opamp().listener().trustedProxies());
+    }
+
+    /**
+     * Two listeners each get half of the slots for connections that are not upgraded, so agents
+     * cannot take those of users. What has no setting keeps its default.
+     */
+    private HttpLimits limits(boolean servesHosts, List<String> proxies) {
+        int listeners = config.opamp().listener().listenAddr().isPresent() ? 2 : 1;
+        int preUpgrade = maxPreUpgradeConnections() / listeners;
+        int agents = servesHosts ? connectionLimits.agents() : 0;
+        int reporters = servesHosts ? withinHeap(connectionLimits.reporters()) : 0;
         ServerConfig.Http http = config.server().http();
         HttpLimits defaults = HttpLimits.defaults();
         HttpLimits.Head head = defaults.head();
@@ -410,9 +448,7 @@ public final class SettingsResolver {
                                 http.headerReadTimeout()))
                 .withConnections(
                         new HttpLimits.Connections(
-                                connectionLimits.agents()
-                                        + connectionLimits.others()
-                                        + withinHeap(connectionLimits.reporters()),
+                                agents + connectionLimits.others() / listeners + reporters,
                                 connections.backlog(),
                                 http.idleTimeout(),
                                 connections.writeTimeout(),
@@ -420,10 +456,10 @@ public final class SettingsResolver {
                                 config.opamp().timing().drainRate()))
                 .withPreUpgrade(
                         new HttpLimits.PreUpgrade(
-                                maxPreUpgradeConnections(),
-                                maxPreUpgradeConnections() / 4,
-                                config.server().trustedProxies().stream().map(Cidr::parse).toList(),
-                                withinHeap(connectionLimits.reporters()),
-                                withinHeap(connectionLimits.agents())));
+                                preUpgrade,
+                                preUpgrade / 4,
+                                proxies.stream().map(Cidr::parse).toList(),
+                                reporters,
+                                withinHeap(agents)));
     }
 }

@@ -60,7 +60,8 @@ final class DependencyRules {
         }
         if (selfTelemetry != SelfTelemetryState.NOT_AT_PUBLIC_URL
                 && !origin(values.publicEndpoint()).equals(wanted)) {
-            return Dependency.old("self-telemetry goes to server.publicUrl");
+            return Dependency.old(
+                    "self-telemetry goes to opamp.publicUrl, by default server.publicUrl");
         }
         if (selfTelemetry == SelfTelemetryState.PENDING) {
             return Dependency.old(

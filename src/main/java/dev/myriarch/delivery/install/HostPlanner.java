@@ -187,7 +187,7 @@ public final class HostPlanner {
             throw RefusedException.of(
                     ErrorCode.PRECONDITION_FAILED,
                     InstallProblem.SERVER_SETTINGS,
-                    "server.publicUrl or opamp.path has a character that installers reject");
+                    "opamp.publicUrl, server.publicUrl or opamp.path has a character that installers reject");
         }
     }
 

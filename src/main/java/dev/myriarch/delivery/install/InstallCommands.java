@@ -106,11 +106,11 @@ public final class InstallCommands {
     private void requireServer(boolean isLab) {
         if (!ORIGIN.matcher(server.publicUrl()).matches()) {
             throw settings(
-                    "server.publicUrl has a path, and installers take none: install manually");
+                    "opamp.publicUrl, by default server.publicUrl, has a path, and installers take none: install manually");
         }
         if (!isLab && !server.publicUrl().startsWith("https://")) {
             throw settings(
-                    "server.publicUrl is not https, so the enrollment token could be read in transit"
+                    "opamp.publicUrl, by default server.publicUrl, is not https, so the enrollment token could be read in transit"
                             + (server.isDevelopment() ? "; use the variant lab to try it" : ""));
         }
     }

@@ -153,10 +153,19 @@ public final class Section {
 
     /** An address to listen on; empty when the text is. */
     public Optional<ListenAddress> optionalAddress(String key, ListenAddress fallback) {
+        return addressOrEmpty(key, fallback.toString());
+    }
+
+    /** An address to listen on; empty by default. */
+    public Optional<ListenAddress> optionalAddress(String key) {
+        return addressOrEmpty(key, "");
+    }
+
+    private Optional<ListenAddress> addressOrEmpty(String key, String fallback) {
         String text =
                 text(
                         key,
-                        fallback.toString(),
+                        fallback,
                         found ->
                                 found.isEmpty()
                                         ? Optional.of("")

@@ -22,7 +22,7 @@ final class PublicUrlOption {
             names = "--public-url",
             paramLabel = "URL",
             description =
-                    "The server's public URL, for fleets with selfTelemetry (default: "
+                    "The server's public URL for agents, for fleets with selfTelemetry (default: "
                             + VARIABLE
                             + ", else the placeholder "
                             + SelfTelemetry.PLACEHOLDER_URL
@@ -48,7 +48,7 @@ final class PublicUrlOption {
         Optional<String> given = Optional.ofNullable(url).or(() -> cli.variable(VARIABLE));
         if (given.filter(text -> !URL.matcher(text).matches()).isPresent()) {
             throw CommandException.trouble(
-                    "%s must be the server's server.publicUrl, such as https://myriarch.example.com"
+                    "%s must be the server's opamp.publicUrl or else server.publicUrl, such as https://myriarch.example.com"
                             .formatted(url == null ? VARIABLE : "--public-url"));
         }
         return given;

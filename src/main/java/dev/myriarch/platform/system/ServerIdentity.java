@@ -8,11 +8,11 @@ import java.util.Objects;
  * This server.
  *
  * @param replica id of this replica
- * @param publicUrl where people and agents reach it, http or https
- * @param opampPath path of the OpAMP endpoint, with a leading slash
+ * @param publicUrl where people reach it, http or https
+ * @param opampEndpoint the URL that agents connect to
  */
 public record ServerIdentity(
-        String replica, String version, URI publicUrl, String opampPath, Instant startedAt) {
+        String replica, String version, URI publicUrl, String opampEndpoint, Instant startedAt) {
     public ServerIdentity {
         Objects.requireNonNull(replica, "replica");
         Objects.requireNonNull(version, "version");
@@ -20,16 +20,9 @@ public record ServerIdentity(
         if (!"http".equals(publicUrl.getScheme()) && !"https".equals(publicUrl.getScheme())) {
             throw new IllegalArgumentException("the public URL is not http or https: " + publicUrl);
         }
-        if (!opampPath.startsWith("/")) {
-            throw new IllegalArgumentException("the OpAMP path has no leading slash: " + opampPath);
-        }
     }
 
-    /** The public URL with ws for http and wss for https, and the OpAMP path below it. */
-    public String opampEndpoint() {
-        return opampEndpoint(publicUrl, opampPath);
-    }
-
+    /** The URL with ws for http and wss for https, and the OpAMP path below it. */
     public static String opampEndpoint(URI publicUrl, String opampPath) {
         String text = publicUrl.toString();
         String base = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;

@@ -37,7 +37,7 @@ final class ReconnectCheck {
                 && seen.interval().isPresent()
                 && !isWithin(seen.selfTelemetry(), seen.supervisor().orElseThrow())) {
             return Optional.of(
-                    "the collector's self-telemetry no longer arrives; the CA bundle must also cover server.publicUrl");
+                    "the collector's self-telemetry no longer arrives; the CA bundle must also cover opamp.publicUrl, by default server.publicUrl");
         }
         return Optional.empty();
     }

@@ -37,6 +37,10 @@ ha:
 
 opamp:
   path: /v1/opamp                   # where agents connect
+  listenAddr: ""                    # address of a second listener, for hosts only, with the same server.tls; empty: none
+  publicUrl: ""                     # https URL that the server gives to hosts; empty: server.publicUrl
+  trustedProxies: []                # as server.trustedProxies, which does not apply to opamp.listenAddr
+  onMainListener: true              # false: server.listenAddr serves no hosts; requires opamp.listenAddr
   requireEnrollmentToken: true      # false: agents need no token; requires client certificates in production
   requireClientCert: false          # true: agents need a certificate signed by server.tls.clientCaFile
   clientCertHeader: ""              # header in which a trusted proxy sends the agent's certificate (PEM, URL encoded)

@@ -102,6 +102,16 @@ class HealthcheckCommandServerTest {
     }
 
     @Test
+    void listenerWithoutAgentsIsHealthyUnlessATokenIsToBeChecked() throws IOException {
+        upgrade = 421;
+        CommandRun run = check();
+        assertThat(run.code()).isZero();
+        assertThat(run.out().getLast())
+                .startsWith("opamp not checked: this listener serves no agents");
+        assertThat(check("--token-file", tokenFile(TOKEN)).code()).isEqualTo(1);
+    }
+
+    @Test
     void redirectIsNotFollowed() {
         readiness = 302;
         assertThat(check().code()).isEqualTo(1);

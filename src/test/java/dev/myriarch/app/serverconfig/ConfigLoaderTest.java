@@ -151,6 +151,14 @@ class ConfigLoaderTest {
                 "artifacts: {agentBaseUrls: [\"ws://x\"]} | artifacts.agentBaseUrls",
                 "artifacts: {agentBaseUrls: [\"https://u@x\"]} | artifacts.agentBaseUrls",
                 "retention: {unreferencedConfig: 1s} | retention.unreferencedConfig",
+                "opamp: {listenAddr: 4320} | opamp.listenAddr",
+                "opamp: {listenAddr: \":8080\"} | opamp.listenAddr",
+                "{server: {metricsListenAddr: \":9090\"}, opamp: {listenAddr: \"127.0.0.1:9090\"}} | opamp.listenAddr",
+                "opamp: {onMainListener: false} | opamp.onMainListener",
+                "opamp: {trustedProxies: [10.0.0.0/8]} | opamp.trustedProxies",
+                "opamp: {listenAddr: \":4320\", trustedProxies: [host]} | opamp.trustedProxies",
+                "opamp: {publicUrl: wss://x} | opamp.publicUrl",
+                "opamp: {publicUrl: https://x/v1/opamp} | opamp.publicUrl",
                 "opamp: {path: v1} | opamp.path",
                 "opamp: {path: /api/v1} | opamp.path",
                 "opamp: {offlineAfter: 30s} | opamp.offlineAfter",
@@ -216,6 +224,20 @@ class ConfigLoaderTest {
                 .contains(path);
     }
 
+    @Test
+    void mainListenerWithoutAgentsNeedsTheirUrl() {
+        Map<String, String> variables =
+                Map.of(
+                        "MYRIARCH_OPAMP_LISTEN_ADDR",
+                        ":4320",
+                        "MYRIARCH_OPAMP_ON_MAIN_LISTENER",
+                        "false");
+
+        assertThat(failure(Mode.PRODUCTION, PRODUCTION, variables).problems())
+                .extracting(Problem::path)
+                .containsExactly("opamp.publicUrl");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -227,6 +249,7 @@ class ConfigLoaderTest {
                 "MYRIARCH_DEV_INSTALL_BUNDLE_DIR | /tmp | dev.installBundleDir",
                 "MYRIARCH_AUTH_BOOTSTRAP_ADMIN_ENABLED | false | auth",
                 "MYRIARCH_OPAMP_REQUIRE_ENROLLMENT_TOKEN | false | opamp.requireEnrollmentToken",
+                "MYRIARCH_OPAMP_PUBLIC_URL | http://x | opamp.publicUrl",
                 "MYRIARCH_OPAMP_ENABLE_COMPRESSION | true | opamp.enableCompression",
                 "MYRIARCH_GITOPS_REPO_URL | http://x/y | gitops.repoUrl",
                 "MYRIARCH_ARTIFACTS_SOURCE_BASE_URL | http://x | artifacts.sourceBaseUrl",

@@ -9,6 +9,7 @@ import dev.myriarch.app.serverconfig.ConfigLoader;
 import dev.myriarch.app.serverconfig.Mode;
 import dev.myriarch.delivery.executor.ExecutorSecrets;
 import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.http.protocol.HttpLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -44,6 +45,25 @@ class SettingsResolverTest {
                                         .formatted(token, keep, oidc));
 
         assertThat(resolve(config).auth().bootstrapAdmin().isPresent()).isEqualTo(signsIn);
+    }
+
+    @Test
+    void twoListenersSplitTheSlotsOfOne() {
+        HttpLimits alone =
+                new SettingsResolver(new ConfigLoader(Mode.DEVELOPMENT, Map.of()).load("{}"))
+                        .limits();
+        SettingsResolver two =
+                new SettingsResolver(
+                        new ConfigLoader(Mode.DEVELOPMENT, Map.of())
+                                .load("opamp: {listenAddr: \":4320\", onMainListener: false}"));
+
+        assertThat(two.limits().connections().max() + two.agentLimits().connections().max())
+                .isBetween(alone.connections().max() - 1, alone.connections().max());
+        assertThat(two.limits().preUpgrade().max()).isEqualTo(alone.preUpgrade().max() / 2);
+        assertThat(two.agentLimits().preUpgrade().reserved())
+                .isEqualTo(alone.preUpgrade().reserved());
+        assertThat(two.agentLimits().preUpgrade().polling())
+                .isEqualTo(alone.preUpgrade().polling());
     }
 
     private static ServerSettings resolve(Config config) {

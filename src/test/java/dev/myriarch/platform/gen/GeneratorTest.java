@@ -93,6 +93,14 @@ final class GeneratorTest {
 
         refused(directory, valid.replace("x-permission: read", "summary: none"))
                 .isEqualTo("GET /samples: has no x-permission; add it");
+        refused(directory, valid.replace("x-permission: read", "x-permission: public"))
+                .startsWith("GET /samples: has no x-for-hosts;");
+        refused(
+                        directory,
+                        valid.replace(
+                                "x-permission: read",
+                                "x-permission: read\n      x-for-hosts: true"))
+                .startsWith("GET /samples: x-for-hosts needs x-permission public or custom");
         refused(directory, valid.replace("x-deprecated-since: \"2026-12-17\"", "summary: old"))
                 .isEqualTo(
                         "DELETE /samples/{id}: deprecated: true goes with x-deprecated-since:"

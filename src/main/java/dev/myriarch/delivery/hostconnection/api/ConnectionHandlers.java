@@ -148,7 +148,7 @@ public record ConnectionHandlers(
         if (parts.contains(ConnectionPart.URL)
                 && !values.wantedEndpoint().equals(values.publicEndpoint())) {
             warnings.add(
-                    "self-telemetry and new hosts use server.publicUrl; change it too before you retire that URL");
+                    "self-telemetry and new hosts use opamp.publicUrl, by default server.publicUrl; change it too before you retire that URL");
         }
         return warnings;
     }

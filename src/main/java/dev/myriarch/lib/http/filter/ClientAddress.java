@@ -1,6 +1,7 @@
 package dev.myriarch.lib.http.filter;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsExchange;
 import dev.myriarch.lib.http.net.Cidr;
 import dev.myriarch.lib.http.net.IpLiteral;
@@ -8,16 +9,18 @@ import dev.myriarch.lib.http.protocol.HeaderTokens;
 import dev.myriarch.lib.http.server.ServerExchange;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Tells who called, behind proxies too. {@code X-Forwarded-For} and {@code X-Forwarded-Proto} count
- * only from an address in {@code server.trustedProxies}: anybody else can write anything into them.
- * Immutable.
+ * only from a trusted proxy of the listener: anybody else can write anything into them. Immutable.
  */
 public final class ClientAddress {
     private final List<Cidr> trusted;
+    private final Map<HttpServer, ClientAddress> otherListeners;
 
     /**
      * @param address of the caller
@@ -26,7 +29,26 @@ public final class ClientAddress {
     public record Client(InetAddress address, boolean secure) {}
 
     public ClientAddress(List<Cidr> trustedProxies) {
-        trusted = List.copyOf(trustedProxies);
+        this(trustedProxies, Map.of());
+    }
+
+    private ClientAddress(
+            List<Cidr> trustedProxies, Map<HttpServer, ClientAddress> otherListeners) {
+        this.trusted = List.copyOf(trustedProxies);
+        this.otherListeners = Map.copyOf(otherListeners);
+    }
+
+    /** A copy that trusts these proxies instead for the requests of this listener. */
+    public ClientAddress withListener(HttpServer listener, List<Cidr> trustedProxies) {
+        Map<HttpServer, ClientAddress> all = new HashMap<>(otherListeners);
+        all.put(listener, new ClientAddress(trustedProxies));
+        return new ClientAddress(trusted, all);
+    }
+
+    private ClientAddress ofListener(HttpExchange exchange) {
+        return otherListeners.isEmpty()
+                ? this
+                : otherListeners.getOrDefault(exchange.getHttpContext().getServer(), this);
     }
 
     public Client resolve(HttpExchange exchange) {
@@ -34,10 +56,11 @@ public final class ClientAddress {
                 ServerExchange.of(exchange)
                         .map(own -> own.connection().transport().secure())
                         .orElse(exchange instanceof HttpsExchange);
-        return resolve(
-                new Client(exchange.getRemoteAddress().getAddress(), secure),
-                exchange.getRequestHeaders().getOrDefault("X-Forwarded-For", List.of()),
-                exchange.getRequestHeaders().getOrDefault("X-Forwarded-Proto", List.of()));
+        return ofListener(exchange)
+                .resolve(
+                        new Client(exchange.getRemoteAddress().getAddress(), secure),
+                        exchange.getRequestHeaders().getOrDefault("X-Forwarded-For", List.of()),
+                        exchange.getRequestHeaders().getOrDefault("X-Forwarded-Proto", List.of()));
     }
 
     /**
@@ -63,8 +86,12 @@ public final class ClientAddress {
         return new Client(address, secure);
     }
 
-    /** True for an address of {@code server.trustedProxies}. */
-    public boolean isTrusted(InetAddress address) {
+    /** Whether the peer is a trusted proxy of the listener that received the request. */
+    boolean isFromProxy(HttpExchange exchange) {
+        return ofListener(exchange).isTrusted(exchange.getRemoteAddress().getAddress());
+    }
+
+    boolean isTrusted(InetAddress address) {
         return trusted.stream().anyMatch(network -> network.contains(address));
     }
 

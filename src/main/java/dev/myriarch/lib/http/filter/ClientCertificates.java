@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells which certificate a client showed: to this listener, or to a proxy of {@code
- * server.trustedProxies} that ends TLS and forwards it in a header. Behind such a proxy only the
- * header counts, because the certificate of the connection is that of the proxy; from anybody else
- * the header counts nothing. Thread-safe.
+ * Tells which certificate a client showed: to this listener, or to one of its trusted proxies that
+ * ends TLS and forwards it in a header. Behind such a proxy only the header counts, because the
+ * certificate of the connection is that of the proxy; from anybody else the header counts nothing.
+ * Thread-safe.
  */
 public final class ClientCertificates {
     private final Optional<Forwarded> forwarded;
@@ -47,7 +47,7 @@ public final class ClientCertificates {
 
     public ClientCertificate of(HttpExchange exchange) {
         return forwarded
-                .filter(by -> by.clients().isTrusted(exchange.getRemoteAddress().getAddress()))
+                .filter(by -> by.clients().isFromProxy(exchange))
                 .map(by ->
                         forwarded(
                                 exchange.getRequestHeaders().getOrDefault(by.header(), List.of()),

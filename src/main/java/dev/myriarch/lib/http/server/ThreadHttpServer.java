@@ -251,7 +251,7 @@ public final class ThreadHttpServer extends HttpServer {
     }
 
     /**
-     * Lets new agents wait before their TLS handshake until they would be admitted. For the one
+     * Lets new agents wait before their TLS handshake until they would be admitted. For each
      * listener that agents use; without TLS a rejection is cheap, and this does nothing.
      */
     public void paceNewAgents(AdmissionCapacity capacity) {

@@ -60,6 +60,16 @@ public final class TlsIdentity {
         return new TlsIdentity(settings, clock, new HandshakeQueue());
     }
 
+    /**
+     * For a second listener, which requests no client certificate. Both share the handshake
+     * queue.
+     */
+    public TlsIdentity withoutClientCertificates() {
+        return settings.clientCaFile().isEmpty()
+                ? this
+                : new TlsIdentity(settings.withoutClientCertificates(), clock, queue);
+    }
+
     /** When the certificate in use expires. Reads no file. */
     public Instant expiresAt() {
         return current.expiresAt();

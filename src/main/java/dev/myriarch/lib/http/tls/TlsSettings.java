@@ -35,6 +35,11 @@ public record TlsSettings(
         }
     }
 
+    public TlsSettings withoutClientCertificates() {
+        return new TlsSettings(
+                certificateFile, keyFile, Optional.empty(), false, minVersion, handshakeLimit);
+    }
+
     /** TLS 1.2 or newer without client certificates. */
     public static TlsSettings of(Path certificateFile, Path keyFile) {
         return new TlsSettings(

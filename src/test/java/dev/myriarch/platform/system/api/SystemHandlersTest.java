@@ -212,6 +212,11 @@ final class SystemHandlersTest {
     }
 
     private static ServerIdentity identity(String publicUrl) {
-        return new ServerIdentity("r1", "0.1.0", URI.create(publicUrl), "/v1/opamp", NOW);
+        return new ServerIdentity(
+                "r1",
+                "0.1.0",
+                URI.create(publicUrl),
+                ServerIdentity.opampEndpoint(URI.create(publicUrl), "/v1/opamp"),
+                NOW);
     }
 }
