@@ -67,10 +67,27 @@ route:
   termination: edge
   annotations: {}
 
+# A second port, 4320, for hosts only: no UI, no sign-in and no management API. See docs/operate/agent-listener.md.
+agents:
+  enabled: false
+  # https address that the server gives to hosts; empty: publicUrl. A change starts a rollout in fleets with self-telemetry.
+  publicUrl: ""
+  # false: the main port serves no hosts. Requires agents.publicUrl.
+  onMainListener: true
+  # As trustedProxies, which does not apply to this port.
+  trustedProxies: []
+  # Host name of the Ingress, HTTPRoute or Route; empty: that of agents.publicUrl.
+  host: ""
+  service: {type: ClusterIP, port: 4320, annotations: {}}
+  ingress: {enabled: false, className: "", annotations: {}, tlsSecret: ""}
+  httpRoute: {enabled: false, parentRefs: []}
+  route: {enabled: false, termination: edge, annotations: {}}
+
 networkPolicy:
   enabled: true
-  # Who may reach the server and its metrics; an empty list allows all sources.
+  # Who may reach the main port, the agents' port and the metrics; an empty list allows all sources.
   from: []
+  agentsFrom: []
   metricsFrom: []
   # Besides DNS. 5432 is the database; 443 and 22 are Git servers, sign-in, releases and notifications.
   egressPorts: [443, 22, 5432]

@@ -23,6 +23,18 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{ (urlParse .Values.publicUrl).host | splitList ":" | first }}
 {{- end }}
 
+{{/* The values of the agents' port as YAML; empty without one. An upgrade with --reuse-values lacks the defaults. */}}
+{{- define "myriarch.agents" -}}
+{{- if dig "enabled" false (.Values.agents | default dict) }}
+{{- $defaults := dict "publicUrl" "" "onMainListener" true "trustedProxies" list "ingress" dict "httpRoute" dict }}
+{{- $_ := set $defaults "service" (dict "type" "ClusterIP" "port" 4320) }}
+{{- $_ = set $defaults "route" (dict "termination" "edge") }}
+{{- $agents := mergeOverwrite $defaults (deepCopy .Values.agents) }}
+{{- $_ = set $agents "host" ($agents.host | default ((urlParse $agents.publicUrl).host | splitList ":" | first)) }}
+{{- toYaml $agents }}
+{{- end }}
+{{- end }}
+
 {{- define "myriarch.scheme" -}}
 {{ hasKey .Values.files "server.tls.certFile" | ternary "HTTPS" "HTTP" }}
 {{- end }}
@@ -65,6 +77,31 @@ port: http, scheme: {{ include "myriarch.scheme" . }}
 {{- fail (printf "config.server.%s: the chart sets it; use publicUrl, trustedProxies or shutdownSeconds" $key) }}
 {{- end }}
 {{- end }}
+{{- with include "myriarch.agents" . | fromYaml }}
+{{- if and (or .publicUrl (not .onMainListener)) (not (hasPrefix "https://" .publicUrl)) }}
+{{- fail "agents.publicUrl: set it to the https address of the agents' port, such as https://agents.example.com" }}
+{{- end }}
+{{- $front := or .ingress.enabled .httpRoute.enabled .route.enabled }}
+{{- if and $front (or (not .host) (eq .host (include "myriarch.host" $))) }}
+{{- fail "agents.host: set it, or agents.publicUrl, to another host name than that of publicUrl, such as agents.example.com" }}
+{{- end }}
+{{- if and .httpRoute.enabled (not .httpRoute.parentRefs) }}
+{{- fail "agents.httpRoute.parentRefs: name the Gateway, such as [{name: internal, namespace: gateways}]" }}
+{{- end }}
+{{- if and (not .trustedProxies) (or $front (not (hasKey $.Values.files "server.tls.certFile"))) }}
+{{- fail "agents.trustedProxies: name the networks of what is in front of the agents' port, such as [10.0.0.0/8]; without it all agents share one address in rate limits" }}
+{{- end }}
+{{- else }}
+{{- $agents := .Values.agents | default dict }}
+{{- if or $agents.publicUrl (not (dig "onMainListener" true $agents)) }}
+{{- fail "agents.enabled: set it to true, or leave out agents.publicUrl and agents.onMainListener" }}
+{{- end }}
+{{- end }}
+{{- range $key := list "listenAddr" "publicUrl" "trustedProxies" "onMainListener" }}
+{{- if hasKey (dig "opamp" dict $.Values.config) $key }}
+{{- fail (printf "config.opamp.%s: the chart sets it; use the values under agents" $key) }}
+{{- end }}
+{{- end }}
 {{- range $setting, $source := .Values.files }}
 {{- if eq (hasKey $source "secret") (hasKey $source "configMap") }}
 {{- fail (printf "files.%s: name either a secret or a configMap" $setting) }}
@@ -102,6 +139,10 @@ Refuses a Secret or ConfigMap that lacks its key: pods would wait for it without
 {{- $_ = set $server "tls" (merge (dict "terminatedUpstream" true) (dig "tls" dict $server)) }}
 {{- end }}
 {{- $_ = set $config "server" $server }}
+{{- with include "myriarch.agents" . | fromYaml }}
+{{- $opamp := set (pick . "publicUrl" "trustedProxies" "onMainListener") "listenAddr" ":4320" }}
+{{- $_ = set $config "opamp" (mergeOverwrite (dig "opamp" dict $config) $opamp) }}
+{{- end }}
 {{- $_ = set $config "gitops" (merge (deepCopy (dig "gitops" dict $config)) (dict "cloneDir" "/var/lib/myriarch/gitops")) }}
 {{- $_ = set $config "artifacts" (merge (deepCopy (dig "artifacts" dict $config)) (dict "dir" "/var/lib/myriarch/artifacts")) }}
 {{- range $setting, $source := .Values.files }}

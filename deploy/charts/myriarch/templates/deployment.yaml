@@ -32,6 +32,9 @@ spec:
           {{- end }}
           ports:
             - {name: http, containerPort: 8080}
+            {{- if include "myriarch.agents" . }}
+            - {name: agents, containerPort: 4320}
+            {{- end }}
             - {name: metrics, containerPort: 9090}
           {{- with .Values.preStopSleepSeconds }}
           lifecycle:

@@ -1,58 +1,69 @@
-{{- if .Values.ingress.enabled }}
+{{- $main := pick .Values "service" "ingress" "httpRoute" "route" }}
+{{- $fronts := list (merge (dict "name" (include "myriarch.name" .) "host" (include "myriarch.host" .) "portName" "http") $main) }}
+{{- with include "myriarch.agents" . | fromYaml }}
+{{- $fronts = append $fronts (merge (dict "name" (printf "%s-agents" (include "myriarch.name" $)) "portName" "agents") .) }}
+{{- end }}
+{{- range $fronts }}
+{{- $name := .name }}
+{{- $host := .host }}
+{{- $port := .portName }}
+{{- if .ingress.enabled }}
+---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ include "myriarch.name" . }}
-  labels: {{- include "myriarch.labels" . | nindent 4 }}
-  {{- with .Values.ingress.annotations }}
+  name: {{ $name }}
+  labels: {{- include "myriarch.labels" $ | nindent 4 }}
+  {{- with .ingress.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
-  {{- with .Values.ingress.className }}
+  {{- with .ingress.className }}
   ingressClassName: {{ . }}
   {{- end }}
   rules:
-    - host: {{ include "myriarch.host" . }}
+    - host: {{ $host }}
       http:
         paths:
           - path: /
             pathType: Prefix
-            backend: {service: {name: {{ include "myriarch.name" . }}, port: {name: http}}}
-  {{- with .Values.ingress.tlsSecret }}
+            backend: {service: {name: {{ $name }}, port: {name: {{ $port }}}}}
+  {{- with .ingress.tlsSecret }}
   tls:
-    - {hosts: [{{ include "myriarch.host" $ }}], secretName: {{ . }}}
+    - {hosts: [{{ $host }}], secretName: {{ . }}}
   {{- end }}
 {{- end }}
-{{- if .Values.httpRoute.enabled }}
+{{- if .httpRoute.enabled }}
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:
-  name: {{ include "myriarch.name" . }}
-  labels: {{- include "myriarch.labels" . | nindent 4 }}
+  name: {{ $name }}
+  labels: {{- include "myriarch.labels" $ | nindent 4 }}
 spec:
-  parentRefs: {{- toYaml .Values.httpRoute.parentRefs | nindent 4 }}
-  hostnames: [{{ include "myriarch.host" . }}]
+  parentRefs: {{- toYaml .httpRoute.parentRefs | nindent 4 }}
+  hostnames: [{{ $host }}]
   rules:
     - matches: [{path: {type: PathPrefix, value: /}}]
       # Agents and live pages hold their connections for hours.
       timeouts: {request: 0s, backendRequest: 0s}
-      backendRefs: [{name: {{ include "myriarch.name" . }}, port: {{ .Values.service.port }}}]
+      backendRefs: [{name: {{ $name }}, port: {{ .service.port }}}]
 {{- end }}
-{{- if .Values.route.enabled }}
+{{- if .route.enabled }}
 ---
 apiVersion: route.openshift.io/v1
 kind: Route
 metadata:
-  name: {{ include "myriarch.name" . }}
-  labels: {{- include "myriarch.labels" . | nindent 4 }}
+  name: {{ $name }}
+  labels: {{- include "myriarch.labels" $ | nindent 4 }}
   annotations:
     # Agents are silent for 30 seconds at a time.
     haproxy.router.openshift.io/timeout-tunnel: 1h
-    {{- with .Values.route.annotations }}{{ toYaml . | nindent 4 }}{{ end }}
+    {{- with .route.annotations }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
-  host: {{ include "myriarch.host" . }}
-  to: {kind: Service, name: {{ include "myriarch.name" . }}}
-  port: {targetPort: http}
-  tls: {termination: {{ .Values.route.termination }}, insecureEdgeTerminationPolicy: Redirect}
+  host: {{ $host }}
+  to: {kind: Service, name: {{ $name }}}
+  port: {targetPort: {{ $port }}}
+  tls: {termination: {{ .route.termination }}, insecureEdgeTerminationPolicy: Redirect}
+{{- end }}
 {{- end }}

@@ -16,6 +16,15 @@ spec:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: myriarch-healthcheck, app.kubernetes.io/instance: {{ $.Release.Name }}}
       {{- end }}
+    {{- if include "myriarch.agents" . }}
+    - ports: [{port: agents}]
+      {{- with .Values.networkPolicy.agentsFrom }}
+      from:
+        {{- toYaml . | nindent 8 }}
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: myriarch-healthcheck, app.kubernetes.io/instance: {{ $.Release.Name }}}
+      {{- end }}
+    {{- end }}
     - ports: [{port: metrics}]
       {{- with .Values.networkPolicy.metricsFrom }}
       from: {{- toYaml . | nindent 8 }}

@@ -12,17 +12,28 @@ metadata:
 spec:
   restartPolicy: Never
   {{- include "myriarch.pod" . | nindent 2 }}
+  {{- $isPlain := eq (include "myriarch.scheme" .) "HTTP" }}
+  {{- /* With TLS, the certificate has the public name, and is trusted whoever issued it. */}}
+  {{- $urls := dict "healthcheck" ($isPlain | ternary (printf "http://%s:%v" (include "myriarch.name" .) .Values.service.port) .Values.publicUrl) }}
+  {{- with include "myriarch.agents" . | fromYaml }}
+  {{- with $isPlain | ternary (printf "http://%s-agents:%v" (include "myriarch.name" $) .service.port) .publicUrl }}
+  {{- $_ := set $urls "healthcheck-agents" . }}
+  {{- end }}
+  {{- end }}
   containers:
-    - name: healthcheck
-      {{- include "myriarch.container" . | nindent 6 }}
-      {{- include "myriarch.commandResources" . | nindent 6 }}
-      {{- if eq (include "myriarch.scheme" .) "HTTP" }}
-      args: [healthcheck, --timeout=1m, "--url=http://{{ include "myriarch.name" . }}:{{ .Values.service.port }}"]
+    {{- range $name, $url := $urls }}
+    - name: {{ $name }}
+      {{- include "myriarch.container" $ | nindent 6 }}
+      {{- include "myriarch.commandResources" $ | nindent 6 }}
+      {{- if $isPlain }}
+      args: [healthcheck, --timeout=1m, "--url={{ $url }}"]
       {{- else }}
-      # The certificate has the public name, and is trusted whoever issued it.
-      args: [healthcheck, --timeout=1m, "--url={{ .Values.publicUrl }}", --ca-file=/etc/myriarch/files/server.tls.certFile]
+      args: [healthcheck, --timeout=1m, "--url={{ $url }}", --ca-file=/etc/myriarch/files/server.tls.certFile]
       volumeMounts:
         - {name: files, mountPath: /etc/myriarch/files, readOnly: true}
+      {{- end }}
+    {{- end }}
+  {{- if not $isPlain }}
   volumes:
     {{- include "myriarch.files" (dict "Values" (dict "files" (pick .Values.files "server.tls.certFile"))) | nindent 4 }}
-      {{- end }}
+  {{- end }}
