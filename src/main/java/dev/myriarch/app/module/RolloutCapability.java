@@ -365,9 +365,7 @@ public final class RolloutCapability implements Capability {
                 core.repository()
                         .snapshot()
                         .current()
-                        .filter(each ->
-                                each.revision().equals(active.get().revision())
-                                        && each.hasAllPromotions())
+                        .filter(each -> each.revision().equals(active.get().revision()))
                         .ifPresent(hosts::afterVersionsPlanned);
             }
         }

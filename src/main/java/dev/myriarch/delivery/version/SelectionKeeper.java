@@ -47,12 +47,15 @@ public final class SelectionKeeper {
     /** Afterwards the targets of this replica are up to date, too. */
     public void reconcile() {
         // An older revision than the one of a choice would take that choice away.
-        snapshot.reload().filter(Snapshot::hasAllPromotions).ifPresent(this::reconcile);
+        snapshot.reload().ifPresent(this::reconcile);
         targets.reload();
     }
 
     private void reconcile(Snapshot current) {
         for (VersionSelection selection : transactions.run(stores -> stores.selections().list())) {
+            if (current.lacksPromotion(selection.fleet())) {
+                continue;
+            }
             Verdict verdict = SelectionRules.judge(current.fleet(selection.fleet()), selection);
             if (transactions.run(stores -> write(stores, selection, verdict, current))) {
                 bus.publish(new BusEvent.FleetVersionChanged(selection.fleet()));

@@ -77,10 +77,14 @@ public record MissingRollouts(
         return rollouts.findLive(fleet, RolloutKind.VERSION)
                 .filter(live -> backlog.lacksVersion() && cannotBeReplaced(live))
                 .map(MissingRollouts::behind)
-                .orElseGet(() -> nothingToPlan(declared.get(), backlog));
+                .orElseGet(() -> withoutLiveRollout(declared.get(), backlog));
     }
 
-    private Reason nothingToPlan(Fleet fleet, FleetBacklog backlog) {
+    private Reason withoutLiveRollout(Fleet fleet, FleetBacklog backlog) {
+        if (backlog.hasUnplannedVersion()
+                && fleet.updates().executor() != Fleet.UpdateExecutor.NONE) {
+            return new Reason("pending", UNPLANNED);
+        }
         if (backlog.stopped().isPresent()) {
             return new Reason(
                     "stopped_rollout",

@@ -11,6 +11,8 @@ import java.util.Optional;
  *     for that
  * @param stopped an aborted or rolled back rollout of the configuration that an agent lacks
  * @param lacksVersion a collector does not run the fleet's version
+ * @param hasUnplannedVersion the planner has not handled that version yet, or no executor installs
+ *     it
  * @param hasErrors the configuration of an agent does not render
  */
 public record FleetBacklog(
@@ -18,4 +20,5 @@ public record FleetBacklog(
         boolean hasUnplanned,
         Optional<RolloutId> stopped,
         boolean lacksVersion,
+        boolean hasUnplannedVersion,
         boolean hasErrors) {}

@@ -146,6 +146,9 @@ public final class HostPlans {
     }
 
     private HostTarget target(Snapshot current, Key key) {
+        if (HostGoals.isProgram(key.hostPackage()) && current.lacksPromotion(key.fleet())) {
+            return new HostTarget.Unavailable("the promotion of the fleet is not stored yet");
+        }
         return current.fleet(key.fleet())
                 .map(fleet -> packages.target(fleet, key.hostPackage()))
                 .orElseGet(HostTarget.None::new);

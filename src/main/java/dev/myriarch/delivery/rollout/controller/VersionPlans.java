@@ -128,7 +128,7 @@ public final class VersionPlans {
             bridges.beginTerm();
             lastTerm = present;
         }
-        snapshot.current().filter(Snapshot::hasAllPromotions).ifPresent(this::plan);
+        snapshot.current().ifPresent(this::plan);
     }
 
     private void plan(Snapshot current) {
@@ -139,6 +139,9 @@ public final class VersionPlans {
         List<RuntimeException> failures = new ArrayList<>();
         Map<String, Want> wants = new TreeMap<>();
         for (Fleet fleet : current.fleets()) {
+            if (current.lacksPromotion(fleet.name())) {
+                continue;
+            }
             RolloutRunner.attempt(
                     failures,
                     () -> {
@@ -150,7 +153,9 @@ public final class VersionPlans {
                     });
         }
         Set<String> live = stores.rollouts().liveByFleet(RolloutKind.VERSION).keySet();
-        live.forEach(fleet -> wants.putIfAbsent(fleet, Want.NOTHING));
+        live.stream()
+                .filter(fleet -> !current.lacksPromotion(fleet))
+                .forEach(fleet -> wants.putIfAbsent(fleet, Want.NOTHING));
         Set<String> open = stores.views().fleetsWithOpenVersions();
         RolloutRunner.attempt(
                 failures,

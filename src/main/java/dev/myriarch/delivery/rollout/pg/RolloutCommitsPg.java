@@ -104,6 +104,8 @@ public final class RolloutCommitsPg implements RolloutCommits {
               (SELECT id::text FROM stopped) AS stopped,
               EXISTS (SELECT FROM agents WHERE fleet_name = asked.fleet AND kind = 'collector'
                 AND target_version IS NOT NULL AND version <> target_version) AS lacks_version,
+              EXISTS (SELECT FROM agents WHERE fleet_name = asked.fleet AND kind = 'collector' AND version <> target_version
+                AND convert_to(target_version, 'UTF8') IS DISTINCT FROM (SELECT value FROM kv WHERE key = ?)) AS unplanned_version,
               EXISTS (SELECT FROM agents WHERE fleet_name = asked.fleet AND assignment_error <> '') AS errors
             FROM asked
             """;
@@ -153,13 +155,18 @@ public final class RolloutCommitsPg implements RolloutCommits {
     public FleetBacklog backlog(String fleet, Instant syncedAt) {
         return jdbc.one(
                         BACKLOG,
-                        parameters -> parameters.text(fleet).instant(syncedAt),
+                        parameters ->
+                                parameters
+                                        .text(fleet)
+                                        .instant(syncedAt)
+                                        .text(PlannedTargets.key(fleet)),
                         row ->
                                 new FleetBacklog(
                                         id(row, "later"),
                                         row.bool("unplanned"),
                                         id(row, "stopped"),
                                         row.bool("lacks_version"),
+                                        row.bool("unplanned_version"),
                                         row.bool("errors")))
                 .orElseThrow();
     }

@@ -32,6 +32,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The leader's work on promotions, after the revisions of fleets are recorded and before pins and
@@ -102,29 +103,49 @@ public final class PromotionReconciler {
         }
         idleRevision = "";
         nextAt = clock.instant().plus(MIN_INTERVAL);
-        // A revision would count as good while no agent is assigned it yet.
         return evaluated(read, stored)
-                .filter(record)
+                .filter(active -> record.test(assigned(active, stored)))
                 .filter(active -> promote(active, stored))
                 .flatMap(active -> evaluated(active, stored));
     }
 
-    /** Evaluates the agents of the fleets whose promoted revision has changed. */
-    private Optional<Snapshot> evaluated(Snapshot read, Map<String, Promotion> stored) {
-        Optional<Snapshot> active =
-                effects.reload().get().filter(each -> each.revision().equals(read.revision()));
-        for (Promotion promotion :
-                active.isPresent() ? List.copyOf(stored.values()) : List.<Promotion>of()) {
-            if (!promotion.isEvaluated()) {
-                effects.reassign().accept(revisions.store().members(promotion.fleet()));
-                if (!observer.store()
-                        .write(Optional.of(promotion), promotion.evaluated(true), List.of())) {
-                    return Optional.empty();
-                }
-                stored.put(promotion.fleet(), promotion.evaluated(true));
-            }
+    /** A promoted revision would count as good while no agent is assigned it yet. */
+    private static Snapshot assigned(Snapshot active, Map<String, Promotion> stored) {
+        if (stored.values().stream().allMatch(Promotion::isEvaluated)) {
+            return active;
         }
-        return active;
+        return active.withPromoted(
+                stored.values().stream()
+                        .filter(Promotion::isEvaluated)
+                        .collect(Collectors.toMap(Promotion::fleet, Promotion::promoted)));
+    }
+
+    /**
+     * Evaluates the agents of the fleets whose promoted revision has changed. After a failure the
+     * fleet is tried again in the next pass, and the others go on.
+     */
+    private Optional<Snapshot> evaluated(Snapshot read, Map<String, Promotion> stored) {
+        return effects.reload()
+                .get()
+                .filter(each -> each.revision().equals(read.revision()))
+                .filter(_ ->
+                        List.copyOf(stored.values()).stream()
+                                .allMatch(each -> each.isEvaluated() || evaluate(each, stored)));
+    }
+
+    /** Returns false when an operator or another leader was faster. */
+    private boolean evaluate(Promotion promotion, Map<String, Promotion> stored) {
+        try {
+            effects.reassign().accept(revisions.store().members(promotion.fleet()));
+            if (!observer.store()
+                    .write(Optional.of(promotion), promotion.evaluated(true), List.of())) {
+                return false;
+            }
+            stored.put(promotion.fleet(), promotion.evaluated(true));
+        } catch (RuntimeException e) {
+            effects.failed().accept(promotion.fleet(), e);
+        }
+        return true;
     }
 
     private boolean promote(Snapshot active, Map<String, Promotion> stored) {

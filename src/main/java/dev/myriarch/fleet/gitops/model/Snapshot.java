@@ -215,15 +215,11 @@ public final class Snapshot {
     }
 
     /**
-     * False until the leader has stored a promotion for a fleet that has just got {@code after}.
+     * Whether the fleet has just got {@code after}, and the leader has not stored its promotion
+     * yet. Its versions are unknown until then, although {@link #fleet} has none.
      */
-    public boolean hasAllPromotions() {
-        return promoted.map(known ->
-                        fleets.stream()
-                                .allMatch(fleet ->
-                                        fleet.upstreams().isEmpty()
-                                                || known.containsKey(fleet.name())))
-                .orElse(true);
+    public boolean lacksPromotion(String fleet) {
+        return promoted(fleet).isPresent() && !promoted.orElseThrow().containsKey(fleet);
     }
 
     /** The server that self-telemetry is sent to; a placeholder until {@link #withPublicUrl}. */

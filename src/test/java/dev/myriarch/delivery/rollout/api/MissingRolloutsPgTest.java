@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
 import dev.myriarch.platform.gen.MissingRolloutDto;
+import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -75,6 +76,27 @@ final class MissingRolloutsPgTest {
 
         assertThat(missing.explain("f", synced).reason()).isEqualTo("no_change");
         assertThat(missing.explain("gone", synced).reason()).isEqualTo("fleet_deleted");
+    }
+
+    @Test
+    void aVersionThatIsNotPlannedYetIsPendingIfAnExecutorInstallsIt() {
+        fleet.connect(1, Map.of("service.version", "0.161.0"));
+        assertThat(reasonOfVersion("r2", "manual")).isEqualTo("pending");
+        assertThat(reasonOfVersion("r3", "none")).isEqualTo("no_change");
+    }
+
+    private String reasonOfVersion(String revision, String executor) {
+        fleet.clock().advance(Duration.ofMinutes(1));
+        fleet.activate(
+                revision,
+                TestRepository.empty()
+                        .blueprint("b", TestRepository.MINIMAL_CONFIG)
+                        .object(
+                                "Fleet",
+                                "f",
+                                "selector: {}\nblueprint: b\ncollector: {version: 0.162.0}\nupdate: {executor: %s}"
+                                        .formatted(executor)));
+        return missing.explain("f", fleet.clock().instant()).reason();
     }
 
     @Test

@@ -431,6 +431,26 @@ final class PromotionPgTest {
     }
 
     @Test
+    void aFaultInTheEvaluationOfOneFleetStopsNoOtherFleet() {
+        lab.fleets.put("edge", AFTER);
+        lab.start();
+        lab.enroll(3, "edge");
+        lab.commit("b");
+        List<RuntimeException> failures = new ArrayList<>();
+        lab.database.promotionFailures(failures::add);
+        lab.database
+                .database()
+                .update(
+                        "ALTER TABLE fleet_promotions ADD CONSTRAINT broken CHECK (fleet <> 'edge' OR promoted ->> 'revision' = 'r1' OR state ->> 'evaluated' = 'false')",
+                        _ -> {});
+        lab.runFor(4);
+        lab.commit("c");
+
+        assertThat(Stream.of(1, 2).map(lab::offered)).containsExactly("c a a", "b a a");
+        assertThat(failures).isNotEmpty();
+    }
+
+    @Test
     void missingSelfTelemetryIsNotClean() {
         lab.fleets.put("staging", "selfTelemetry: {enabled: true}");
         lab.start();
