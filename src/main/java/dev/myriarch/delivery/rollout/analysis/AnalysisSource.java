@@ -39,6 +39,11 @@ public interface AnalysisSource {
         return Set.of();
     }
 
+    /** Those of these agents that are still in the rollout's fleet. */
+    default List<AgentId> members(List<AgentId> agents) {
+        return agents;
+    }
+
     /** The text of a rendered configuration. */
     Optional<byte[]> config(String hash);
 

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.check.Analysis;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,12 @@ public final class Analyzer {
     public Analyzer(AnalysisSource source, boolean keepsConfiguration) {
         this.source = source;
         changes = new DistinctChanges(source::config, keepsConfiguration);
+    }
+
+    /** Whether an agent has shown that data goes through any part of the change. */
+    public static boolean hasProvenPart(Analysis analysis) {
+        return analysis.proven().stream()
+                .anyMatch(key -> !key.endsWith(Provers.key("", Provers.TRIED)));
     }
 
     public RoundResult run(RoundInput input) {

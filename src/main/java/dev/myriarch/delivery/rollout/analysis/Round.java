@@ -50,6 +50,7 @@ final class Round {
     private final Set<String> proven;
     private final Set<String> undecided = new HashSet<>();
     private final TargetResults targetResults;
+    private final LateProofs lateProofs;
     private Settled settled;
     private Instant nextBakeEnd = Instant.MAX;
     private boolean hasMore;
@@ -73,6 +74,7 @@ final class Round {
         firstWave = targets.stream().mapToInt(AnalyzedTarget::wave).min().orElse(0);
         proven = new HashSet<>(input.previous().proven());
         targetResults = new TargetResults(input, firstWave, proven, undecided);
+        lateProofs = new LateProofs(input, source, changes);
         recovery = new Recovery(input, source, targets);
         settled = new Settled(input.now(), new HashSet<>(), new Tally());
     }
@@ -129,7 +131,8 @@ final class Round {
                             .with(findings)
                             .closing(replaced, "when the agents were changed again"),
                     waves(List.of()),
-                    List.of());
+                    List.of(),
+                    lateProofs.result(targets));
         }
         List<TargetFlow> results = targetResults.results(candidates, findings);
         Provers provers = new Provers(input, source, changes, tally, proven, undecided);
@@ -161,7 +164,8 @@ final class Round {
                         proven,
                         provers.doubts(unproven)),
                 waves(all),
-                results);
+                results,
+                Map.of());
     }
 
     private void judge(List<AnalyzedTarget> page, ControlGroup control, SenderAnalysis senders) {
@@ -226,6 +230,9 @@ final class Round {
         Tally.Cohort cohort = new Tally.Cohort(input.isWatch() ? firstWave : target.wave(), change);
         sum.add(cohort, seen, judgement, input);
         recovery.add(seen, judgement);
+        if (input.isWatch() && certain.isEmpty()) {
+            lateProofs.add(change, judgement);
+        }
         for (Symptom symptom : certain) {
             Function<Boolean, CheckFinding> finding =
                     withFigures ->

@@ -12,10 +12,16 @@ import java.util.Map;
  * @param waves the summary of each wave that has changed agents, by its index. After completion,
  *     only its change in bytes counts
  * @param targets those whose result is new
+ * @param shown only after a completion with unproven parts: by the name of each part that an agent
+ *     has shown to work, whether that holds for every distinct change
  */
 public record RoundResult(
-        Analysis analysis, Map<Integer, WaveFlow> waves, List<TargetFlow> targets) {
+        Analysis analysis,
+        Map<Integer, WaveFlow> waves,
+        List<TargetFlow> targets,
+        Map<String, Boolean> shown) {
     public RoundResult {
+        shown = Map.copyOf(shown);
         waves = Map.copyOf(waves);
         targets = List.copyOf(targets);
     }

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where one commit is in the fleets that {@code rollout.after} orders. Of a fleet that the caller
@@ -129,13 +130,24 @@ final class CommitStages {
                             scope.sees(fleet),
                             earlier.getOrDefault(fleet, List.of()),
                             shown.state(),
-                            shown.text(),
+                            withRemarks(fleet, shown.text()),
                             shown.until(),
                             shown.rollout(),
                             Optional.ofNullable(stages.get(fleet))
                                     .map(stage -> PromotionBodies.stage(stage, scope)));
                 })
                 .toList();
+    }
+
+    /** What stayed unproven before a promotion is still shown after it. */
+    private Optional<String> withRemarks(String fleet, Optional<String> text) {
+        return Stream.concat(
+                        text.stream(),
+                        Stream.ofNullable(stages.get(fleet))
+                                .filter(stage -> stage.state() == Stage.State.PROMOTED)
+                                .flatMap(stage -> stage.remarks().stream())
+                                .map(remark -> remark.message(scope)))
+                .reduce((one, other) -> one + "; " + other);
     }
 
     private record Progress(
@@ -172,7 +184,7 @@ final class CommitStages {
                 switch (wait.reason()) {
                     case ROLLING_OUT -> "running";
                     case SOAKING -> "soaking";
-                    case NO_AGENTS, NO_EVIDENCE -> "unproven";
+                    case NO_AGENTS, NO_EVIDENCE, IDLE -> "unproven";
                     case FAILING -> "failing";
                     case FAILED -> "failed";
                     case REVERTED -> "reverted";

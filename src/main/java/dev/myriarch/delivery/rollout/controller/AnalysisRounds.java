@@ -17,6 +17,7 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.engine.WaveDraft;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.delivery.rollout.promotion.Proof;
 import dev.myriarch.delivery.rollout.promotion.SoakWatches;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,6 +61,10 @@ public final class AnalysisRounds implements SoakWatches {
 
     private final Map<RolloutId, Instant> watchedAt = new ConcurrentHashMap<>();
     private final Map<RolloutId, Instant> judgedUntil = new ConcurrentHashMap<>();
+
+    /** The sum of {@link RoundResult#shown}. */
+    private final Map<RolloutId, Map<String, Boolean>> shown = new ConcurrentHashMap<>();
+
     private volatile Set<RolloutId> soaking = Set.of();
 
     /**
@@ -95,6 +100,23 @@ public final class AnalysisRounds implements SoakWatches {
     @Override
     public Optional<Instant> judgedUntil(RolloutId rollout) {
         return Optional.ofNullable(judgedUntil.get(rollout));
+    }
+
+    @Override
+    public Proof proof(Rollout rollout) {
+        Analysis analysis = rollout.analysis().orElseThrow();
+        Map<String, Boolean> parts = shown.getOrDefault(rollout.id(), Map.of());
+        List<String> unproven =
+                analysis.doubts().stream()
+                        .filter(each ->
+                                each.part()
+                                        .filter(part -> !parts.getOrDefault(part, false))
+                                        .isPresent())
+                        .map(Analysis.Doubt::text)
+                        .toList();
+        return new Proof(
+                !unproven.isEmpty() && parts.isEmpty() && !Analyzer.hasProvenPart(analysis),
+                unproven);
     }
 
     /** Empty if the round has been answered already. */
@@ -138,6 +160,7 @@ public final class AnalysisRounds implements SoakWatches {
                 .forEach(each -> watched.put(each.id(), each));
         watchedAt.keySet().retainAll(watched.keySet());
         judgedUntil.keySet().retainAll(watched.keySet());
+        shown.keySet().retainAll(watched.keySet());
         for (Rollout rollout : watched.values()) {
             Idle last = idle.get(rollout.id());
             if (last == null || !now.isBefore(last.watch().nextAt())) {
@@ -189,6 +212,11 @@ public final class AnalysisRounds implements SoakWatches {
                                     now));
             if (settings.mode() == RoundInput.Mode.WATCH) {
                 watchedAt.put(rollout.id(), clock.instant());
+                Map<String, Boolean> parts =
+                        shown.computeIfAbsent(rollout.id(), _ -> new ConcurrentHashMap<>());
+                result.shown()
+                        .forEach((part, isProven) ->
+                                parts.merge(part, isProven, Boolean::logicalOr));
                 judgedUntil(result.analysis(), settings.interval(), now)
                         .ifPresent(until -> judgedUntil.put(rollout.id(), until));
             }

@@ -232,6 +232,17 @@ public record AnalysisSourcePg(
     }
 
     @Override
+    public List<AgentId> members(List<AgentId> agents) {
+        return jdbc.list(
+                "SELECT id AS agent_id FROM agents WHERE id = ANY (?) AND fleet_name = ?",
+                parameters ->
+                        parameters
+                                .uuids(agents.stream().map(AgentId::uuid).toList())
+                                .text(rollout.change().fleet()),
+                AnalysisSourcePg::agent);
+    }
+
+    @Override
     public Optional<byte[]> config(String hash) {
         return rendered.apply(new ConfigHash(hash));
     }

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.pg;
 
 import dev.myriarch.delivery.rollout.promotion.Promotion;
+import dev.myriarch.delivery.rollout.promotion.Proof;
 import dev.myriarch.delivery.rollout.promotion.Step;
 import dev.myriarch.delivery.rollout.promotion.Trial;
 import dev.myriarch.delivery.rollout.promotion.Upstream;
@@ -136,21 +137,36 @@ final class PromotionCodec {
     }
 
     private static Value trial(Trial trial) {
-        return new Value.Mapping(
-                Map.of(
-                        "change",
-                        change(trial.change()),
-                        "versions",
-                        mapping(trial.versions(), Value::of),
-                        "state",
-                        text(trial.state()),
-                        "soaked",
-                        text(trial.soaked()),
-                        "startedLate",
-                        Value.of(trial.startedLate()),
-                        "cutShort",
-                        Value.ofTexts(
-                                trial.cutShort().stream().sorted().map(String::valueOf).toList())));
+        Map<String, Value> entries =
+                new TreeMap<>(
+                        Map.of(
+                                "change",
+                                change(trial.change()),
+                                "versions",
+                                mapping(trial.versions(), Value::of),
+                                "state",
+                                text(trial.state()),
+                                "soaked",
+                                text(trial.soaked()),
+                                "startedLate",
+                                Value.of(trial.startedLate()),
+                                "cutShort",
+                                Value.ofTexts(
+                                        trial.cutShort().stream()
+                                                .sorted()
+                                                .map(String::valueOf)
+                                                .toList())));
+        if (!trial.proof().equals(Proof.WITHOUT_DOUBT)) {
+            entries.put(
+                    "proof",
+                    new Value.Mapping(
+                            Map.of(
+                                    "idle",
+                                    Value.of(trial.proof().isIdle()),
+                                    "unproven",
+                                    Value.ofTexts(trial.proof().unproven()))));
+        }
+        return new Value.Mapping(entries);
     }
 
     private static Trial trial(JsonObject stored) {
@@ -160,7 +176,10 @@ final class PromotionCodec {
                 Trial.State.valueOf(stored.text("state")),
                 Duration.parse(stored.text("soaked")),
                 stored.texts("cutShort").stream().map(Long::valueOf).collect(Collectors.toSet()),
-                stored.flag("startedLate"));
+                stored.flag("startedLate"),
+                stored.optionalObject("proof")
+                        .map(each -> new Proof(each.flag("idle"), each.texts("unproven")))
+                        .orElse(Proof.WITHOUT_DOUBT));
     }
 
     /** The hashes in one text: both digests, then three for each setting. */

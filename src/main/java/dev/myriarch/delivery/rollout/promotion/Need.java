@@ -73,6 +73,14 @@ record Need(UpstreamTrials trials, int index, int tried, Optional<Setting> value
                 .orElseGet(() -> trials.from(tried, last));
     }
 
+    /** The first of those that has started. */
+    Optional<Trial> soak(int last) {
+        return evidence(last).stream()
+                .filter(each ->
+                        each.state() == Trial.State.SOAKING || each.state() == Trial.State.SOAKED)
+                .findFirst();
+    }
+
     /** Whether the step still has the change, which has failed or was taken back upstream. */
     boolean isRejectedAt(int last) {
         if (!appliesAt(last)) {

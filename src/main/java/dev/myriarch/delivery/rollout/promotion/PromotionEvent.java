@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.platform.domain.FleetScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +10,7 @@ import java.util.stream.Collectors;
 /**
  * A transition of a promotion that users may want to be notified of.
  *
- * @param text without details of the upstream fleets
+ * @param text for notification channels, which are not limited to a fleet
  */
 public record PromotionEvent(Type type, String fleet, String revision, String text) {
     public enum Type {
@@ -38,29 +39,47 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
                             Type.PROMOTED,
                             after.fleet(),
                             revision,
-                            "revision %s was promoted to fleet %s"
-                                    .formatted(ShortRevision.of(revision), after.fleet())));
+                            "revision %s was promoted to fleet %s%s"
+                                    .formatted(
+                                            ShortRevision.of(revision),
+                                            after.fleet(),
+                                            unproven(before, after, after.promotedIndex()))));
         }
         if (held(before).isEmpty()) {
-            held(after)
-                    .ifPresent(stage ->
-                            events.add(
-                                    new PromotionEvent(
-                                            Type.HELD,
-                                            after.fleet(),
-                                            stage.revision(),
-                                            "revision %s is held for fleet %s: %s"
-                                                    .formatted(
-                                                            ShortRevision.of(stage.revision()),
-                                                            after.fleet(),
-                                                            stage.waits().stream()
-                                                                    .map(each ->
-                                                                            each.message(false))
-                                                                    .collect(
-                                                                            Collectors.joining(
-                                                                                    "; "))))));
+            held(after).map(stage -> held(before, after, stage)).ifPresent(events::add);
         }
         return events;
+    }
+
+    private static PromotionEvent held(Promotion before, Promotion after, Stage stage) {
+        boolean isIdle =
+                stage.waits().stream().anyMatch(each -> each.reason() == Stage.Reason.IDLE);
+        return new PromotionEvent(
+                Type.HELD,
+                after.fleet(),
+                stage.revision(),
+                "revision %s is held for fleet %s: %s%s"
+                        .formatted(
+                                ShortRevision.of(stage.revision()),
+                                after.fleet(),
+                                stage.waits().stream()
+                                        .map(each -> each.message(false))
+                                        .collect(Collectors.joining("; ")),
+                                isIdle
+                                        ? unproven(before, after, after.indexOf(stage.revision()))
+                                        : ""));
+    }
+
+    /** Of the steps up to {@code last} that were not promoted before. */
+    private static String unproven(Promotion before, Promotion after, int last) {
+        long promoted =
+                before.promotedIndex() < 0
+                        ? -1
+                        : before.steps().get(before.promotedIndex()).number();
+        int first = after.lastIndex(step -> step.number() <= promoted) + 1;
+        return Remarks.unproven(after, Math.min(first, last), last, last).stream()
+                .map(each -> "; " + each.message(FleetScope.EVERYTHING))
+                .collect(Collectors.joining());
     }
 
     private static boolean isPromoted(Step step, Promotion after) {

@@ -1,14 +1,22 @@
 package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.delivery.rollout.promotion.Stage.Remark;
+import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** What a stage says besides its state and its waits. Pure. */
 final class Remarks {
+    private static final int MAX_NAMED = 5;
+
     private Remarks() {}
 
     static List<Remark> of(Promotion promotion, int index, List<Stage.Wait> waits) {
@@ -18,8 +26,40 @@ final class Remarks {
         }
         if (!waits.isEmpty()) {
             reverted(promotion, index).ifPresent(remarks::add);
+            remarks.addAll(unproven(promotion, promotion.promotedIndex() + 1, index, index));
+        } else if (index <= promotion.promotedIndex()) {
+            remarks.addAll(unproven(promotion, index, index, promotion.promotedIndex()));
         }
         return remarks;
+    }
+
+    /** By upstream fleet, for those changes of these steps that the step {@code at} still has. */
+    static List<Remark> unproven(Promotion promotion, int first, int last, int at) {
+        Map<String, Set<String>> parts = new TreeMap<>();
+        IntStream.rangeClosed(first, last)
+                .boxed()
+                .flatMap(index -> Need.of(promotion, index).stream())
+                .filter(need ->
+                        need.value().isPresent() || need.trial().change().settings().isEmpty())
+                .filter(need -> need.appliesAt(at))
+                .forEach(need ->
+                        need.soak(promotion.steps().size() - 1).stream()
+                                .flatMap(trial -> trial.proof().unproven().stream())
+                                .forEach(part ->
+                                        parts.computeIfAbsent(need.upstream(), _ -> new TreeSet<>())
+                                                .add(part)));
+        return parts.entrySet().stream()
+                .map(each ->
+                        new Remark(
+                                each.getKey(),
+                                "%s unproven in fleet %s"
+                                        .formatted(
+                                                Plural.of(each.getValue().size(), "part"),
+                                                each.getKey()),
+                                each.getValue().stream()
+                                        .limit(MAX_NAMED)
+                                        .collect(Collectors.joining("; "))))
+                .toList();
     }
 
     /** A revert behind waiting changes is in effect, although its own revision waits. */

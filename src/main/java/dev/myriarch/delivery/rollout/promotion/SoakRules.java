@@ -39,6 +39,8 @@ final class SoakRules {
             Promotion promotion, String upstream, Optional<String> good) {
         int latest = promotion.lastIndex(step -> step.trial(upstream).isPresent());
         int completed = completed(promotion, good);
+        boolean isAwaited =
+                promotion.pending().stream().anyMatch(step -> step.needs().contains(upstream));
         List<Step> steps = promotion.steps();
         return IntStream.range(0, steps.size())
                 .filter(index -> {
@@ -46,7 +48,10 @@ final class SoakRules {
                     return step.trial(upstream)
                                     .filter(trial ->
                                             switch (trial.state()) {
-                                                case SOAKING -> true;
+                                                case SOAKING ->
+                                                        isAwaited
+                                                                || !trial.isIdleAfter(
+                                                                        promotion.after().soak());
                                                 case WAITING, UNTRIED ->
                                                         index == latest
                                                                 || startsAlone(
@@ -136,7 +141,7 @@ final class SoakRules {
         List<Step> steps = new ArrayList<>(promotion.steps());
         int position = position(promotion, upstream);
         Health health = upstream.condition().health();
-        Duration needed = promotion.after().soak().plus(upstream.unjudged());
+        Duration soak = promotion.after().soak();
         // Of the trials that have reached the fleet, it has completed only the latest for certain.
         boolean isLatest = true;
         int nextTrial = steps.size();
@@ -168,6 +173,7 @@ final class SoakRules {
                                     || (mayStart
                                             && !Collections.disjoint(
                                                     lacking, upstream.withoutHost())));
+            Optional<Proof> proof = proof(trial, steps.subList(index, nextTrial), upstream);
             if (isOpen && isBlamed(promotion, index, upstream)) {
                 trial = trial.with(State.FAILED);
             } else if (isUntried) {
@@ -179,12 +185,16 @@ final class SoakRules {
                     || (trial.state() == State.UNTRIED && hasArrived && !mayStart)) {
                 trial = trial.with(State.WAITING);
             } else if (health == Health.CLEAN && trial.state() == State.SOAKING) {
-                trial = trial.soakedFor(elapsed, needed);
+                trial =
+                        trial.with(proof.map(trial.proof()::improvedBy).orElse(trial.proof()))
+                                .soakedFor(elapsed, soak, upstream.unjudged());
             } else if (health == Health.CLEAN
                     && mayStart
                     && upstream.isTried()
                     && lacking.isEmpty()) {
-                trial = trial.started(!isLatest).soakedFor(Duration.ZERO, needed);
+                trial =
+                        trial.started(!isLatest, proof.orElse(Proof.WITHOUT_DOUBT))
+                                .soakedFor(Duration.ZERO, soak, upstream.unjudged());
             }
             steps.set(index, step.with(name, trial));
             isLatest &= !hasArrived;
@@ -192,6 +202,37 @@ final class SoakRules {
             changedLater.addAll(trial.change().versions().keySet());
         }
         return promotion.with(steps);
+    }
+
+    /**
+     * The configuration and each version need data in one of their rollouts. Empty without a recent
+     * rollout that is analyzed.
+     *
+     * @param steps from that of the trial to the next trial
+     */
+    private static Optional<Proof> proof(Trial trial, List<Step> steps, Upstream upstream) {
+        List<Upstream.Evidence> own =
+                upstream.evidence().stream()
+                        .filter(each ->
+                                each.program()
+                                        .map(program ->
+                                                each.to().equals(trial.versions().get(program)))
+                                        .orElseGet(() ->
+                                                steps.stream()
+                                                        .map(Step::revision)
+                                                        .anyMatch(each.to()::equals)))
+                        .toList();
+        boolean isIdle =
+                own.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        Upstream.Evidence::program,
+                                        each -> each.proof().isIdle(),
+                                        Boolean::logicalAnd))
+                        .containsValue(true);
+        List<String> unproven =
+                own.stream().flatMap(each -> each.proof().unproven().stream()).distinct().toList();
+        return Optional.of(new Proof(isIdle, unproven)).filter(_ -> !own.isEmpty());
     }
 
     /** Empty if none of these revisions has a recent rollout. */

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.promotion;
 
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,4 +16,7 @@ public interface SoakWatches {
 
     /** The rounds of this replica would have found a fault that began before this time. */
     Optional<Instant> judgedUntil(RolloutId rollout);
+
+    /** What neither the completed rollout nor the rounds of this replica since have shown. */
+    Proof proof(Rollout rollout);
 }

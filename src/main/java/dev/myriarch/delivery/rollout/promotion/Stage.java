@@ -49,6 +49,9 @@ public record Stage(
         ROLLING_OUT("waiting for the change to complete in fleet %s"),
         NO_EVIDENCE("the soak is paused, because there is no current evidence from fleet %s"),
         NO_AGENTS("fleet %s has no online agents, so it proves nothing"),
+        /** Missing evidence that waiting alone does not bring. */
+        IDLE(
+                "no agent of fleet %s has shown data going through the change during the whole soak; send data through it there, or skip the wait"),
         FAILING("fleet %s is failing, and the soak will restart when it has recovered"),
         REVERTED("the change was reverted in fleet %s"),
         FAILED("the change failed in fleet %s");
@@ -60,7 +63,7 @@ public record Stage(
         }
 
         public String text() {
-            return name().toLowerCase(Locale.ROOT);
+            return (this == IDLE ? NO_EVIDENCE : this).name().toLowerCase(Locale.ROOT);
         }
 
         boolean holds() {

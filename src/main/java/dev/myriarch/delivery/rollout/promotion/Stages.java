@@ -118,13 +118,8 @@ public final class Stages {
                             Optional.empty());
         }
         // A change that a later commit has overtaken upstream is promoted with that one.
-        Optional<Duration> soaked =
-                need.evidence(promotion.steps().size() - 1).stream()
-                        .filter(trial ->
-                                trial.state() == Trial.State.SOAKING
-                                        || trial.state() == Trial.State.SOAKED)
-                        .map(Trial::soaked)
-                        .findFirst();
+        Optional<Trial> trial = need.soak(promotion.steps().size() - 1);
+        Optional<Duration> soaked = trial.map(Trial::soaked);
         Upstream.Condition condition = promotion.condition(need.upstream());
         Reason reason =
                 soaked.isEmpty() && isStopped(promotion, need, index)
@@ -137,6 +132,10 @@ public final class Stages {
                     revision,
                     "none of its online agents runs this change",
                     Optional.empty());
+        }
+        if (!reason.holds()
+                && trial.filter(each -> each.isIdleAfter(promotion.after().soak())).isPresent()) {
+            return new Wait(need.upstream(), Reason.IDLE, revision, "", Optional.empty());
         }
         Optional<Duration> left =
                 soaked.filter(_ -> reason == Reason.SOAKING).map(promotion.after().soak()::minus);

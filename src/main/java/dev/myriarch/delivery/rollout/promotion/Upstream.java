@@ -18,6 +18,7 @@ import java.util.Set;
  * @param withoutHost programs whose version no rollout brings and no online host reports
  * @param unjudged the last stretch of time in which the analysis may still find a fault
  * @param unresolved regressions that are no longer measured, and had not ended
+ * @param evidence of its completed rollouts that are analyzed
  */
 public record Upstream(
         Condition condition,
@@ -27,8 +28,10 @@ public record Upstream(
         Map<Program, String> versions,
         Set<Program> withoutHost,
         Duration unjudged,
-        List<Regression> unresolved) {
+        List<Regression> unresolved,
+        List<Evidence> evidence) {
     public Upstream {
+        evidence = List.copyOf(evidence);
         versions = Map.copyOf(versions);
         ran = Map.copyOf(ran);
         withoutHost = Set.copyOf(withoutHost);
@@ -69,6 +72,12 @@ public record Upstream(
             return new Condition(health, next, revision, health == Health.CLEAN ? "" : detail);
         }
     }
+
+    /**
+     * @param program empty for a rollout of a configuration
+     * @param to its revision or version
+     */
+    public record Evidence(Optional<Program> program, String to, Proof proof) {}
 
     /**
      * @param revision of the rollout that it followed; empty text for one without a commit

@@ -26,6 +26,7 @@ import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.HostPackage;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -102,7 +103,7 @@ public record UpstreamObserver(
         Condition condition =
                 failure(rollouts, analyzed, agents)
                         .map(text -> Condition.of(Health.FAILING, text))
-                        .orElseGet(() -> evidence(agents, reports, analyzed, now));
+                        .orElseGet(() -> health(agents, reports, analyzed, now));
         Optional<FleetRevisions.Entry> good = revisions.good();
         boolean isTried =
                 agents.inSync() > 0
@@ -137,8 +138,30 @@ public record UpstreamObserver(
                                         new Upstream.Regression(
                                                 each.keepsConfiguration() ? "" : each.change().to(),
                                                 each.request().createdAt()))
-                                .toList()),
+                                .toList(),
+                        evidence(analyzed)),
                 analyzed.stream().map(Rollout::id).toList());
+    }
+
+    private List<Upstream.Evidence> evidence(List<Rollout> analyzed) {
+        List<Upstream.Evidence> found = new ArrayList<>();
+        for (Rollout each : analyzed) {
+            if (!each.keepsConfiguration()) {
+                found.add(
+                        new Upstream.Evidence(
+                                Optional.empty(), each.change().to(), watches.proof(each)));
+            }
+        }
+        for (Program program : Program.values()) {
+            of(program, analyzed)
+                    .map(each ->
+                            new Upstream.Evidence(
+                                    Optional.of(program),
+                                    target(program, each),
+                                    watches.proof(each)))
+                    .forEach(found::add);
+        }
+        return found;
     }
 
     /** A rollout can complete, or be superseded, while all its targets are offline. */
@@ -206,8 +229,7 @@ public record UpstreamObserver(
                 .filter(_ -> agents.unhealthy() > 0 && live.isEmpty());
     }
 
-    private Condition evidence(
-            Agents agents, boolean reports, List<Rollout> analyzed, Instant now) {
+    private Condition health(Agents agents, boolean reports, List<Rollout> analyzed, Instant now) {
         if (agents.online() == 0) {
             return Condition.of(Health.NO_AGENTS, "");
         }

@@ -6,13 +6,17 @@ import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
+import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.rollout.promotion.Stage;
 import dev.myriarch.delivery.rollout.promotion.Stages;
+import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The analysis of a completed rollout while another fleet waits for it. */
 final class SoakAnalysisPgTest {
@@ -82,6 +86,58 @@ final class SoakAnalysisPgTest {
 
             assertThat(fleet.runs(2)).isEqualTo("good");
             assertThat(reasons(fleet)).containsExactly(Stage.Reason.FAILING);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChangeWithoutTrafficIsHeldUntilDataGoesThroughIt(boolean hasLaterRollout) {
+        try (ReportingFleet fleet =
+                new ReportingFleet(
+                        1,
+                        "waves: [{name: all, percent: 100}]\nhealthWait: 30s",
+                        ReportingFleet.ON,
+                        Rates.IDLE)) {
+            soak(fleet, "2m");
+            fleet.commit("good", ReportingFleet.ON);
+            fleet.plan();
+            fleet.add(2, Map.of("env", "production"));
+            fleet.rollOut("next", Rates.IDLE);
+            if (hasLaterRollout) {
+                fleet.exporter = ", timeout: 9s";
+                fleet.rollOut("next", Rates.IDLE);
+            }
+            run(fleet, 6);
+
+            assertThat(fleet.runs(2)).isEqualTo("good");
+            assertThat(reasons(fleet)).containsOnly(Stage.Reason.IDLE);
+            assertThat(
+                            new PendingPromotionEvents(
+                                            new KeyValueStorePg(
+                                                    fleet.database.database(),
+                                                    fleet.database.clock()),
+                                            fleet.database.clock())
+                                    .list())
+                    .singleElement()
+                    .extracting(each -> each.event().text())
+                    .asString()
+                    .contains(
+                            "or skip the wait", "1 part unproven in fleet f", "otlp_http/gateway");
+
+            fleet.ownRates.put(1, Rates.HEALTHY);
+            run(fleet, 6);
+
+            assertThat(fleet.runs(2)).isEqualTo("next");
+            assertThat(
+                            Stages.of(
+                                            fleet.database
+                                                    .promotionStore()
+                                                    .find("production")
+                                                    .orElseThrow(),
+                                            "r3")
+                                    .orElseThrow()
+                                    .remarks())
+                    .isEmpty();
         }
     }
 

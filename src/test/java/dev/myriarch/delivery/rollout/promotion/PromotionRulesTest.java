@@ -44,6 +44,7 @@ final class PromotionRulesTest {
         Map<Program, String> versions = Map.of();
         Health health = Health.CLEAN;
         List<Upstream.Regression> unresolved = List.of();
+        List<Upstream.Evidence> evidence = List.of();
 
         void commit(FleetChange own, FleetChange staging) {
             promotion =
@@ -81,7 +82,8 @@ final class PromotionRulesTest {
                             versions,
                             Set.of(),
                             unjudged,
-                            unresolved);
+                            unresolved,
+                            evidence);
             Optional<String> good = promotion.revision();
             return PromotionRules.advance(
                     SoakRules.observe(promotion, Map.of("staging", staging), good, now), good, now);
@@ -126,6 +128,31 @@ final class PromotionRulesTest {
         run.health = Health.CLEAN;
         assertThat(run.minutes(SOAK + 3)).isZero();
         assertThat(run.minutes(1)).isEqualTo(1);
+    }
+
+    @Test
+    void aChangeWithoutAnyDataIsHeldUntilItsFirstDataIsJudged() {
+        run.unjudged = Duration.ofMinutes(3);
+        run.shared("x", 0, 1);
+        run.evidence = evidence(true, "logs", "traces");
+        run.minutes(2);
+        assertThat(run.stage(1).state()).isEqualTo(Stage.State.SOAKING);
+        assertThat(run.minutes(60)).isZero();
+        assertThat(run.stage(1).state()).isEqualTo(Stage.State.HELD);
+        assertThat(run.stage(1).waits().getFirst().reason().text()).isEqualTo("no_evidence");
+
+        run.evidence = evidence(false, "traces");
+        assertThat(run.minutes(1)).isZero();
+        // A new leader knows only what the rollout has stored.
+        run.evidence = evidence(true, "logs", "traces");
+        assertThat(run.minutes(2)).isEqualTo(1);
+        assertThat(run.stage(1).message(FleetScope.EVERYTHING))
+                .isEqualTo("promoted; 1 part unproven in fleet staging: traces");
+    }
+
+    private static List<Upstream.Evidence> evidence(boolean isIdle, String... unproven) {
+        return List.of(
+                new Upstream.Evidence(Optional.empty(), "1", new Proof(isIdle, List.of(unproven))));
     }
 
     @Test

@@ -2,10 +2,12 @@ package dev.myriarch.delivery.rollout.simulation;
 
 import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.PromotionReconciler;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
+import dev.myriarch.delivery.rollout.promotion.Proof;
 import dev.myriarch.delivery.rollout.promotion.SoakWatches;
 import dev.myriarch.delivery.rollout.promotion.UpstreamObserver;
 import dev.myriarch.fleet.assignment.AssignmentChange;
@@ -38,6 +40,9 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
 
     /** Every shared commit has a new timeout, so that names the change. */
     private final Map<Integer, Instant> completedAt = new HashMap<>(Map.of(1, Instant.MIN));
+
+    /** When the leader first recorded a later revision with another timeout as good. */
+    private final Map<Integer, Instant> replacedAt = new HashMap<>();
 
     private final Set<Integer> promoted = new HashSet<>(Set.of(1));
     private final Map<String, Promotion> rows = new TreeMap<>();
@@ -104,10 +109,14 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
         String team = Git.TEAMS.getFirst();
         fleet.good()
                 .filter(_ -> FleetSpec.teamOf(fleet.fleet()).equals(team))
-                .ifPresent(good ->
-                        completedAt.putIfAbsent(
-                                world.git().find(good.revision()).spec(team).timeout(),
-                                world.now()));
+                .map(good -> world.git().find(good.revision()).spec(team).timeout())
+                .ifPresent(timeout -> {
+                    replacedAt.remove(timeout);
+                    completedAt.putIfAbsent(timeout, world.now());
+                    completedAt.keySet().stream()
+                            .filter(earlier -> earlier < timeout)
+                            .forEach(earlier -> replacedAt.putIfAbsent(earlier, world.now()));
+                });
     }
 
     /** Rollouts bring only what is assigned. */
@@ -132,6 +141,15 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
                                             .compareTo(world.now().minus(SOAK))
                                     <= 0,
                             "%s gets timeout %d before it has soaked",
+                            row.hostName(),
+                            timeout);
+                    unless(
+                            promoted.contains(timeout)
+                                    || !completedAt
+                                            .getOrDefault(timeout, world.now())
+                                            .plus(SOAK)
+                                            .isAfter(replacedAt.getOrDefault(timeout, Instant.MAX)),
+                            "%s gets timeout %d, which was replaced during its soak",
                             row.hostName(),
                             timeout);
                     promoted.add(timeout);
@@ -220,6 +238,11 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
     @Override
     public Optional<Instant> judgedUntil(RolloutId rollout) {
         return Optional.empty();
+    }
+
+    @Override
+    public Proof proof(Rollout rollout) {
+        return Proof.WITHOUT_DOUBT;
     }
 
     /** These runs have no self-telemetry. */

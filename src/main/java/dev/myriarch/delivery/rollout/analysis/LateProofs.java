@@ -1,0 +1,83 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.platform.domain.AgentId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What agents show of a change after its rollout has completed with unproven parts. It counts for a
+ * soak, and leaves the rollout's verdict as it is. Confined to one round.
+ */
+final class LateProofs {
+    private static final int MAX_REPLACED = 200;
+
+    private final RoundInput input;
+    private final AnalysisSource source;
+    private final DistinctChanges changes;
+    private final Set<String> proven;
+
+    LateProofs(RoundInput input, AnalysisSource source, DistinctChanges changes) {
+        this.input = input;
+        this.source = source;
+        this.changes = changes;
+        proven = new HashSet<>(input.previous().proven());
+    }
+
+    void add(String change, Judgement judgement) {
+        judgement.shown().forEach(part -> proven.add(Provers.key(change, part)));
+    }
+
+    /** See {@link RoundResult#shown}. */
+    Map<String, Boolean> result(List<AnalyzedTarget> targets) {
+        if (input.previous().doubts().isEmpty()) {
+            return Map.of();
+        }
+        List<AnalyzedTarget> succeeded =
+                targets.stream().filter(each -> each.status() == TargetStatus.SUCCEEDED).toList();
+        addReplaced(
+                succeeded.stream()
+                        .filter(each -> each.presence().isReplaced())
+                        .limit(MAX_REPLACED)
+                        .toList());
+        Set<String> lacking = new HashSet<>();
+        Set<String> shown = new HashSet<>();
+        for (AnalyzedTarget target : succeeded) {
+            DistinctChanges.Distinct change = changes.of(target.configs());
+            for (Part part : change.scope().parts()) {
+                boolean isProven = proven.contains(Provers.key(change.key(), part.name()));
+                (isProven ? shown : lacking).add(part.name());
+            }
+        }
+        Map<String, Boolean> result = new HashMap<>();
+        shown.forEach(part -> result.put(part, !lacking.contains(part)));
+        return result;
+    }
+
+    /** A later rollout judges these agents, but only for the parts that it changes itself. */
+    private void addReplaced(List<AnalyzedTarget> targets) {
+        if (targets.isEmpty()) {
+            return;
+        }
+        Map<AgentId, AgentFlow> flows =
+                source.flows(source.members(targets.stream().map(AnalyzedTarget::agent).toList()));
+        for (AnalyzedTarget target : targets) {
+            DistinctChanges.Distinct change = changes.of(target.configs());
+            Optional<AgentFlow> flow =
+                    Optional.ofNullable(flows.get(target.agent()))
+                            .filter(each -> each.dropping().isEmpty());
+            AgentSeries after =
+                    Observation.of(target, change.scope(), Optional.empty(), flow, List.of())
+                            .after();
+            change.scope().parts().stream()
+                    .filter(part -> change.scope().isShown(part, after))
+                    .forEach(part -> proven.add(Provers.key(change.key(), part.name())));
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package dev.myriarch.delivery.rollout.promotion;
+
+import java.util.List;
+
+/**
+ * What the data flow analysis of an upstream fleet has not shown of a change.
+ *
+ * @param isIdle no agent has shown that data goes through any part of it
+ * @param unproven the parts with their reasons, for users who may see that fleet
+ */
+public record Proof(boolean isIdle, List<String> unproven) {
+    /** Also of a change that is not analyzed. */
+    public static final Proof WITHOUT_DOUBT = new Proof(false, List.of());
+
+    public Proof {
+        unproven = List.copyOf(unproven);
+    }
+
+    /** Evidence is not lost when traffic ends, or with the memory of a leader. */
+    Proof improvedBy(Proof later) {
+        return new Proof(
+                isIdle && later.isIdle,
+                unproven.stream().filter(later.unproven::contains).toList());
+    }
+}
