@@ -19,7 +19,7 @@ public record FleetSource(
         Snapshot revision, Fleet fleet, Function<Agent, InventoryFacts> inventory) {
     /** With the inventory of that revision. */
     public FleetSource(Snapshot revision, Fleet fleet) {
-        this(revision, fleet, agent -> revision.inventory(AgentFacts.reported(agent)));
+        this(revision, fleet, agent -> revision.inventory(AgentFacts.reported(agent), fleet));
     }
 
     RenderRequest.AgentContext context(Agent agent, Optional<ComponentSet> components) {

@@ -318,6 +318,11 @@ public final class Snapshot {
 
     /** The positions in {@link #entries} of those that match an agent, ascending. */
     List<Integer> matchingEntries(Map<String, String> view) {
+        return ofOwnFleet(view, withinLimits(view));
+    }
+
+    /** The matching entries, except those whose boundary does not have the agent. */
+    private List<Integer> withinLimits(Map<String, String> view) {
         List<Integer> matching = entryIndex.matching(view);
         if (limits.isEmpty()) {
             return matching;
@@ -329,29 +334,31 @@ public final class Snapshot {
                         matching.stream()
                                 .filter(position -> entries.get(position).limit().isEmpty())
                                 .toList());
-        return ofOwnFleet(
-                view,
-                matching.stream()
-                        .filter(position ->
-                                entries.get(position)
-                                        .limit()
-                                        .map(limit -> limit.matches(trusted))
-                                        .orElse(true))
-                        .toList());
+        return matching.stream()
+                .filter(position ->
+                        entries.get(position)
+                                .limit()
+                                .map(limit -> limit.matches(trusted))
+                                .orElse(true))
+                .toList();
     }
 
-    /** Without the limited entries whose directory does not have the agent's fleet. */
+    /** Without the limited entries whose directory does not have the fleet. */
+    private List<Integer> allowedIn(Fleet fleet, List<Integer> positions) {
+        return positions.stream()
+                .filter(position -> directories(fleet).containsAll(entryDirectories.get(position)))
+                .toList();
+    }
+
+    /** As {@link #allowedIn} the fleet that matches the agent. */
     private List<Integer> ofOwnFleet(Map<String, String> view, List<Integer> positions) {
-        if (positions.stream().allMatch(position -> entryDirectories.get(position).isEmpty())
+        if (limits.isEmpty()
+                || positions.stream().allMatch(position -> entryDirectories.get(position).isEmpty())
                 || !(match(withLabels(view, positions))
                         instanceof FleetMatcher.Match.Member(Fleet fleet))) {
             return positions;
         }
-        List<Integer> kept =
-                positions.stream()
-                        .filter(position ->
-                                directories(fleet).containsAll(entryDirectories.get(position)))
-                        .toList();
+        List<Integer> kept = allowedIn(fleet, positions);
         // Without their labels, the agent may have another fleet.
         return kept.size() == positions.size() ? kept : ofOwnFleet(view, kept);
     }
@@ -416,9 +423,28 @@ public final class Snapshot {
      * @param view its attribute view without the inventory; entries do not see each other's labels
      */
     public InventoryFacts inventory(Map<String, String> view) {
+        return facts(matchingEntries(view));
+    }
+
+    /**
+     * The same for an agent of this fleet, which a later revision may have moved there. Boundaries
+     * then limit the entries by that fleet, not by the one that this revision gives the agent.
+     */
+    public InventoryFacts inventory(Map<String, String> view, Fleet fleet) {
+        List<Integer> allowed = withinLimits(view);
+        List<Integer> own = ofOwnFleet(view, allowed);
+        boolean isMember =
+                limits.isEmpty()
+                        || (match(withLabels(view, own))
+                                        instanceof FleetMatcher.Match.Member(Fleet member)
+                                && member.name().equals(fleet.name()));
+        return facts(isMember ? own : allowedIn(fleet, allowed));
+    }
+
+    private InventoryFacts facts(List<Integer> positions) {
         Map<String, String> labels = new LinkedHashMap<>();
         Map<String, ParameterValue> parameters = new HashMap<>();
-        for (int position : matchingEntries(view)) {
+        for (int position : positions) {
             labels.putAll(entries.get(position).labels());
             parameters.putAll(entries.get(position).parameters());
         }
