@@ -5515,7 +5515,7 @@ components:
           items: {type: string}
     EarlierRevision:
       type: object
-      description: A revision that the fleet ran. Callers who see only some fleets get no authors and messages
+      description: A revision that the fleet ran. Callers who see only some fleets get only the subject and author of commits that change them
       required: [commit, replacedBy, replacedAt]
       properties:
         commit: {$ref: "#/components/schemas/GitOpsCommit"}
@@ -6762,7 +6762,7 @@ components:
       type: object
       description: |
         The latest commit, up to the rollout's revision, that changed the fleet; only for rollouts that
-        Git started. Subject and author are empty for a directory, and for callers who cannot see all fleets
+        Git started. Subject and author are empty for a directory, and for a limited caller whose fleets it does not change
       required: [sha, subject, author]
       properties:
         sha: {type: string, description: Commit hash}

@@ -33,7 +33,7 @@ final class RevertWiring {
             RolloutRunner runner,
             SecretRedactor redactor,
             ReadOnlySwitch readOnly,
-            String gitPath) {
+            GitopsCapability gitops) {
         this.revisions = core.repository().revisions();
         FleetContext context =
                 new FleetContext(
@@ -52,7 +52,8 @@ final class RevertWiring {
                         core.stores().repository().rendered(),
                         redactor,
                         new PrincipalNamesPg(core.database())::find,
-                        gitPath);
+                        (commit, scope) -> gitops.commits(scope).shown(commit),
+                        gitops.path());
         this.handlers =
                 new FleetActionHandlers(
                         core.repository().snapshot(),

@@ -233,7 +233,7 @@ public final class RolloutCapability implements Capability {
                         lookup,
                         runner::act,
                         new PrincipalNamesPg(core.database())::find);
-        this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops.path());
+        this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops);
         this.promotions = new PromotionWiring(core, rounds);
         this.commits =
                 new CommitHandlers(

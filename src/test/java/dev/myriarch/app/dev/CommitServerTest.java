@@ -167,13 +167,19 @@ final class CommitServerTest {
                     .isEqualTo("an operator resumes, retries or aborts");
 
             fleet.edit("blueprints/base.yaml", "check_interval: 1s", "check_interval: 2s");
-            String sha = fleet.commit("Check memory less often");
+            String sha = fleet.commit("Check memory less often\n\nAlso on Windows.");
             fleet.awaitApprovals(2);
             assertThat(myrctl(fleet, "describe commit " + sha).out())
                     .contains(
                             "windows-hosts: it waits for the fleet's restart, which is paused",
                             restart.substring(restart.length() - 8))
                     .doesNotContain("linux-hosts: ");
+            ApiClient linux = withToken(fleet, "{\"sees\":[\"linux-hosts\"]}");
+            assertThat(
+                            ApiClient.text(
+                                    linux.get("/fleets/linux-hosts/revert-plan"),
+                                    "revisions.0.replacedBy.message"))
+                    .isEqualTo("Check memory less often");
 
             api.answer("/fleets/linux-hosts/actions/revert", reason);
             fleet.edit(

@@ -21,18 +21,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
  * Pins and revert plans as the API shows them. Thread-safe.
  *
  * @param names of principals by their references, without those that are gone
+ * @param visible returns a commit without what a caller may not see
  * @param gitPath {@code gitops.path}; empty for the root
  */
 public record RevertBodies(
         RenderedConfigs rendered,
         SecretRedactor redactor,
         Function<Set<String>, Map<String, String>> names,
+        BiFunction<Commit, FleetScope, Commit> visible,
         String gitPath) {
 
     public FleetPinDto pin(Pin pin) {
@@ -63,9 +66,6 @@ public record RevertBodies(
         return range.isEmpty() ? Optional.empty() : Optional.of("git revert --no-edit " + commits);
     }
 
-    /**
-     * @param scope commit messages may name other fleets, so only a caller who sees all gets them
-     */
     RevertPlanDto plan(RevertPlan plan, FleetScope scope, List<String> warnings) {
         RevertDiff diff = plan.diff();
         return new RevertPlanDto(
@@ -93,8 +93,8 @@ public record RevertBodies(
                 warnings);
     }
 
-    private static GitOpsCommitDto commit(Commit commit, FleetScope scope) {
-        Commit shown = scope.seesAll() ? commit : commit.withoutWords();
+    private GitOpsCommitDto commit(Commit commit, FleetScope scope) {
+        Commit shown = visible.apply(commit, scope);
         return new GitOpsCommitDto(shown.sha(), shown.author(), shown.message(), shown.time());
     }
 
