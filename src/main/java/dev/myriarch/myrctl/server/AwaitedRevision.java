@@ -35,6 +35,39 @@ record AwaitedRevision(RestClient server, String prefix) {
         }
     }
 
+    /**
+     * Why the server has not applied the commit, if it has rejected it or holds it back.
+     *
+     * @param status the API's {@code GitOpsStatus}
+     */
+    Optional<String> rejection(Value status) {
+        boolean isRejected =
+                ResponseFields.text(status, "state").equals("error")
+                        && isIn(ResponseFields.text(status, "latestCommit.sha"))
+                        && !isIn(ResponseFields.text(status, "appliedCommit.sha"));
+        return isRejected
+                ? Optional.of("revision %s is not applied: %s".formatted(prefix, reason(status)))
+                : Optional.empty();
+    }
+
+    /** Why the repository cannot be read, or else the first error of its latest revision. */
+    private static String reason(Value status) {
+        String message = ResponseFields.text(status, "message");
+        List<Value> errors =
+                ResponseFields.list(status, "issues").stream()
+                        .filter(issue -> ResponseFields.text(issue, "severity").equals("error"))
+                        .toList();
+        if (!message.isEmpty() || errors.isEmpty()) {
+            return message;
+        }
+        Value first = errors.getFirst();
+        String file = ResponseFields.text(first, "file");
+        long line = ResponseFields.number(first, "line");
+        return (file.isEmpty() ? "" : file + (line > 0 ? ":" + line : "") + ": ")
+                + ResponseFields.text(first, "message")
+                + (errors.size() > 1 ? " (first of %d errors)".formatted(errors.size()) : "");
+    }
+
     /** Where the delivery of the commit to a fleet stands. */
     sealed interface Delivery {
         /**
@@ -64,10 +97,23 @@ record AwaitedRevision(RestClient server, String prefix) {
             // A program's rollout may have been created between the two requests.
             rollout = rollout(fleet, awaited);
         }
-        return rollout.<Delivery>map(Delivery.Found::new)
-                .orElseGet(() ->
-                        new Delivery.Missing(
-                                "%s has no rollout of revision %s".formatted(fleet, prefix)));
+        if (rollout.isPresent()) {
+            return new Delivery.Found(rollout.get());
+        }
+        return new Delivery.Missing(
+                rejection().orElse("%s has no rollout of revision %s".formatted(fleet, prefix)));
+    }
+
+    private Optional<String> rejection() {
+        try {
+            return rejection(server.get(Operation.GET_GIT_OPS_STATUS, Map.of(), List.of()));
+        } catch (RemoteException e) {
+            if (e.kind() != RemoteException.Kind.REFUSED) {
+                throw e;
+            }
+            // It only explains the wait, so a caller who may not read the status waits anyway.
+            return Optional.empty();
+        }
     }
 
     /**

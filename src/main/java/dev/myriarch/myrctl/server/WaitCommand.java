@@ -150,33 +150,7 @@ public final class WaitCommand {
         if (awaited.isIn(ResponseFields.text(status, "appliedCommit.sha"))) {
             return Optional.of(new End(true, "revision %s is applied".formatted(wanted)));
         }
-        boolean isRefused =
-                ResponseFields.text(status, "state").equals("error")
-                        && awaited.isIn(ResponseFields.text(status, "latestCommit.sha"));
-        return isRefused
-                ? Optional.of(
-                        new End(
-                                false,
-                                "revision %s is not applied: %s".formatted(wanted, reason(status))))
-                : Optional.empty();
-    }
-
-    /** Why the repository cannot be read, or else the first error of its latest revision. */
-    private static String reason(Value status) {
-        String message = ResponseFields.text(status, "message");
-        List<Value> errors =
-                ResponseFields.list(status, "issues").stream()
-                        .filter(issue -> ResponseFields.text(issue, "severity").equals("error"))
-                        .toList();
-        if (!message.isEmpty() || errors.isEmpty()) {
-            return message;
-        }
-        Value first = errors.getFirst();
-        String file = ResponseFields.text(first, "file");
-        long line = ResponseFields.number(first, "line");
-        return (file.isEmpty() ? "" : file + (line > 0 ? ":" + line : "") + ": ")
-                + ResponseFields.text(first, "message")
-                + (errors.size() > 1 ? " (first of %d errors)".formatted(errors.size()) : "");
+        return awaited.rejection(status).map(text -> new End(false, text));
     }
 
     private int report(End end) {

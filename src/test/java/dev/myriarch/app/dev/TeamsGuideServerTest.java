@@ -186,6 +186,11 @@ final class TeamsGuideServerTest {
                 .contains("another fleet takes 3 of 3 agents from " + WEB);
         softly.assertThat(run("myrctl wait gitops --for " + head))
                 .contains("is not applied: ", "until an operator of " + WEB + " approves it");
+        softly.assertThat(
+                        run(
+                                "myrctl wait rollout %s --for completed --timeout 1s --revision %s"
+                                        .formatted(WEB, head)))
+                .contains("is not applied: ", "until an operator of " + WEB + " approves it");
         softly.assertAll();
     }
 
