@@ -1,5 +1,7 @@
 package dev.myriarch.fleet.gitops.model;
 
+import dev.myriarch.fleet.blueprint.ParameterValue;
+import dev.myriarch.lib.base.Value;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -47,12 +50,10 @@ public final class PromotionOrder {
         if (fleets.stream().allMatch(fleet -> fleet.updates().after().isEmpty())) {
             return List.of();
         }
-        Set<String> impact = RevisionImpact.between(before, next);
         Predicate<String> isAffected =
                 name ->
                         changed.contains(name)
-                                || (isEmpty.test(name)
-                                        && impact.contains(ObjectMeta.key(ObjectKind.FLEET, name)));
+                                || (isEmpty.test(name) && isRedeclared(name, before, next));
         Map<String, List<String>> waits = new HashMap<>();
         for (Fleet fleet : fleets) {
             waits.put(fleet.name(), fleet.upstreams().stream().filter(isAffected).toList());
@@ -73,6 +74,51 @@ public final class PromotionOrder {
                 })
                 .sorted(Comparator.comparingInt(Step::stage))
                 .toList();
+    }
+
+    private static boolean isRedeclared(String name, Snapshot before, Snapshot next) {
+        Function<Snapshot, Optional<List<Object>>> declared =
+                snapshot ->
+                        snapshot.fleet(name)
+                                .map(fleet ->
+                                        List.of(
+                                                declarations(snapshot, fleet),
+                                                fleet.collector(),
+                                                fleet.host()));
+        return !declared.apply(before).equals(declared.apply(next));
+    }
+
+    /**
+     * What configures every agent of a fleet, by setting. It decides whether a commit changes a
+     * fleet without agents. Of the inventory, it has the entries that match an agent with only the
+     * selector's {@code matchAttributes}.
+     */
+    public static Map<String, Value> declarations(Snapshot snapshot, Fleet fleet) {
+        Set<String> layers = new HashSet<>();
+        snapshot.blueprints()
+                .chain(fleet.blueprint())
+                .ifPresent(chain -> chain.layers().forEach(layer -> layers.add(layer.name())));
+        Map<String, Value> values = new HashMap<>();
+        snapshot.objects().stream()
+                .filter(object ->
+                        object instanceof BlueprintObject && layers.contains(object.name()))
+                .forEach(object ->
+                        values.put(object.meta().key(), Value.of(object.meta().contentHash())));
+        Snapshot.InventoryFacts inventory =
+                snapshot.inventory(fleet.match().selector().matchAttributes(), fleet);
+        Map<String, ParameterValue> parameters = new HashMap<>(fleet.parameters());
+        parameters.putAll(inventory.parameters());
+        parameters.forEach((name, value) -> values.put("parameter " + name, value.value()));
+        fleet.meta()
+                .labels()
+                .forEach((name, value) -> values.put("label " + name, Value.of(value)));
+        inventory
+                .labels()
+                .forEach((name, value) -> values.put("agent label " + name, Value.of(value)));
+        fleet.selfTelemetry()
+                .ifPresent(settings ->
+                        values.put("selfTelemetry", Value.of(settings.interval().toString())));
+        return values;
     }
 
     /**

@@ -28,6 +28,26 @@ final class PromotionOrderTest {
     }
 
     @Test
+    void inventoryAffectsAFleetWithoutAgentsOnlyIfItMatchesAllOfThem() {
+        assertThat(upstreamsAfterEntry("selector: {matchAttributes: {env: staging}}"))
+                .containsExactly("staging");
+        assertThat(upstreamsAfterEntry("match: {host.name: production-1}")).isEmpty();
+    }
+
+    private static List<String> upstreamsAfterEntry(String agents) {
+        Snapshot next =
+                repository("1s")
+                        .object(
+                                "Inventory",
+                                "hosts",
+                                "entries: [{%s, labels: {tier: a}}]".formatted(agents))
+                        .snapshot();
+        return PromotionOrder.of(snapshot("1s"), next, Set.of("production"), "staging"::equals)
+                .getLast()
+                .after();
+    }
+
+    @Test
     void thereIsNoOrderUnlessAChangedFleetDeclaresOne() {
         assertThat(order(Set.of("dev"), Set.of())).isEmpty();
     }
@@ -51,6 +71,10 @@ final class PromotionOrderTest {
     }
 
     private static Snapshot snapshot(String timeout) {
+        return repository(timeout).snapshot();
+    }
+
+    private static TestRepository repository(String timeout) {
         String fleet = "blueprint: base\nselector: {matchAttributes: {env: %s}}\n";
         String after = fleet + "rollout: {after: {fleets: [%s]}}";
         return TestRepository.empty()
@@ -65,7 +89,6 @@ final class PromotionOrderTest {
                                 .formatted(timeout))
                 .object("Fleet", "dev", fleet.formatted("dev"))
                 .object("Fleet", "staging", after.formatted("staging", "dev"))
-                .object("Fleet", "production", after.formatted("production", "staging"))
-                .snapshot();
+                .object("Fleet", "production", after.formatted("production", "staging"));
     }
 }
