@@ -41,6 +41,15 @@ public final class HandshakeQueue {
     /** Capacity and slots return without an event, so what lacked them is tried again. */
     private static final Duration RETRY = Duration.ofMillis(10);
 
+    /**
+     * A retry that is this late shows that threads queue for the CPU. The scheduler has no
+     * priorities, so every further new agent would delay each step of a user's request.
+     */
+    static final Duration MAX_LAG = Duration.ofMillis(20);
+
+    /** New agents that start between two retries while the CPU keeps up; otherwise one does. */
+    static final int STARTS_PER_PERMIT = 4;
+
     /** What a connection waits for. */
     public enum Kind {
         /** The CPU only. */
@@ -66,6 +75,8 @@ public final class HandshakeQueue {
 
     private final Map<String, Integer> startedByClient = new HashMap<>();
     private @Nullable AdmissionCapacity capacity;
+    private final int maxStarts;
+    private int startsLeft;
     private int free;
     private boolean priorityIsNext = true;
     private boolean retryIsScheduled;
@@ -84,6 +95,8 @@ public final class HandshakeQueue {
      */
     HandshakeQueue(int permits, LongSupplier nanoTime, Executor retries) {
         this.free = permits;
+        this.maxStarts = STARTS_PER_PERMIT * permits;
+        this.startsLeft = maxStarts;
         this.nanoTime = nanoTime;
         this.retries = retries;
     }
@@ -194,12 +207,14 @@ public final class HandshakeQueue {
         boolean lacksRoom = !priority.paused.isEmpty() || !newAgents.paused.isEmpty();
         if (!retryIsScheduled && (lacksRoom || !newAgents.ready.isEmpty())) {
             retryIsScheduled = true;
-            retries.execute(this::retry);
+            long due = nanoTime.getAsLong() + RETRY.toNanos();
+            retries.execute(() -> retry(due));
         }
     }
 
-    private synchronized void retry() {
+    private synchronized void retry(long due) {
         retryIsScheduled = false;
+        startsLeft = nanoTime.getAsLong() - due > MAX_LAG.toNanos() ? 1 : maxStarts;
         for (Line line : new Line[] {priority, newAgents}) {
             line.ready.putAll(line.paused);
             line.paused.clear();
@@ -222,6 +237,7 @@ public final class HandshakeQueue {
             forget(started.getFirst());
         }
         return !newAgents.ready.isEmpty()
+                && startsLeft > 0
                 && started.size() < MAX_STARTED
                 && (capacity == null || started.size() < capacity.total())
                 && startNext(newAgents);
@@ -263,6 +279,7 @@ public final class HandshakeQueue {
         }
         priorityIsNext = turn.kind == Kind.NEW_AGENT;
         if (turn.kind == Kind.NEW_AGENT) {
+            startsLeft--;
             turn.startedAt = nanoTime.getAsLong();
             started.add(turn);
             startedByClient.merge(turn.client.key(), 1, Integer::sum);

@@ -72,8 +72,14 @@ final class HandshakeQueueTest implements AdmissionCapacity {
         compute();
     }
 
-    /** Runs the retry that is due, and each first step that gets the permit. */
     private void compute() {
+        for (int before = -1; before < started.size(); computeUntilNextRetry()) {
+            before = started.size();
+        }
+    }
+
+    /** Runs the retry that is due, and each first step that gets the permit. */
+    private void computeUntilNextRetry() {
         List<Runnable> due = List.copyOf(retries);
         retries.clear();
         due.forEach(Runnable::run);
@@ -130,6 +136,20 @@ final class HandshakeQueueTest implements AdmissionCapacity {
         capacity = 2;
         compute();
         assertThat(started).containsExactly(user, agents.get(4), agents.get(3));
+    }
+
+    @Test
+    void newAgentsStartOneByOneWhileThreadsQueueForTheCpu() {
+        join(20, "balancer", NEW_AGENT);
+        join(10, "balancer", PRIORITY);
+        queue.release();
+
+        now += 2 * HandshakeQueue.MAX_LAG.toNanos();
+        computeUntilNextRetry();
+        assertThat(started).hasSize(10 + 1);
+
+        computeUntilNextRetry();
+        assertThat(started).hasSize(10 + 1 + HandshakeQueue.STARTS_PER_PERMIT);
     }
 
     @Test
