@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.opamp;
 
 import dev.myriarch.delivery.opamp.spi.OpampSettings;
-import dev.myriarch.delivery.opamp.throttle.Backpressure;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
 import dev.myriarch.lib.base.FailureLimiter;
 import dev.myriarch.lib.base.TokenBucket;
@@ -62,7 +62,7 @@ final class Admission implements AdmissionCapacity {
     private final TokenBucket replica;
     private final TokenBucket whileBehind;
     private final RetryAfterScheduler retryAfterScheduler;
-    private final Backpressure backpressure;
+    private final MessageConcurrencyLimiter messageLimiter;
     private final AtomicInteger connections = new AtomicInteger();
     private final Map<UUID, Integer> perToken = new ConcurrentHashMap<>();
     private final SilentConnections silent;
@@ -72,9 +72,9 @@ final class Admission implements AdmissionCapacity {
     Admission(
             OpampSettings.Limits limits,
             AgentCredentials credentials,
-            Backpressure backpressure,
+            MessageConcurrencyLimiter messageLimiter,
             InstantSource clock) {
-        this.backpressure = backpressure;
+        this.messageLimiter = messageLimiter;
         this.silent = new SilentConnections(2L * limits.connectRate());
         this.retryAfterScheduler = new RetryAfterScheduler(AFTER_RATE, limits);
         double slowRate = SLOWLY * limits.connectRate();
@@ -128,7 +128,7 @@ final class Admission implements AdmissionCapacity {
 
     /** When the replica last delayed an authenticated agent: its connection, or its reports. */
     Instant lastDelay() {
-        return backpressure.delaysReports() ? clock.instant() : lastDelay;
+        return messageLimiter.delaysReports() ? clock.instant() : lastDelay;
     }
 
     /**
@@ -145,7 +145,7 @@ final class Admission implements AdmissionCapacity {
     @Override
     public int total() {
         Instant now = clock.instant();
-        int headroom = silent.areTooMany(now) ? 0 : backpressure.headroom();
+        int headroom = silent.areTooMany(now) ? 0 : messageLimiter.headroom();
         lock.lock();
         try {
             return Math.min(replica.available(now), Math.max(headroom, whileBehind.available(now)));
@@ -262,7 +262,7 @@ final class Admission implements AdmissionCapacity {
     }
 
     private boolean isBehind(Optional<UUID> token, Instant now) {
-        return backpressure.isOverloaded() || silent.areTooManyFor(token, now);
+        return messageLimiter.isOverloaded() || silent.areTooManyFor(token, now);
     }
 
     /** The listener looked at it when the connection began, and polls share one for a long time. */

@@ -76,7 +76,7 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
         this.memory = memory;
         this.metrics = metrics;
         this.conversation = conversation.apply(new Handle());
-        this.beat = this.conversation.backpressure().batchWindow().new Member();
+        this.beat = this.conversation.batchWindow().new Member();
         this.onOpened = onOpened;
         this.onMessage = onMessage;
         this.onClosed = onClosed;
@@ -132,7 +132,7 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
         while (!open.isEmpty()) {
             int bytes = open.stream().mapToInt(message -> message.length).sum();
             Runnable reply =
-                    conversation.backpressure().work(bytes, () -> replyInTurn(open, bytes));
+                    conversation.messageLimiter().run(bytes, () -> replyInTurn(open, bytes));
             // Sending may wait for the agent, and others wait for their turn.
             reply.run();
         }

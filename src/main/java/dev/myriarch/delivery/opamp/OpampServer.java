@@ -78,14 +78,14 @@ public final class OpampServer implements AutoCloseable {
                 new Admission(
                         limits,
                         new AgentCredentials(ports.authenticator(), settings.certificateRequired()),
-                        manager.backpressure(),
+                        manager.messageLimiter(),
                         ports.clock());
         metrics.gauges(
                 admission::connections,
                 () -> sessions.polling().size(),
                 sessions::size,
                 manager.pushes()::waiting,
-                manager.backpressure()::waiting);
+                manager.messageLimiter()::waiting);
         this.mapper = new MessageMapper(ports.redactor(), limits.maxEffectiveConfigBytes());
         this.endpoint =
                 new OpampEndpoint(
@@ -347,8 +347,8 @@ public final class OpampServer implements AutoCloseable {
                 CredentialWatch.Poll poll, AgentToServer wire, boolean isHeartbeat) {
             return isHeartbeat
                     ? answer(poll, wire)
-                    : manager.backpressure()
-                            .work(wire.getSerializedSize(), () -> answer(poll, wire));
+                    : manager.messageLimiter()
+                            .run(wire.getSerializedSize(), () -> answer(poll, wire));
         }
 
         @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.opamp.Admission.Verdict;
 import dev.myriarch.delivery.opamp.decision.DecisionFixtures;
 import dev.myriarch.delivery.opamp.spi.OpampSettings;
-import dev.myriarch.delivery.opamp.throttle.Backpressure;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.platform.auth.token.AgentCredentials;
@@ -35,7 +35,7 @@ class AdmissionTest {
     private final SettableClock clock = new SettableClock(DecisionFixtures.NOW);
     private AgentAuthentication answer = ACCEPTED;
     private int authentications;
-    private final Backpressure backpressure = new Backpressure();
+    private final MessageConcurrencyLimiter messageLimiter = new MessageConcurrencyLimiter();
 
     private static InetAddress address(String text) {
         try {
@@ -54,7 +54,7 @@ class AdmissionTest {
                             return answer;
                         }),
                         false),
-                backpressure,
+                messageLimiter,
                 clock);
     }
 
@@ -141,8 +141,8 @@ class AdmissionTest {
     @Test
     void aReplicaThatIsBehindLetsNewcomersInSlowly() {
         Admission admission = admission(100, 50, 100, 0);
-        IntStream.rangeClosed(0, Backpressure.OVERLOAD_THRESHOLD)
-                .forEach(_ -> backpressure.begin(0));
+        IntStream.rangeClosed(0, MessageConcurrencyLimiter.OVERLOAD_THRESHOLD)
+                .forEach(_ -> messageLimiter.begin(0));
 
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
         assertThat(ask(admission)).isEqualTo(refused(429, 5, "busy"));
@@ -150,7 +150,7 @@ class AdmissionTest {
                 .isInstanceOf(Verdict.Admitted.class);
         clock.advance(Duration.ofSeconds(1));
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
-        backpressure.end(0);
+        messageLimiter.end(0);
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
     }
 
@@ -169,10 +169,10 @@ class AdmissionTest {
     @Test
     void theCapacityShrinksBeforeAgentsAreRejectedAsBusy() {
         Admission admission = admission(1_000, 200, 1_000, 0);
-        IntStream.range(0, 350).forEach(_ -> backpressure.begin(0));
+        IntStream.range(0, 350).forEach(_ -> messageLimiter.begin(0));
         assertThat(admission.total()).isEqualTo(50);
 
-        IntStream.range(0, 200).forEach(_ -> backpressure.begin(0));
+        IntStream.range(0, 200).forEach(_ -> messageLimiter.begin(0));
         for (int left = 4; left > 0; left--) {
             assertThat(admission.total()).isEqualTo(left);
             assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);

@@ -186,7 +186,7 @@ class BurstPgTest {
     /** Empty when the load, which is counted per second, expired during the measurement. */
     private Optional<Duration> delayUnderLoad() {
         byte[] report = FastPathHarness.framed(health(Replay.SUPERVISOR, 1));
-        ReportBatchWindow batchWindow = together.harness.manager.backpressure().batchWindow();
+        ReportBatchWindow batchWindow = together.harness.manager.batchWindow();
         try (ExecutorService others = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int other = 0; other < 2 * BurstDetector.THRESHOLD; other++) {
                 Future<Boolean> _ = others.submit(() -> batchWindow.new Member().await());

@@ -2,7 +2,7 @@ package dev.myriarch.delivery.opamp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.opamp.throttle.Backpressure;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
@@ -186,7 +186,7 @@ class OverloadServerTest {
                     assertThat(mayFinish.join()).isTrue();
                 };
         List<TestReplica.Socket> sockets = new ArrayList<>();
-        for (int number = 0; number < Backpressure.MAX_CONCURRENT; number++) {
+        for (int number = 0; number < MessageConcurrencyLimiter.MAX_CONCURRENT; number++) {
             sockets.add(replica.connect(TOKEN));
             sockets.getLast().send(newAgent());
         }

@@ -3,7 +3,7 @@ package dev.myriarch.delivery.opamp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.opamp.session.SessionManager;
-import dev.myriarch.delivery.opamp.throttle.Backpressure;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.lib.proto.AgentDescription;
 import dev.myriarch.lib.proto.AgentToServer;
@@ -126,7 +126,7 @@ class WaitingLineServerTest {
 
     /** The first message of each agent keeps its place while its fleet is evaluated. */
     private void takeAllPlaces() {
-        for (int number = 0; number < Backpressure.MAX_CONCURRENT; number++) {
+        for (int number = 0; number < MessageConcurrencyLimiter.MAX_CONCURRENT; number++) {
             TestReplica.Socket socket = replica.connect(CROWD);
             socket.send(described(new AgentId(new UUID(7, number))));
             crowd.add(socket);
@@ -134,7 +134,7 @@ class WaitingLineServerTest {
         Await.until(
                 "all are at work",
                 TestReplica.LIMIT,
-                () -> atWork.size() == Backpressure.MAX_CONCURRENT);
+                () -> atWork.size() == MessageConcurrencyLimiter.MAX_CONCURRENT);
     }
 
     private void awaitLine() {

@@ -2,7 +2,8 @@ package dev.myriarch.delivery.opamp.session;
 
 import com.google.protobuf.ByteString;
 import dev.myriarch.delivery.opamp.decision.HealthPhase;
-import dev.myriarch.delivery.opamp.throttle.Backpressure;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
+import dev.myriarch.delivery.opamp.throttle.ReportBatchWindow;
 import dev.myriarch.delivery.opamp.wire.AgentMessage;
 import dev.myriarch.delivery.opamp.wire.MessageMapper;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
@@ -68,8 +69,12 @@ public final class OpampConversation {
         this.clock = clock;
     }
 
-    public Backpressure backpressure() {
-        return manager.backpressure();
+    public MessageConcurrencyLimiter messageLimiter() {
+        return manager.messageLimiter();
+    }
+
+    public ReportBatchWindow batchWindow() {
+        return manager.batchWindow();
     }
 
     /** How a message is answered. */

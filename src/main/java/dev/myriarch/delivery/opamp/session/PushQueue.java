@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.opamp.session;
 
-import dev.myriarch.delivery.opamp.throttle.Backpressure;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -10,13 +10,13 @@ import java.util.concurrent.Semaphore;
  */
 final class PushQueue {
     private final Semaphore permits;
-    private final Backpressure backpressure;
+    private final MessageConcurrencyLimiter messageLimiter;
 
     /**
      * @param maxConcurrent pushes that may use the database at the same time
      */
-    PushQueue(int maxConcurrent, Backpressure backpressure) {
-        this.backpressure = backpressure;
+    PushQueue(int maxConcurrent, MessageConcurrencyLimiter messageLimiter) {
+        this.messageLimiter = messageLimiter;
         permits = new Semaphore(maxConcurrent, true);
     }
 
@@ -28,7 +28,7 @@ final class PushQueue {
         while (true) {
             permits.acquireUninterruptibly();
             // What is pushed is answered with several reports.
-            backpressure.yieldToReports();
+            messageLimiter.yieldToReports();
             if (session.turn.tryLock()) {
                 return;
             }

@@ -2,7 +2,7 @@ package dev.myriarch.delivery.opamp.session;
 
 import dev.myriarch.delivery.opamp.spi.OpampMetrics;
 import dev.myriarch.delivery.opamp.spi.OpampPorts;
-import dev.myriarch.delivery.opamp.throttle.Backpressure;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.delivery.opamp.throttle.ReportBatchWindow;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Sends pending offers and commands to agents on a WebSocket without waiting for their next
@@ -37,7 +38,8 @@ public final class PushSender {
     private final OpampMetrics metrics;
     private final FailureLog failures;
     private final PushQueue pushQueue;
-    private final ReportBatchWindow batchWindow;
+    private final ReportBatchWindow batchWindow =
+            new ReportBatchWindow(System::nanoTime, LockSupport::parkNanos);
 
     /** Sessions that are owed a push; at most as many as there are. */
     private final Set<AgentSession> owed = ConcurrentHashMap.newKeySet();
@@ -48,7 +50,7 @@ public final class PushSender {
             OpampPorts ports,
             AgentSessions sessions,
             MessageProcessor processor,
-            Backpressure backpressure,
+            MessageConcurrencyLimiter messageLimiter,
             OpampMetrics metrics,
             FailureLog failures) {
         this.failures = failures;
@@ -57,8 +59,11 @@ public final class PushSender {
         this.sessions = sessions;
         this.processor = processor;
         this.metrics = metrics;
-        this.pushQueue = new PushQueue(AT_ONCE, backpressure);
-        this.batchWindow = backpressure.batchWindow();
+        this.pushQueue = new PushQueue(AT_ONCE, messageLimiter);
+    }
+
+    ReportBatchWindow batchWindow() {
+        return batchWindow;
     }
 
     /** On a thread of its own, because a peer that takes nothing holds whoever sends to it. */

@@ -5,8 +5,8 @@ import dev.myriarch.delivery.opamp.decision.SessionState;
 import dev.myriarch.delivery.opamp.spi.OpampMetrics;
 import dev.myriarch.delivery.opamp.spi.OpampPorts;
 import dev.myriarch.delivery.opamp.spi.OpampSettings;
-import dev.myriarch.delivery.opamp.throttle.Backpressure;
 import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
+import dev.myriarch.delivery.opamp.throttle.ReportBatchWindow;
 import dev.myriarch.delivery.opamp.wire.AgentMessage;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
 import dev.myriarch.delivery.opamp.wire.Peer;
@@ -68,7 +68,7 @@ public final class SessionManager {
     private final SessionRefresh refresh;
     private final PackageOffering packages;
     private final SessionFlapDetector flapDetector = new SessionFlapDetector();
-    private final Backpressure backpressure = new Backpressure();
+    private final MessageConcurrencyLimiter messageLimiter = new MessageConcurrencyLimiter();
     private final UidConflictRecorder conflicts;
     private final CrossReplicaCloneDetector cloneDetector;
     private final Duration mostForOlder;
@@ -139,15 +139,19 @@ public final class SessionManager {
                                         metrics),
                                 prover,
                                 requests));
-        this.pushes = new PushSender(ports, sessions, processor, backpressure, metrics, failures);
+        this.pushes = new PushSender(ports, sessions, processor, messageLimiter, metrics, failures);
     }
 
     FailureLog failures() {
         return failures;
     }
 
-    public Backpressure backpressure() {
-        return backpressure;
+    public MessageConcurrencyLimiter messageLimiter() {
+        return messageLimiter;
+    }
+
+    public ReportBatchWindow batchWindow() {
+        return pushes.batchWindow();
     }
 
     public PushSender pushes() {

@@ -36,7 +36,7 @@ public final class ReportBatchWindow {
     /**
      * @param sleep for so many nanoseconds
      */
-    ReportBatchWindow(LongSupplier nanoTime, LongConsumer sleep) {
+    public ReportBatchWindow(LongSupplier nanoTime, LongConsumer sleep) {
         this.nanoTime = nanoTime;
         this.sleep = sleep;
         this.origin = nanoTime.getAsLong();

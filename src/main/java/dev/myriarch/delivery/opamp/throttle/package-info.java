@@ -1,6 +1,6 @@
 /**
  * Overload protection for agent messages: a concurrency limit and a batch window. Start with {@link
- * Backpressure}.
+ * MessageConcurrencyLimiter}.
  */
 @NullMarked
 package dev.myriarch.delivery.opamp.throttle;

@@ -1,7 +1,6 @@
 package dev.myriarch.delivery.opamp.wire;
 
 import com.google.protobuf.ByteString;
-import dev.myriarch.delivery.opamp.throttle.Backpressure;
 import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.lib.base.Bulkhead;
 import dev.myriarch.lib.proto.AgentConfigFile;
@@ -19,7 +18,7 @@ final class LargeReportLimiter {
     static final int LARGE = 16 << 10;
 
     /** From this queue length on, a waiting report releases its message permit. */
-    private static final int LONG_QUEUE = Backpressure.MAX_CONCURRENT / 4;
+    private static final int LONG_QUEUE = MessageConcurrencyLimiter.MAX_CONCURRENT / 4;
 
     private final Bulkhead bulkhead =
             new Bulkhead(Runtime.getRuntime().availableProcessors(), Duration.ofSeconds(30));

@@ -16,7 +16,7 @@ class MessageConcurrencyLimiterTest {
     private final List<String> done = new CopyOnWriteArrayList<>();
 
     private Thread waiting(String name) {
-        Thread thread = Thread.ofVirtual().start(() -> limiter.run(() -> done.add(name)));
+        Thread thread = Thread.ofVirtual().start(() -> limiter.run(0, () -> done.add(name)));
         Await.until(name + " waits", LONG, () -> thread.getState() == Thread.State.TIMED_WAITING);
         return thread;
     }
@@ -24,12 +24,14 @@ class MessageConcurrencyLimiterTest {
     @Test
     void messagesWaitInTheOrderInWhichTheyCame() throws InterruptedException {
         Thread last =
-                limiter.run(() -> {
-                    Thread _ = waiting("second");
-                    Thread third = waiting("third");
-                    done.add("first");
-                    return third;
-                });
+                limiter.run(
+                        0,
+                        () -> {
+                            Thread _ = waiting("second");
+                            Thread third = waiting("third");
+                            done.add("first");
+                            return third;
+                        });
 
         assertThat(last.join(LONG)).isTrue();
         assertThat(done).containsExactly("first", "second", "third");
@@ -39,32 +41,34 @@ class MessageConcurrencyLimiterTest {
     @Test
     void aMessageThatStepsAsideFreesItsPlaceOnce() throws InterruptedException {
         boolean _ =
-                limiter.run(() -> {
-                    Thread _ = waiting("next");
-                    MessageConcurrencyLimiter.releasePermit();
-                    Await.until("the next is done", LONG, () -> done.contains("next"));
-                    return true;
-                });
+                limiter.run(
+                        0,
+                        () -> {
+                            Thread _ = waiting("next");
+                            MessageConcurrencyLimiter.releasePermit();
+                            Await.until("the next is done", LONG, () -> done.contains("next"));
+                            return true;
+                        });
 
-        assertThat(limiter.run(() -> waiting("later")).join(LONG)).isTrue();
+        assertThat(limiter.run(0, () -> waiting("later")).join(LONG)).isTrue();
     }
 
     @Test
     void aMessageGoesOnWithoutAPlaceInTheEnd() {
-        assertThat(new MessageConcurrencyLimiter(0, Duration.ofMillis(1)).run(() -> "heard"))
+        assertThat(new MessageConcurrencyLimiter(0, Duration.ofMillis(1)).run(0, () -> "heard"))
                 .isEqualTo("heard");
     }
 
     @Test
     void pushesGiveWayBeforeWaitingReportsFillTheMemoryOfAgents() {
-        Backpressure backpressure = new Backpressure();
+        MessageConcurrencyLimiter messageLimiter = new MessageConcurrencyLimiter();
         for (int i = 0; i < 1000; i++) {
-            backpressure.begin(100);
+            messageLimiter.begin(100);
         }
-        assertThat(backpressure.delaysPushes()).isFalse();
+        assertThat(messageLimiter.delaysPushes()).isFalse();
 
-        backpressure.begin(Math.toIntExact(Runtime.getRuntime().maxMemory() / 16));
+        messageLimiter.begin(Math.toIntExact(Runtime.getRuntime().maxMemory() / 16));
 
-        assertThat(backpressure.delaysPushes()).isTrue();
+        assertThat(messageLimiter.delaysPushes()).isTrue();
     }
 }
