@@ -12,7 +12,9 @@ import dev.myriarch.fleet.dataflow.otlp.SelfTelemetryEndpoint;
 import dev.myriarch.lib.http.rest.Route;
 import dev.myriarch.lib.http.tls.PemFile;
 import dev.myriarch.lib.http.tls.TlsContexts;
+import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.TestCertificate;
@@ -33,6 +35,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -227,6 +230,12 @@ final class AgentListenerServerTest {
             assertThat(status(request(agents(server), "GET", path, "x"))).as(path).isEqualTo(405);
         }
         assertThat(status(report(server, agents(server)))).isEqualTo(200);
+        byte[] message = AgentMessages.of(new AgentId(new UUID(1, 1)), 0).build().toByteArray();
+        HttpRequest.Builder poll =
+                report(server, agents(server))
+                        .uri(agents(server).resolve("/v1/opamp"))
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(message));
+        assertThat(status(poll)).isEqualTo(200);
         assertThat(send(client, request(server.url(), "GET", "/metrics", admin)).body())
                 .contains(
                         "myriarch_http_connections{listener=\"agents\"}",
