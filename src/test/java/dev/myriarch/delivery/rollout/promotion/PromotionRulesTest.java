@@ -145,9 +145,14 @@ final class PromotionRulesTest {
         assertThat(run.minutes(1)).isZero();
         // A new leader knows only what the rollout has stored.
         run.evidence = evidence(true, "logs", "traces");
+        Promotion before = run.promotion;
         assertThat(run.minutes(2)).isEqualTo(1);
         assertThat(run.stage(1).message(FleetScope.EVERYTHING))
                 .isEqualTo("promoted; 1 part unproven in fleet staging: traces");
+        assertThat(PromotionEvent.between(before, run.promotion))
+                .extracting(PromotionEvent::text)
+                .containsExactly(
+                        "revision 1 was promoted to fleet production; 1 part unproven in fleet staging: traces");
     }
 
     private static List<Upstream.Evidence> evidence(boolean isIdle, String... unproven) {
