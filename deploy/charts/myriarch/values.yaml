@@ -38,7 +38,8 @@ hostSecrets: []
 #  - {name: gateway-token, secret: backend, key: token, fleets: [edge]}
 
 # Networks of the proxies in front, whose X-Forwarded-For counts. Required unless the server terminates TLS itself: without
-# it all clients behind the proxy share one address in rate limits and the audit log.
+# it all clients behind the proxy share one address in rate limits and the audit log. Do not list a TCP load balancer or
+# the router of a passthrough Route.
 trustedProxies: []
 
 # Before an installation, upgrade or rollback changes anything: the Secrets exist, and a pod with the new image takes

@@ -68,8 +68,8 @@ port: http, scheme: {{ include "myriarch.scheme" . }}
 {{- if and .Values.httpRoute.enabled (not .Values.httpRoute.parentRefs) }}
 {{- fail "httpRoute.parentRefs: name the Gateway, such as [{name: public, namespace: gateways}]" }}
 {{- end }}
-{{- $front := or .Values.ingress.enabled .Values.httpRoute.enabled .Values.route.enabled }}
-{{- if and (not .Values.trustedProxies) (or $front (not (hasKey .Values.files "server.tls.certFile"))) }}
+{{- $proxy := or .Values.ingress.enabled .Values.httpRoute.enabled (and .Values.route.enabled (ne .Values.route.termination "passthrough")) }}
+{{- if and (not .Values.trustedProxies) (or $proxy (not (hasKey .Values.files "server.tls.certFile"))) }}
 {{- fail "trustedProxies: name the networks of what is in front of the server, such as [10.0.0.0/8]; without it all clients share one address in rate limits and the audit log" }}
 {{- end }}
 {{- range $key := list "listenAddr" "metricsListenAddr" "publicUrl" "trustedProxies" "shutdownTimeout" }}
@@ -88,7 +88,8 @@ port: http, scheme: {{ include "myriarch.scheme" . }}
 {{- if and .httpRoute.enabled (not .httpRoute.parentRefs) }}
 {{- fail "agents.httpRoute.parentRefs: name the Gateway, such as [{name: internal, namespace: gateways}]" }}
 {{- end }}
-{{- if and (not .trustedProxies) (or $front (not (hasKey $.Values.files "server.tls.certFile"))) }}
+{{- $proxy := or .ingress.enabled .httpRoute.enabled (and .route.enabled (ne .route.termination "passthrough")) }}
+{{- if and (not .trustedProxies) (or $proxy (not (hasKey $.Values.files "server.tls.certFile"))) }}
 {{- fail "agents.trustedProxies: name the networks of what is in front of the agents' port, such as [10.0.0.0/8]; without it all agents share one address in rate limits" }}
 {{- end }}
 {{- else }}
