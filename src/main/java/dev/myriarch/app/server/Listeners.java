@@ -62,6 +62,9 @@ public record Listeners(
                         .listenAddr()
                         .map(own ->
                                 binder.bind(own, "opamp.listenAddr", resolver.agentLimits(), tls));
+        if (config.opamp().listener().onMainListener()) {
+            agents.ifPresent(main::shareUpgradeSlotsWith);
+        }
         Optional<ThreadHttpServer> metrics =
                 config.server()
                         .metricsListenAddr()

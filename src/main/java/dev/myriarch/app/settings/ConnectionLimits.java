@@ -1,7 +1,6 @@
 package dev.myriarch.app.settings;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.myriarch.app.serverconfig.AgentListenerConfig;
 import dev.myriarch.app.serverconfig.Config;
 import java.lang.management.ManagementFactory;
 
@@ -21,23 +20,13 @@ public record ConnectionLimits(int agents, int others, int reporters) {
 
     /** For this process. */
     public static ConnectionLimits of(Config config) {
-        return of(config, 1);
-    }
-
-    /** For a listener that serves hosts. If two do, each has half of the open files. */
-    static ConnectionLimits ofListener(Config config) {
-        AgentListenerConfig listener = config.opamp().listener();
-        return of(config, listener.listenAddr().isPresent() && listener.onMainListener() ? 2 : 1);
-    }
-
-    private static ConnectionLimits of(Config config, int shares) {
         long files =
                 ManagementFactory.getOperatingSystemMXBean()
                                 instanceof UnixOperatingSystemMXBean system
                         ? system.getMaxFileDescriptorCount()
                         : 0;
         return within(
-                files > 0 ? files / shares : Integer.MAX_VALUE,
+                files > 0 ? files : Integer.MAX_VALUE,
                 config.opamp().admission().maxConnectionsPerReplica(),
                 config.database().maxConns());
     }

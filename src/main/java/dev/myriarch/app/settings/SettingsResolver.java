@@ -71,7 +71,7 @@ public final class SettingsResolver {
 
     public SettingsResolver(Config config) {
         this.config = config;
-        connectionLimits = ConnectionLimits.ofListener(config);
+        connectionLimits = ConnectionLimits.of(config);
         memory =
                 PeerMemory.ofHeap(
                         Runtime.getRuntime().maxMemory(),
@@ -295,7 +295,7 @@ public final class SettingsResolver {
         return new OpampSettings(
                 replica,
                 new OpampSettings.Limits(
-                        ConnectionLimits.of(config).agents(),
+                        connectionLimits.agents(),
                         admission.connectRateLimit(),
                         admission.connectRatePerIp(),
                         admission.maxConnectionsPerToken(),
@@ -429,13 +429,15 @@ public final class SettingsResolver {
 
     /**
      * Two listeners each get half of the slots for connections that are not upgraded, so agents
-     * cannot take those of users. What has no setting keeps its default.
+     * cannot take those of users. If both serve hosts, they also halve the slots for self-telemetry
+     * and polls, and share those for WebSockets. What has no setting keeps its default.
      */
     private HttpLimits limits(boolean servesHosts, List<String> proxies) {
         int listeners = config.opamp().listener().listenAddr().isPresent() ? 2 : 1;
+        int forHosts = config.opamp().listener().onMainListener() ? listeners : 1;
         int preUpgrade = maxPreUpgradeConnections() / listeners;
         int agents = servesHosts ? connectionLimits.agents() : 0;
-        int reporters = servesHosts ? withinHeap(connectionLimits.reporters()) : 0;
+        int reporters = servesHosts ? withinHeap(connectionLimits.reporters()) / forHosts : 0;
         ServerConfig.Http http = config.server().http();
         HttpLimits defaults = HttpLimits.defaults();
         HttpLimits.Head head = defaults.head();
@@ -460,6 +462,6 @@ public final class SettingsResolver {
                                 preUpgrade / 4,
                                 proxies.stream().map(Cidr::parse).toList(),
                                 reporters,
-                                withinHeap(agents)));
+                                withinHeap(agents) / forHosts));
     }
 }

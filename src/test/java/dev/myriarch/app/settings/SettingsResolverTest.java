@@ -66,6 +66,18 @@ class SettingsResolverTest {
                 .isEqualTo(alone.preUpgrade().polling());
     }
 
+    @Test
+    void whileBothListenersServeHostsEachHasRoomForAllAgentsAndItsOtherConnections() {
+        Config config =
+                new ConfigLoader(Mode.DEVELOPMENT, Map.of())
+                        .load("opamp: {listenAddr: \":4320\", maxConnectionsPerReplica: 1000000}");
+        SettingsResolver both = new SettingsResolver(config);
+        int admitted = ConnectionLimits.of(config).agents();
+
+        assertThat(both.limits().upgradeSlots()).isGreaterThanOrEqualTo(admitted);
+        assertThat(both.agentLimits().upgradeSlots()).isGreaterThanOrEqualTo(admitted);
+    }
+
     private static ServerSettings resolve(Config config) {
         return new SettingsResolver(config)
                 .resolve(

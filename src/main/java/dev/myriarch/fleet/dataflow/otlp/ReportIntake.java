@@ -39,8 +39,8 @@ public final class ReportIntake {
     private static final int MAX_MESSAGE_LENGTH = 1000;
 
     /**
-     * Outlasts a burst of TLS handshakes on the same cores. With a lookup, it still ends before the
-     * 10 seconds after which a collector gives up.
+     * Outlasts a burst of TLS handshakes on the same cores, and leaves time for the lookup within
+     * the 10 seconds after which a collector gives up.
      */
     private static final Duration CPU_WAIT = Duration.ofSeconds(3);
 

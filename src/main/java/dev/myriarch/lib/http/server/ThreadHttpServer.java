@@ -81,7 +81,7 @@ public final class ThreadHttpServer extends HttpServer {
                         new ServerContext(this, "/", FallbackResponses::answer),
                         new PreUpgradeConnectionLimiter(
                                 limits.preUpgrade(),
-                                () -> limits.upgradeSlots() - connections.upgraded()),
+                                () -> limits.upgradeSlots() - connections.usedUpgradeSlots()),
                         memory);
         watchdog = new Watchdog(connections.open(), watchdogInterval);
     }
@@ -257,6 +257,14 @@ public final class ThreadHttpServer extends HttpServer {
     public void paceNewAgents(AdmissionCapacity capacity) {
         runtime.tls().ifPresent(identity -> identity.queue().paceBy(capacity));
         runtime.opening().servesAgents();
+    }
+
+    /**
+     * For two listeners that have the same upgrade slots, so that together they stay within them.
+     */
+    public void shareUpgradeSlotsWith(ThreadHttpServer other) {
+        runtime.connections().countUpgradedOf(other.runtime.connections());
+        other.runtime.connections().countUpgradedOf(runtime.connections());
     }
 
     /** Whether it has stopped accepting connections. */

@@ -5,6 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
 
 /** The open connections of a server, at most {@code max}. Thread-safe. */
 public final class ConnectionRegistry {
@@ -15,14 +16,20 @@ public final class ConnectionRegistry {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private volatile boolean stopping;
+    private volatile IntSupplier upgradedElsewhere = () -> 0;
 
     public ConnectionRegistry(int max) {
         this.max = max;
     }
 
+    /** The upgraded connections of {@code other} count against the limit here too. */
+    public void countUpgradedOf(ConnectionRegistry other) {
+        upgradedElsewhere = other::upgraded;
+    }
+
     /** False when too many are open; the caller closes the connection. */
     public boolean add(HttpConnection connection) {
-        if (count.incrementAndGet() > max) {
+        if (count.incrementAndGet() + upgradedElsewhere.getAsInt() > max) {
             count.decrementAndGet();
             return false;
         }
@@ -38,6 +45,11 @@ public final class ConnectionRegistry {
 
     public int upgraded() {
         return upgraded.get();
+    }
+
+    /** With those of another registry, see {@link #countUpgradedOf}. */
+    public int usedUpgradeSlots() {
+        return upgraded() + upgradedElsewhere.getAsInt();
     }
 
     public void remove(HttpConnection connection) {
@@ -62,7 +74,7 @@ public final class ConnectionRegistry {
     }
 
     public boolean isFull() {
-        return count.get() >= max;
+        return count.get() + upgradedElsewhere.getAsInt() >= max;
     }
 
     /** A live view. */

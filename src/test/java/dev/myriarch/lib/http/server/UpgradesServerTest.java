@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import dev.myriarch.lib.http.RawClient;
 import dev.myriarch.lib.http.protocol.HttpLimits;
 import dev.myriarch.lib.http.transport.UpgradedConnection;
@@ -41,6 +42,31 @@ class UpgradesServerTest {
         while (connection.read(buffer) >= 0) {
             connection.write(ByteBuffer.wrap(new byte[] {'<'}), buffer.flip());
             buffer.clear();
+        }
+    }
+
+    @Test
+    void anUpgradedConnectionTakesASlotOfBothListenersThatShareThem() throws IOException {
+        HttpLimits oneSlot =
+                HttpLimits.defaults()
+                        .withConnections(
+                                new HttpLimits.Connections(1, 10, WAIT, WAIT, 1 << 16, 100));
+        HttpHandler upgrade =
+                exchange -> Upgrades.upgrade(exchange, headers(), UpgradesServerTest::echo);
+        try (TestServer first = TestServer.start(oneSlot, upgrade);
+                TestServer second = TestServer.start(oneSlot, upgrade)) {
+            first.http().shareUpgradeSlotsWith(second.http());
+            try (RawClient agent = first.raw()) {
+                assertThat(agent.send(UPGRADE).readHead().status()).isEqualTo(101);
+                assertThat(agent.send("ab").text(3)).isEqualTo("<ab");
+                try (RawClient _ = second.raw()) {
+                    Await.until("the refusal", WAIT, () -> second.http().stats().refused() == 1);
+                }
+            }
+            Await.until("a free slot", WAIT, () -> first.http().stats().openConnections() == 0);
+            try (RawClient agent = second.raw()) {
+                assertThat(agent.send(UPGRADE).readHead().status()).isEqualTo(101);
+            }
         }
     }
 
