@@ -82,16 +82,16 @@ public final class StageText {
 
     /** Why a revision that is not promoted waits, and until when. */
     public static String waiting(Value stage) {
+        String left = Durations.until(ResponseFields.text(stage, "expectedAt"));
         return OutputText.plain(
                 "revision %s is %s: %s%s"
                         .formatted(
                                 ShortRevision.of(ResponseFields.text(stage, "revision")),
                                 state(ResponseFields.text(stage, "state")),
                                 ResponseFields.text(stage, "message"),
-                                DescriptionBuilder.around(
-                                        "; %s left",
-                                        Durations.until(
-                                                ResponseFields.text(stage, "expectedAt")))));
+                                left.equals("0s")
+                                        ? ""
+                                        : DescriptionBuilder.around("; %s left", left)));
     }
 
     private static String state(String code) {

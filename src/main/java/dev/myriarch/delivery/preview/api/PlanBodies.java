@@ -20,6 +20,8 @@ import dev.myriarch.fleet.gitops.api.GitopsBodies;
 import dev.myriarch.fleet.gitops.api.MoveBodies;
 import dev.myriarch.fleet.gitops.model.InventoryCoverage;
 import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.ObjectKind;
+import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.names.HostSecretNames;
@@ -45,6 +47,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Turns plans into bodies of the API. Thread-safe.
@@ -101,9 +104,7 @@ public record PlanBodies(
                 preview.flatMap(each -> MoveBodies.moves(each.moves(), FleetScope.EVERYTHING)),
                 preview.flatMap(each -> MoveBodies.approvals(each.moves(), FleetScope.EVERYTHING)),
                 preview.map(this::fleets).orElse(List.of()),
-                preview.map(Preview::stages)
-                        .filter(steps -> !steps.isEmpty())
-                        .map(steps -> steps.stream().map(this::stage).toList()),
+                preview.filter(each -> !each.stages().isEmpty()).map(this::stages),
                 preview.map(Preview::pins).orElse(List.of()).stream().map(PlanBodies::pin).toList(),
                 preview.map(Preview::hostVersions)
                         .filter(changes -> !changes.isEmpty())
@@ -151,14 +152,31 @@ public record PlanBodies(
         return all;
     }
 
-    private GitOpsPlanStageDto stage(PromotionOrder.Step step) {
+    private List<GitOpsPlanStageDto> stages(Preview preview) {
+        return preview.stages().stream().map(step -> stage(step, preview)).toList();
+    }
+
+    /** A renamed fleet keeps the revisions that wait under its earlier name. */
+    private Optional<String> behind(String fleet, Preview preview) {
+        Stream<String> earlierNames =
+                preview.moves().departures().stream()
+                        .filter(each -> each.takenBy().containsKey(fleet))
+                        .map(each -> each.fleet())
+                        .filter(name ->
+                                preview.removed().contains(ObjectMeta.key(ObjectKind.FLEET, name)));
+        return Stream.concat(Stream.of(fleet), earlierNames)
+                .flatMap(name -> waiting.apply(name).stream())
+                .findFirst();
+    }
+
+    private GitOpsPlanStageDto stage(PromotionOrder.Step step, Preview preview) {
         return new GitOpsPlanStageDto(
                 step.stage(),
                 step.fleet(),
                 step.after(),
                 step.soak().map(GoDuration::format),
                 Optional.of(step.withoutAgents()).filter(fleets -> !fleets.isEmpty()),
-                step.soak().flatMap(_ -> waiting.apply(step.fleet())));
+                step.soak().flatMap(_ -> behind(step.fleet(), preview)));
     }
 
     private static GitOpsPlanPinDto pin(AssignmentDryRun.PinOutcome outcome) {

@@ -13,6 +13,7 @@ import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.AgentMoves;
+import dev.myriarch.fleet.gitops.sync.FleetLosses;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -26,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanBodiesTest {
     @Test
@@ -74,15 +77,20 @@ class PlanBodiesTest {
                         "no agent matches this entry: host.name is gone");
     }
 
-    @Test
-    void aStageNamesItsSoakAndWhatAlreadyWaits() {
+    @ParameterizedTest
+    @ValueSource(strings = {"live", "renamed"})
+    void aStageNamesItsSoakAndWhatAlreadyWaits(String waitingIn) {
         Preview preview =
                 new Preview(
                         Optional.empty(),
-                        List.of(),
+                        List.of("Fleet/renamed"),
                         1,
                         List.of(),
-                        AgentMoves.NONE,
+                        new AgentMoves(
+                                List.of(
+                                        new FleetLosses.Departures(
+                                                "renamed", 1, 0, Map.of("live", 1L))),
+                                List.of()),
                         List.of(),
                         Map.of(),
                         List.of(
@@ -104,7 +112,7 @@ class PlanBodiesTest {
                         _ -> Optional.empty(),
                         TestRedactor.create(),
                         (_, _) -> false,
-                        _ -> Optional.of("r1"));
+                        fleet -> Optional.of("r1").filter(_ -> fleet.equals(waitingIn)));
 
         assertThat(
                         Json.write(
