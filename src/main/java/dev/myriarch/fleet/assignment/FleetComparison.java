@@ -4,15 +4,13 @@ import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.FleetChange.Program;
 import dev.myriarch.fleet.assignment.FleetChange.Setting;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
-import dev.myriarch.fleet.gitops.model.BlueprintObject;
-import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Inventory;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
+import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -170,24 +168,8 @@ public final class FleetComparison {
     }
 
     private static Map<String, String> declared(FleetSource source) {
-        Fleet fleet = source.fleet();
-        Set<String> layers = new HashSet<>();
-        source.revision()
-                .blueprints()
-                .chain(fleet.blueprint())
-                .ifPresent(chain -> chain.layers().forEach(layer -> layers.add(layer.name())));
-        Map<String, String> values = new HashMap<>();
-        source.revision().objects().stream()
-                .filter(object ->
-                        object instanceof BlueprintObject && layers.contains(object.name()))
-                .forEach(object -> values.put(object.meta().key(), object.meta().contentHash()));
-        fleet.parameters()
-                .forEach((name, value) ->
-                        values.put("parameter " + name, Json.write(value.value())));
-        fleet.meta().labels().forEach((name, value) -> values.put("label " + name, "=" + value));
-        fleet.selfTelemetry()
-                .ifPresent(settings -> values.put("selfTelemetry", settings.interval().toString()));
-        return values;
+        return PromotionOrder.declarations(source.revision(), source.fleet()).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> Json.write(each.getValue())));
     }
 
     private static Map<String, String> inventories(FleetSource source) {

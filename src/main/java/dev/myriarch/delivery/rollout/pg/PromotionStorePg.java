@@ -141,6 +141,29 @@ public final class PromotionStorePg implements PromotionStore {
     }
 
     @Override
+    public boolean runsOnly(String fleet, String distribution) {
+        return database.one(
+                        """
+                        SELECT 1 AS found FROM agents a LEFT JOIN agents u ON u.linked_collector = a.id AND u.online
+                        WHERE a.fleet_name = ? AND a.online AND a.kind = 'collector'
+                          AND COALESCE(%s, a.service_name) IS DISTINCT FROM ? LIMIT 1
+                        """
+                                .formatted(AgentViewRow.INSTALLED),
+                        parameters -> parameters.text(fleet).text(distribution),
+                        row -> row.integer("found"))
+                .isEmpty();
+    }
+
+    @Override
+    public boolean hasDisconnectedSince(String fleet, Instant time) {
+        return database.one(
+                        "SELECT 1 AS found FROM agents WHERE fleet_name = ? AND disconnected_at > ? LIMIT 1",
+                        parameters -> parameters.text(fleet).instant(time),
+                        row -> row.integer("found"))
+                .isPresent();
+    }
+
+    @Override
     public Agents agents(String fleet, Instant now) {
         return database.one(
                         AGENTS,

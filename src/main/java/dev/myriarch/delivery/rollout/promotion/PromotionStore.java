@@ -34,6 +34,11 @@ public interface PromotionStore {
     /** Whether an online host of the fleet reports this version. */
     boolean reports(String fleet, HostPackage hostPackage, String version);
 
+    /** Whether no online collector of the fleet is of another distribution. */
+    boolean runsOnly(String fleet, String distribution);
+
+    boolean hasDisconnectedSince(String fleet, Instant time);
+
     /**
      * The online agents that a fleet configures.
      *

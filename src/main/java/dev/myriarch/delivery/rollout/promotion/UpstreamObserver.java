@@ -50,6 +50,9 @@ public record UpstreamObserver(
     /** An analysis whose last round is older than this and three report intervals has stopped. */
     private static final Duration ROUND_DELAY = Duration.ofSeconds(30);
 
+    /** An upgrade of the collector or a restart of the server disconnects agents for a while. */
+    private static final Duration RECONNECT_TIME = Duration.ofMinutes(3);
+
     private static final int MAX_ROLLOUTS = 30;
 
     /** Finds whether a host of a fleet lacks a version of a package. */
@@ -103,7 +106,7 @@ public record UpstreamObserver(
         Condition condition =
                 failure(rollouts, analyzed, agents)
                         .map(text -> Condition.of(Health.FAILING, text))
-                        .orElseGet(() -> health(agents, reports, analyzed, now));
+                        .orElseGet(() -> health(fleet.name(), agents, reports, analyzed, now));
         Optional<FleetRevisions.Entry> good = revisions.good();
         boolean isTried =
                 agents.inSync() > 0
@@ -229,9 +232,12 @@ public record UpstreamObserver(
                 .filter(_ -> agents.unhealthy() > 0 && live.isEmpty());
     }
 
-    private Condition health(Agents agents, boolean reports, List<Rollout> analyzed, Instant now) {
+    private Condition health(
+            String fleet, Agents agents, boolean reports, List<Rollout> analyzed, Instant now) {
         if (agents.online() == 0) {
-            return Condition.of(Health.NO_AGENTS, "");
+            return store.hasDisconnectedSince(fleet, now.minus(RECONNECT_TIME))
+                    ? Condition.of(Health.NO_EVIDENCE, "its agents have just disconnected")
+                    : Condition.of(Health.NO_AGENTS, "");
         }
         if (agents.working() == 0 || agents.unhealthy() > 0) {
             return Condition.of(
@@ -273,12 +279,21 @@ public record UpstreamObserver(
                         .anyMatch(program ->
                                 of(program, rollouts)
                                         .findFirst()
-                                        .filter(each ->
-                                                status(each).isStopped()
-                                                        && target(program, each)
-                                                                .equals(program.in(fleet)))
+                                        .filter(each -> hasStopped(each, program, fleet))
                                         .isPresent());
         return isStopped ? condition.stopped(Stop.VERSION_STOPPED, "") : condition;
+    }
+
+    /**
+     * Whether a rollout of what the fleet still declares was aborted or rolled back. A paused one
+     * can go on.
+     */
+    private static boolean hasStopped(Rollout rollout, Program program, Fleet fleet) {
+        return RevisionVerdict.of(rollout) == FleetRevisions.State.STOPPED
+                && (rollout.change().kind() == RolloutKind.VERSION
+                                ? Stream.of(Program.DISTRIBUTION, Program.COLLECTOR)
+                                : Stream.of(program))
+                        .allMatch(each -> target(each, rollout).equals(each.in(fleet)));
     }
 
     /** The pin of a fleet with upstream fleets is judged against its promoted revision. */
@@ -305,9 +320,7 @@ public record UpstreamObserver(
                     && !wanted.equals(versions.get(program))
                     && of(program, rollouts)
                             .noneMatch(each ->
-                                    status(each).isLive()
-                                            || (status(each).isStopped()
-                                                    && target(program, each).equals(wanted)))
+                                    status(each).isLive() || hasStopped(each, program, fleet))
                     && isInstalled(program, fleet, agents)) {
                 versions.put(program, wanted);
             }
@@ -321,7 +334,8 @@ public record UpstreamObserver(
             // Without an executor and a version, no rollout changes the distribution.
             case DISTRIBUTION ->
                     fleet.updates().executor() == Fleet.UpdateExecutor.NONE
-                            || Program.COLLECTOR.in(fleet).isEmpty();
+                            || Program.COLLECTOR.in(fleet).isEmpty()
+                            || (agents.online() > 0 && store.runsOnly(fleet.name(), wanted));
             case COLLECTOR -> agents.versions().equals(List.of(wanted));
             case SUPERVISOR -> isInstalled(fleet, HostPackage.SUPERVISOR, wanted);
             case UPDATER -> isInstalled(fleet, HostPackage.UPDATER, wanted);

@@ -340,6 +340,22 @@ final class PromotionPgTest {
     }
 
     @Test
+    void anInventoryEntryForAllHostsOfAnEmptyUpstreamFleetIsHeld() {
+        lab.commit();
+        lab.enroll(2, "production");
+        lab.inventory = "entries: [{match: {env: production}, parameters: {own: b}}]";
+        lab.commit();
+        assertThat(lab.offered(2)).isEqualTo("a a b");
+
+        lab.inventory = "entries: [{selector: {}, parameters: {own: c}}]";
+        String change = lab.commit();
+        lab.runFor(4);
+
+        assertThat(lab.stage(change)).isEqualTo("held no_agents");
+        assertThat(lab.offered(2)).isEqualTo("a a b");
+    }
+
+    @Test
     void aFleetWithoutOnlineAgentsProvesNothing() {
         lab.commit();
         lab.enroll(2, "production");
@@ -350,7 +366,9 @@ final class PromotionPgTest {
         lab.enroll(1, "staging");
         lab.runFor(1);
         lab.database.disconnect(1);
-        lab.runFor(4);
+        lab.runFor(2);
+        assertThat(lab.stage(change)).isEqualTo("waiting no_evidence");
+        lab.runFor(2);
         assertThat(lab.stage(change)).isEqualTo("held no_agents");
 
         lab.database.reconnect(1);

@@ -199,6 +199,16 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
     }
 
     @Override
+    public boolean runsOnly(String fleet, String distribution) {
+        return true;
+    }
+
+    @Override
+    public boolean hasDisconnectedSince(String fleet, Instant time) {
+        return false;
+    }
+
+    @Override
     public Agents agents(String fleet, Instant now) {
         List<AgentRow> online =
                 world.store().members(fleet).stream()
