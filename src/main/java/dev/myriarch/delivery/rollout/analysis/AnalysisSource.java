@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
 import dev.myriarch.fleet.dataflow.AgentFlow;
@@ -20,6 +21,26 @@ public interface AnalysisSource {
 
     /** All targets, in an order that stays the same. */
     List<AnalyzedTarget> targets();
+
+    /** The targets that are running or requested from an executor, and those of these agents. */
+    default List<AnalyzedTarget> underWayOr(List<AgentId> agents) {
+        Set<AgentId> wanted = Set.copyOf(agents);
+        return targets().stream()
+                .filter(each ->
+                        wanted.contains(each.agent())
+                                || (each.status().isOpen() && !each.isWaiting()))
+                .toList();
+    }
+
+    /** How many targets have each status. */
+    default TargetCounts counts() {
+        return AnalyzedTarget.counts(targets());
+    }
+
+    /** The agents of the fleet that are dropping data. */
+    default Set<AgentId> dropping() {
+        return Set.of();
+    }
 
     /** Up to {@link #MAX_PEERS} connected collectors of the fleet without this change. */
     List<AgentId> unchanged();

@@ -1,10 +1,14 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.flow.FlowFinding;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -39,6 +43,12 @@ public record AnalyzedTarget(
             Optional<Instant> faultAt,
             Optional<Instant> returnedAt,
             Optional<Instant> completedAt) {}
+
+    static TargetCounts counts(Collection<AnalyzedTarget> targets) {
+        Map<TargetStatus, Integer> counts = new EnumMap<>(TargetStatus.class);
+        targets.forEach(each -> counts.merge(each.status(), 1, Integer::sum));
+        return new TargetCounts(counts, 0);
+    }
 
     TargetStatus status() {
         return state.status();

@@ -1,8 +1,14 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.flow.TargetFlow;
+import dev.myriarch.platform.domain.AgentId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Runs the rounds of one rollout's analysis. It remembers only what saves work, so a new leader
@@ -15,12 +21,19 @@ public final class Analyzer {
     /** Report intervals for which missing evidence and a suspected fault may delay a judgement. */
     public static final int DELAY_INTERVALS = Judge.EVIDENCE + Judge.SUSPICION;
 
-    /** With more changed agents, those that have passed are judged only once in an interval. */
+    /** With more agents that have passed, a round does not judge them all. */
     private static final int SMALL = 200;
+
+    /** Less than the share of a cohort that raises a finding, because a sample varies. */
+    private static final int RELAPSED_PERCENT = 2;
 
     private final AnalysisSource source;
     private final DistinctChanges changes;
-    private Optional<Round.Settled> settled = Optional.empty();
+    private final TargetCache targets;
+    private Optional<SettledAgents> settled = Optional.empty();
+
+    /** Whether agents that had passed show something, so that all have to be judged. */
+    private boolean isInDoubt;
 
     /**
      * @param keepsConfiguration the rollout is of a version, or a restart
@@ -28,6 +41,7 @@ public final class Analyzer {
     public Analyzer(AnalysisSource source, boolean keepsConfiguration) {
         this.source = source;
         changes = new DistinctChanges(source::config, keepsConfiguration);
+        targets = new TargetCache(source);
     }
 
     /** Whether an agent has shown that data goes through any part of the change. */
@@ -37,21 +51,71 @@ public final class Analyzer {
     }
 
     public RoundResult run(RoundInput input) {
-        List<AnalyzedTarget> targets = source.targets();
-        changes.sort(targets.stream().map(AnalyzedTarget::configs).toList());
-        Round round = new Round(input, source, changes, targets);
-        RoundResult result =
-                round.run(
-                        settled.filter(each ->
-                                !input.isWatch()
-                                        && each.agents().size() > SMALL
-                                        && targets.stream()
-                                                .filter(AnalyzedTarget::isFailedOrRolledBack)
-                                                .map(AnalyzedTarget::agent)
-                                                .noneMatch(each.agents()::contains)
-                                        && input.now()
-                                                .isBefore(each.at().plus(input.intervals(1)))));
+        Optional<SettledAgents> kept =
+                settled.filter(each -> !input.isWatch() && each.agents().size() > SMALL);
+        // After a round that fails halfway, the next one judges every agent.
+        settled = Optional.empty();
+        Set<AgentId> again = new HashSet<>();
+        if (kept.isPresent() && maySample(input)) {
+            again.addAll(kept.get().takeSample(input, source));
+            targets.readBesides(kept.get().agents());
+        }
+        // The targets that were just read may have ended the wave.
+        boolean isSampling = kept.isPresent() && maySample(input);
+        if (!isSampling) {
+            targets.readAll();
+        }
+        List<AnalyzedTarget> all = targets.all();
+        Optional<SettledAgents> skipped =
+                kept.filter(each -> (isSampling || each.isRecent(input)) && !hasFailed(each, all));
+        if (skipped.isEmpty()) {
+            kept.ifPresent(each -> again.addAll(each.agents()));
+            isInDoubt = false;
+        }
+        changes.sort(all.stream().map(AnalyzedTarget::configs).toList());
+        Round round = new Round(input, source, changes, targets, skipped);
+        RoundResult result = round.run();
+        isInDoubt |= hasRelapsed(again, round.settled()) || failsAfterSuccess(result, all);
         settled = Optional.of(round.settled());
         return result;
+    }
+
+    /**
+     * Under a concurrency limit, the time of a wave grows with its targets. Judging every agent in
+     * every interval would then take quadratic work. So all are judged only when a wave may start
+     * or end, or when something is wrong.
+     */
+    private boolean maySample(RoundInput input) {
+        return !isInDoubt
+                && input.wave() <= input.previous().release().throughWave()
+                && input.previous().pausing().isEmpty()
+                && targets.hasOpen(input.wave());
+    }
+
+    private static boolean hasFailed(SettledAgents agents, List<AnalyzedTarget> all) {
+        return all.stream()
+                .anyMatch(each ->
+                        each.isFailedOrRolledBack() && agents.agents().contains(each.agent()));
+    }
+
+    /**
+     * @param again agents that were settled, and that the round has judged again
+     */
+    private static boolean hasRelapsed(Set<AgentId> again, SettledAgents after) {
+        long relapsed = again.stream().filter(each -> !after.agents().contains(each)).count();
+        return relapsed > 0 && 100 * relapsed >= (long) RELAPSED_PERCENT * again.size();
+    }
+
+    private static boolean failsAfterSuccess(RoundResult result, List<AnalyzedTarget> all) {
+        Set<AgentId> failed =
+                result.targets().stream()
+                        .filter(each -> each.verdict() == TargetFlow.Verdict.FAIL)
+                        .map(TargetFlow::agent)
+                        .collect(Collectors.toSet());
+        return !failed.isEmpty()
+                && all.stream()
+                        .anyMatch(each ->
+                                each.status() == TargetStatus.SUCCEEDED
+                                        && failed.contains(each.agent()));
     }
 }

@@ -32,7 +32,8 @@ final class ControlGroups {
             AnalysisSource source,
             DistinctChanges changes,
             List<AnalyzedTarget> targets,
-            List<AnalyzedTarget> changed) {
+            List<AnalyzedTarget> changed,
+            TargetCache cache) {
         Map<DistinctChanges.Distinct, List<AgentId>> changedKinds =
                 grouped(
                         changed.stream().sorted(Comparator.comparing(AnalyzedTarget::startedAt)),
@@ -56,7 +57,10 @@ final class ControlGroups {
                         .toList();
         List<Stratum> others = sample(List.of(between));
         List<AgentId> all =
-                Stream.of(unchanged, changedSample, others).flatMap(ControlGroups::agents).toList();
+                cache.stillOnline(
+                        Stream.of(unchanged, changedSample, others)
+                                .flatMap(ControlGroups::agents)
+                                .toList());
         Map<AgentId, AgentFlow> flows = source.flows(all);
         Map<AgentId, List<CollectorLogEntry>> logs = source.logs(all, input.logsSince());
         Map<AgentId, AnalyzedTarget> changedById =

@@ -51,22 +51,26 @@ final class Round {
     private final Set<String> undecided = new HashSet<>();
     private final TargetResults targetResults;
     private final LateProofs lateProofs;
-    private Settled settled;
+    private final TargetCache cache;
+    private final SettledAgents settled;
+    private final boolean isPartial;
     private Instant nextBakeEnd = Instant.MAX;
     private boolean hasMore;
 
-    /** The agents that have passed and show nothing, and their sum. */
-    record Settled(Instant at, Set<AgentId> agents, Tally tally) {}
-
+    /**
+     * @param known agents that need not be judged again yet
+     */
     Round(
             RoundInput input,
             AnalysisSource source,
             DistinctChanges changes,
-            List<AnalyzedTarget> targets) {
+            TargetCache cache,
+            Optional<SettledAgents> known) {
         this.input = input;
         this.source = source;
         this.changes = changes;
-        this.targets = targets;
+        this.cache = cache;
+        targets = cache.all();
         changed =
                 targets.stream()
                         .filter(each -> each.runsChange() && each.presence().isOnline())
@@ -76,18 +80,15 @@ final class Round {
         targetResults = new TargetResults(input, firstWave, proven, undecided);
         lateProofs = new LateProofs(input, source, changes);
         recovery = new Recovery(input, source, targets);
-        settled = new Settled(input.now(), new HashSet<>(), new Tally());
+        settled = known.orElseGet(() -> new SettledAgents(input.now(), targets));
+        isPartial = known.isPresent();
     }
 
-    Settled settled() {
+    SettledAgents settled() {
         return settled;
     }
 
-    /**
-     * @param known agents that need not be judged again yet
-     */
-    RoundResult run(Optional<Settled> known) {
-        known.ifPresent(each -> settled = each);
+    RoundResult run() {
         List<AnalyzedTarget> due =
                 changed.stream()
                         .filter(recovery::follows)
@@ -98,7 +99,7 @@ final class Round {
                         input, source, targets.stream().filter(recovery::follows).toList());
         ControlGroup control =
                 new ControlGroup(
-                        () -> ControlGroups.load(input, source, changes, targets, changed),
+                        () -> ControlGroups.load(input, source, changes, targets, changed, cache),
                         input.intervals(1));
         due.stream()
                 .gather(Gatherers.windowFixed(PAGE))
@@ -106,7 +107,7 @@ final class Round {
         int unsettled =
                 (int) due.stream().filter(each -> !settled.agents().contains(each.agent())).count();
         addUnjudged();
-        tally.addAll(settled.tally());
+        settled.addTo(tally);
 
         List<CheckFinding> found = new ArrayList<>(failures);
         found.addAll(tally.raised(recovery.openFamilies()));
@@ -144,12 +145,12 @@ final class Round {
                                 .continued(findings, targets),
                         unproven);
         RoundSchedule schedule = new RoundSchedule(input, targets, nextBakeEnd, hasMore);
-        Analysis.Progress progress = schedule.progress(tally, known.isPresent());
+        Analysis.Progress progress = schedule.progress(tally, isPartial);
         // Only a round that has judged every agent, and suspects none, releases further targets.
         boolean isHeld =
                 all.stream().anyMatch(CheckFinding::pauses)
                         || found.stream().anyMatch(each -> each.severity() == Severity.FAIL)
-                        || known.isPresent()
+                        || isPartial
                         || hasMore
                         || (tally.suspected() > 0 && progress.pending() > 0);
         StartPermit release = isHeld ? input.previous().release() : provers.release(targets);
@@ -222,10 +223,7 @@ final class Round {
                         && !judgement.isYoung()
                         && !recovery.isAffected(target.agent())
                         && judgement.symptoms().stream().noneMatch(Symptom::needsAttention);
-        Tally sum = isSettled ? settled.tally() : tally;
-        if (isSettled) {
-            settled.agents().add(target.agent());
-        }
+        Tally sum = isSettled ? settled.add(target.agent()) : tally;
         // After completion, one host with a problem of its own says little about the change.
         Tally.Cohort cohort = new Tally.Cohort(input.isWatch() ? firstWave : target.wave(), change);
         sum.add(cohort, seen, judgement, input);

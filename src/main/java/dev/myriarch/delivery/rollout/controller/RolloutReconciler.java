@@ -120,11 +120,14 @@ final class RolloutReconciler {
         }
     }
 
-    /** Tells the work queue what was written for an executor. The caller holds the lock. */
-    void wroteForExecutor(RolloutView view, Decision decision) {
+    /**
+     * Tells the work queue what was written for an executor or the analysis. The caller holds the
+     * lock.
+     */
+    void wroteOutsideTick(RolloutView view, Decision decision) {
         TargetWorkQueue workQueue = workQueues.get(view.rollout().id());
         if (workQueue != null) {
-            workQueue.learnOfExecutor(view, decision, clock.instant());
+            workQueue.learnOutsideTick(view, decision, clock.instant());
         }
     }
 

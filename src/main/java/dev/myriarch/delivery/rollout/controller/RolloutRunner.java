@@ -427,7 +427,7 @@ public final class RolloutRunner {
             Instant now = clock.instant();
             Decision decision = RolloutDecider.decide(view.get(), event, now);
             if (stores.decisions().write(decision, SYSTEM, now)) {
-                reconciler.wroteForExecutor(view.get(), decision);
+                reconciler.wroteOutsideTick(view.get(), decision);
                 publish(decision);
                 return decision.effects().stream()
                         .filter(Effect.StartUpdates.class::isInstance)
@@ -444,7 +444,7 @@ public final class RolloutRunner {
     public void answered(RolloutId id, EngineEvent.ExecutorAnswered event) {
         List<AgentId> agents = List.copyOf(event.agents());
         reconciler.runExclusively(
-                () -> decideAbout(id, agents, event, reconciler::wroteForExecutor));
+                () -> decideAbout(id, agents, event, reconciler::wroteOutsideTick));
     }
 
     /** A failed job or cancellation of the executor. */
@@ -454,7 +454,12 @@ public final class RolloutRunner {
 
     /** What came back for a check. Repeating the call changes nothing. */
     public void answered(RolloutId id, EngineEvent.CheckEvent event) {
-        decideAbout(id, event.agents(), event);
+        if (event instanceof EngineEvent.Analyzed) {
+            reconciler.runExclusively(
+                    () -> decideAbout(id, event.agents(), event, reconciler::wroteOutsideTick));
+        } else {
+            decideAbout(id, event.agents(), event);
+        }
     }
 
     private void decideAbout(RolloutId id, List<AgentId> agents, EngineEvent event) {

@@ -51,8 +51,8 @@ import java.util.stream.Stream;
  * have changed, those that are due, and the next ready ones for which a slot is free.
  *
  * <p>Each target is still evaluated on its current rows. Whenever the rollout differs from what the
- * last part or its executor wrote, the queue is rebuilt with every target due, so a new leader
- * needs no state from the previous one. Not thread-safe.
+ * last part, its executor or its analysis wrote, the queue is rebuilt with every target due, so a
+ * new leader needs no state from the previous one. Not thread-safe.
  */
 public final class TargetWorkQueue {
     /** News can be lost when the database fails over, and a window closes without any. */
@@ -73,6 +73,7 @@ public final class TargetWorkQueue {
     private final Map<AgentId, Proposal> proposals = new LinkedHashMap<>();
 
     private int lost;
+    private int expiries;
     private Optional<Outline> expected = Optional.empty();
     private Instant lastWrite = Instant.MIN;
     private Instant validUntil = Instant.MIN;
@@ -163,8 +164,11 @@ public final class TargetWorkQueue {
             Instant begin,
             Supplier<SequencedMap<AgentId, TargetStatus>> targets) {
         Instant now = begin.truncatedTo(ChronoUnit.MICROS);
-        if (!isCurrent(view) || !now.isBefore(validUntil)) {
+        if (!isCurrent(view)) {
             rebuild(view, view.surroundings().readOnly() ? Map.of() : targets.get());
+            validUntil = now.plus(MAX_AGE);
+        } else if (!now.isBefore(validUntil)) {
+            expire();
             validUntil = now.plus(MAX_AGE);
         }
         boolean isBusy = view.surroundings().executorBusy();
@@ -207,6 +211,20 @@ public final class TargetWorkQueue {
                         .ifPresent(item -> items.put(agent, item)));
         expected = Optional.of(Outline.of(view, Map.of()));
         lastWrite = view.rollout().state().updatedAt();
+    }
+
+    /**
+     * A ready target is evaluated before it starts, so one part of them is enough. All would be
+     * quadratic work, because a longer queue also lasts longer.
+     */
+    private void expire() {
+        int parts = Math.ceilDiv(items.size(), size);
+        int position = expiries++;
+        for (Map.Entry<AgentId, QueuedTarget> each : items.entrySet()) {
+            if (each.getValue().stage() != Stage.READY || Math.floorMod(position++, parts) == 0) {
+                each.setValue(each.getValue().dueAtOnce());
+            }
+        }
     }
 
     private Set<AgentId> choose(Predicate<QueuedTarget> wanted) {
@@ -312,12 +330,12 @@ public final class TargetWorkQueue {
     }
 
     /**
-     * A request to the executor or its answer is written. Only the targets that it has changed
-     * become due.
+     * A request to the executor, its answer, or a round of the analysis is written. Only the
+     * targets that it has changed become due.
      *
      * @param now not before the time of the write
      */
-    public void learnOfExecutor(RolloutView view, Decision decision, Instant now) {
+    public void learnOutsideTick(RolloutView view, Decision decision, Instant now) {
         if (!isCurrent(view)) {
             expected = Optional.empty();
             return;

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
@@ -21,6 +22,7 @@ import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.lib.db.Database;
+import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -49,7 +51,7 @@ public record AnalysisSourcePg(
         implements AnalysisSource {
 
     /** Each row is looked up by its key, see {@link TargetSql#UPDATE}. */
-    private static final String TARGETS =
+    private static final String SELECT_TARGETS =
             """
             WITH later AS MATERIALIZED (
               SELECT n.id FROM rollouts r JOIN rollouts n ON n.fleet = ANY (?) AND n.id <> r.id
@@ -68,9 +70,24 @@ public record AnalysisSourcePg(
                 WHERE rollout_id = t.rollout_id AND agent_id = t.agent_id AND attempt = t.attempt) AS outcome,
               CASE WHEN t.status = 'succeeded' AND EXISTS (SELECT FROM completions) THEN (
                 SELECT min(at) FROM completions WHERE at >= t.finished_at) END AS completed_at
-            FROM rollout_targets t LEFT JOIN LATERAL (SELECT * FROM agents WHERE id = t.agent_id LIMIT 1) a ON true
-            WHERE t.rollout_id = ? ORDER BY uuid_hash(t.agent_id), t.agent_id
+            FROM (%s) t LEFT JOIN LATERAL (SELECT * FROM agents WHERE id = t.agent_id LIMIT 1) a ON true
+            ORDER BY uuid_hash(t.agent_id), t.agent_id
             """;
+
+    private static final String TARGETS =
+            SELECT_TARGETS.formatted("SELECT * FROM rollout_targets WHERE rollout_id = ?");
+
+    private static final String UNDER_WAY_OR_GIVEN =
+            SELECT_TARGETS.formatted(
+                    """
+                    SELECT found.* FROM (%s UNION SELECT unnest(?::uuid[])) AS wanted (id)
+                    CROSS JOIN LATERAL (SELECT * FROM rollout_targets
+                      WHERE rollout_id = (SELECT ?::uuid) AND agent_id = wanted.id LIMIT 1) found
+                    """
+                            .formatted(ViewSql.HOLDING_SLOTS));
+
+    private static final String DROPPING =
+            "SELECT agent_id FROM agent_dropping d WHERE (SELECT fleet_name FROM agents WHERE id = d.agent_id) = ?";
 
     /**
      * An agent that is no target and came after the rollout began may have started with the change.
@@ -113,6 +130,40 @@ public record AnalysisSourcePg(
 
     @Override
     public List<AnalyzedTarget> targets() {
+        return targets(TARGETS, Jdbc.Binder.NONE);
+    }
+
+    @Override
+    public List<AnalyzedTarget> underWayOr(List<AgentId> agents) {
+        return targets(
+                UNDER_WAY_OR_GIVEN,
+                parameters ->
+                        parameters
+                                .uuids(agents.stream().map(AgentId::uuid).toList())
+                                .uuid(rollout.id().uuid()));
+    }
+
+    @Override
+    public TargetCounts counts() {
+        return new RolloutStorePg(jdbc)
+                .find(rollout.id())
+                .map(Rollout::counts)
+                .orElse(TargetCounts.NONE);
+    }
+
+    @Override
+    public Set<AgentId> dropping() {
+        return Set.copyOf(
+                jdbc.list(
+                        DROPPING,
+                        parameters -> parameters.text(rollout.change().fleet()),
+                        AnalysisSourcePg::agent));
+    }
+
+    /**
+     * @param further binds the parameters that follow those of {@link #TARGETS}
+     */
+    private List<AnalyzedTarget> targets(String sql, Jdbc.Binder further) {
         UUID id = rollout.id().uuid();
         // A new updater leaves the collector running, so it does not end another rollout's watch.
         List<String> restarting =
@@ -121,15 +172,16 @@ public record AnalysisSourcePg(
                         .map(kind -> StoredKey.of(rollout.change().fleet(), kind).fleet())
                         .toList();
         return jdbc.list(
-                TARGETS,
+                sql,
                 parameters ->
-                        parameters
-                                .texts(restarting)
-                                .uuid(id)
-                                .text(DataFlowNotes.COMPLETIONS)
-                                .uuid(id)
-                                .text(rollout.change().fleet())
-                                .uuid(id),
+                        further.bind(
+                                parameters
+                                        .texts(restarting)
+                                        .uuid(id)
+                                        .text(DataFlowNotes.COMPLETIONS)
+                                        .uuid(id)
+                                        .text(rollout.change().fleet())
+                                        .uuid(id)),
                 this::target);
     }
 

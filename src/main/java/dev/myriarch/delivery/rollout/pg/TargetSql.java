@@ -162,13 +162,13 @@ final class TargetSql {
 
     static final String OUTCOMES = "SELECT " + BRIEF + OF_ROLLOUT;
 
-    /** Those that an executor may be working on. */
+    /** Those that an executor may be working on, by the index {@code rollout_targets_under_way}. */
     static final String UNDER_WAY =
             "SELECT "
                     + BRIEF
                     + """
                      FROM rollout_targets t WHERE t.rollout_id = ? AND t.status = ANY (?)
-                      AND (t.status IN ('in_progress', 'verifying') OR t.observations ->> 'asked' IS NOT NULL)
+                      AND (t.status IN ('in_progress', 'verifying') OR num_nulls(t.observations ->> 'asked') = 0)
                     """;
 
     private static final String FILTER =

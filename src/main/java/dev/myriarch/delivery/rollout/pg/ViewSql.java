@@ -171,10 +171,12 @@ final class ViewSql {
                     + " AND t.status IN ('pending', 'waiting_window')"
                     + NOT_QUEUED;
 
+    /** The last condition is that of the index {@code rollout_targets_under_way}. */
     static final String HOLDING_SLOTS =
             """
-            SELECT agent_id FROM rollout_targets WHERE rollout_id = ? AND (status IN ('in_progress', 'verifying')
-              OR status IN ('pending', 'waiting_window') AND observations ->> 'asked' IS NOT NULL)
+            SELECT agent_id FROM rollout_targets
+            WHERE rollout_id = ? AND status IN ('pending', 'waiting_window', 'in_progress', 'verifying')
+              AND (status IN ('in_progress', 'verifying') OR num_nulls(observations ->> 'asked') = 0)
             """;
 
     /** The running targets that end first and last, and some of each wait. */

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -49,6 +50,7 @@ final class WrittenFleet implements AnalysisSource {
     private final Analyzer analyzer = new Analyzer(this, false);
     private Analysis analysis = Analysis.begin(CHANGE.minus(Duration.ofHours(1)), List.of());
     private int reports;
+    private int historiesRead;
     private Map<Integer, WaveFlow> waves = Map.of();
 
     static final class Host {
@@ -57,6 +59,7 @@ final class WrittenFleet implements AnalysisSource {
         final Configs configs;
         TargetStatus status;
         int startsAt;
+        boolean isDropping;
 
         /** Reports between the offer and the start, as for a download. */
         int takes;
@@ -85,8 +88,17 @@ final class WrittenFleet implements AnalysisSource {
      */
     Host add(int wave, TargetStatus status, Configs configs, IntFunction<FlowFigures> figures) {
         Host host = new Host(wave, status, configs, figures);
-        hosts.put(new AgentId(new UUID(0, hosts.size() + 1)), host);
+        hosts.put(id(hosts.size() + 1), host);
         return host;
+    }
+
+    /** Of the host that was added as this one, from 1. */
+    static AgentId id(int number) {
+        return new AgentId(new UUID(0, number));
+    }
+
+    int historiesRead() {
+        return historiesRead;
     }
 
     /** Runs a round after so many reports, and applies its results as the engine does. */
@@ -220,6 +232,14 @@ final class WrittenFleet implements AnalysisSource {
     }
 
     @Override
+    public Set<AgentId> dropping() {
+        return hosts.entrySet().stream()
+                .filter(each -> each.getValue().isDropping)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
     public List<AgentId> unchanged() {
         return List.of();
     }
@@ -233,6 +253,7 @@ final class WrittenFleet implements AnalysisSource {
 
     @Override
     public Map<AgentId, AgentFlow> flows(List<AgentId> agents) {
+        historiesRead += agents.size();
         return select(
                 agents,
                 host ->

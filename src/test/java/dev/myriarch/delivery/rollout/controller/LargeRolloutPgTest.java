@@ -23,8 +23,8 @@ import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.fleet.agent.pg.AgentPopulation;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
-import dev.myriarch.lib.db.ForwardingDatabase;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.testing.RowCountingDatabase;
 import dev.myriarch.testing.RowsRead;
 import dev.myriarch.testing.WatchedDatabase;
 import java.time.Duration;
@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +45,7 @@ final class LargeRolloutPgTest {
     private final FleetInDatabase fleet =
             new FleetInDatabase("maxConcurrent: " + AT_ONCE + "\nhealthWait: 1m");
 
-    private final Counting own = new Counting(fleet.database());
+    private final RowCountingDatabase own = new RowCountingDatabase(fleet.database());
 
     @AfterEach
     void close() {
@@ -133,7 +132,7 @@ final class LargeRolloutPgTest {
             Map<String, Long> large = rowsOfVersionTicks(other, 2080);
 
             assertThat(large)
-                    .hasSize(5)
+                    .hasSize(6)
                     .allSatisfy((tick, rows) ->
                             assertThat(rows)
                                     .as(tick)
@@ -157,7 +156,7 @@ final class LargeRolloutPgTest {
                 WHERE agents.id = pair.id AND pair.collector IS NOT NULL
                 """
                         .formatted(hosts));
-        Counting counting = new Counting(database);
+        RowCountingDatabase counting = new RowCountingDatabase(database);
         RolloutRunner runner = fleet.replica(counting);
         RolloutId id =
                 VersionRollouts.plan(
@@ -169,7 +168,10 @@ final class LargeRolloutPgTest {
         runner.tick();
         Map<String, Long> rows = new LinkedHashMap<>();
 
-        List<Effect.Update> asked = runner.due(id, 0, fleet.takeUpdates());
+        List<Effect.Update> asked = new ArrayList<>();
+        rows.put(
+                "a call is recorded",
+                counting.rowsRead(() -> asked.addAll(runner.due(id, 0, fleet.takeUpdates()))));
         rows.put("the executor was asked", counting.rowsRead(runner::tick));
         runner.answered(id, VersionRollouts.started(fleet.clock().instant(), asked));
         rows.put("it has answered", counting.rowsRead(runner::tick));
@@ -219,46 +221,6 @@ final class LargeRolloutPgTest {
 
     private int count(TargetStatus status) {
         return fleet.rollout().counts().of(status);
-    }
-
-    /**
-     * Counts the rows that PostgreSQL looks at, in transactions that end as they would without it.
-     */
-    private static final class Counting extends ForwardingDatabase {
-        private final Database database;
-        private long rows;
-
-        Counting(Database database) {
-            this.database = database;
-        }
-
-        long rowsRead(Runnable work) {
-            rows = 0;
-            work.run();
-            return rows;
-        }
-
-        @Override
-        protected <T> T run(String sql, Function<Jdbc, T> statement) {
-            return inTransaction(statement::apply);
-        }
-
-        @Override
-        public <T> T inTransaction(Function<Database, T> body) {
-            List<T> result = new ArrayList<>();
-            rows += RowsRead.during(database, each -> result.add(body.apply(each)));
-            return result.getFirst();
-        }
-
-        @Override
-        public void afterCommit(Runnable effect) {
-            database.afterCommit(effect);
-        }
-
-        @Override
-        public boolean isExclusive() {
-            return false;
-        }
     }
 
     private static long number(Database database, String sql) {

@@ -401,7 +401,7 @@ final class VersionRun {
         private Decision decideForExecutor(RolloutId id, EngineEvent event) {
             RolloutView view = view(id, event, false);
             Decision decision = decide(view, event);
-            queue(id).learnOfExecutor(view, decision, now());
+            queue(id).learnOutsideTick(view, decision, now());
             return decision;
         }
 

@@ -1,0 +1,145 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.fleet.dataflow.FlowFigures;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A wave of which 50 hosts change at a time, so that most of its hosts have passed long ago. */
+final class LongWaveTest {
+    private static final String CONFIG =
+            """
+            receivers: {otlp: {}}
+            exporters: {otlp_http: {timeout: 5s}}
+            service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http]}}}
+            """;
+    private static final Configs CHANGE = new Configs(CONFIG, CONFIG.replace("5s", "9s"));
+    private static final FlowFigures HEALTHY = WrittenFleet.flow(Map.of("otlp", 100), 100, 0);
+    private static final FlowFigures LOSING = WrittenFleet.flow(Map.of("otlp", 100), 0, 100);
+    private static final int AT_ONCE = 50;
+
+    private final WrittenFleet fleet = new WrittenFleet();
+    private final List<WrittenFleet.Host> hosts = new ArrayList<>();
+
+    /** By host, the first report with a loss. */
+    private final Map<Integer, Integer> losesFrom = new HashMap<>();
+
+    private Analysis analysis = fleet.round(0, -1);
+    private int report;
+
+    @Test
+    void readsNoMoreHistoriesInAnIntervalAsMoreHostsPass() {
+        add(1_000);
+        runUntil(() -> count(TargetStatus.SUCCEEDED) >= 300);
+
+        while (count(TargetStatus.SUCCEEDED) < 900) {
+            int before = fleet.historiesRead();
+            interval();
+            assertThat(fleet.historiesRead() - before).isLessThanOrEqualTo(200 + 3 * AT_ONCE);
+        }
+        assertThat(analysis.progress().judged()).isGreaterThanOrEqualTo(900);
+    }
+
+    @Test
+    void aWaveEndsOnlyAfterEveryHostWasJudgedAgain() {
+        add(600);
+        runUntil(() -> count(TargetStatus.SUCCEEDED) == 600);
+        assertThat(analysis.progress().pending()).isPositive();
+        int before = fleet.historiesRead();
+
+        interval();
+
+        assertThat(fleet.historiesRead() - before).isEqualTo(600);
+        runUntil(() -> analysis.progress().pending() == 0);
+    }
+
+    @Test
+    void aLateFaultOfTheEarliestHostsHasEveryHostJudged() {
+        addAndPass(800);
+
+        IntStream.range(0, 10).forEach(host -> losesFrom.put(host, report));
+        losesFrom.put(700, report);
+
+        assertThat(intervalsUntilFailed(700)).isLessThanOrEqualTo(3);
+    }
+
+    @Test
+    void aHostThatDropsDataIsJudgedInTheNextInterval() {
+        addAndPass(800);
+
+        losesFrom.put(700, report);
+        hosts.get(700).isDropping = true;
+
+        assertThat(intervalsUntilFailed(700)).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void everyHostIsJudgedInTurn() {
+        addAndPass(800);
+
+        losesFrom.put(700, report);
+
+        assertThat(intervalsUntilFailed(700)).isBetween(4, 10);
+    }
+
+    /** A further host keeps the wave open. */
+    private void addAndPass(int count) {
+        add(count);
+        fleet.add(0, TargetStatus.WAITING_WINDOW, CHANGE, _ -> HEALTHY);
+        runUntil(() -> count(TargetStatus.SUCCEEDED) == count);
+        interval();
+    }
+
+    private int intervalsUntilFailed(int host) {
+        int first = report;
+        runUntil(() -> hosts.get(host).status == TargetStatus.FAILED);
+        return report - first;
+    }
+
+    private void add(int count) {
+        IntStream.range(0, count)
+                .forEach(host ->
+                        hosts.add(
+                                fleet.add(
+                                        0,
+                                        TargetStatus.PENDING,
+                                        CHANGE,
+                                        at ->
+                                                at < losesFrom.getOrDefault(host, Integer.MAX_VALUE)
+                                                        ? HEALTHY
+                                                        : LOSING)));
+    }
+
+    private void runUntil(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertThat(report).isLessThan(300);
+            interval();
+        }
+    }
+
+    private void interval() {
+        int free = AT_ONCE - count(TargetStatus.VERIFYING);
+        for (int index = 0; index < hosts.size() && free > 0; index++) {
+            WrittenFleet.Host host = hosts.get(index);
+            if (host.status == TargetStatus.PENDING
+                    && analysis.release().allows(WrittenFleet.id(index + 1), 0)) {
+                host.status = TargetStatus.VERIFYING;
+                host.startsAt = report;
+                free--;
+            }
+        }
+        analysis = fleet.round(++report, 0);
+    }
+
+    private int count(TargetStatus status) {
+        return (int) hosts.stream().filter(host -> host.status == status).count();
+    }
+}
