@@ -200,6 +200,11 @@ final class LargeRolloutPgTest {
         fleet.clock().advance(Duration.ofMinutes(4));
         rows.put("five make room", counting.rowsRead(runner::tick));
         assertThat(fleet.takeUpdates()).hasSize(5);
+
+        fleet.clock().advance(Duration.ofMinutes(1));
+        assertThat(counting.rowsRead(runner::tick))
+                .as("the queue has expired, and one part of it is evaluated again")
+                .isBetween(RolloutReconciler.PART / 2L, 8L * RolloutReconciler.PART);
         return rows;
     }
 

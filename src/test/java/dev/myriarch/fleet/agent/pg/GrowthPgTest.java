@@ -119,6 +119,21 @@ class GrowthPgTest {
     }
 
     @Test
+    void aTroubledCollectorIsWrittenOnlyWhenItsRowChanges() {
+        String columns = "agent_id, state, cause, fleet, host_name";
+        List<String> versions = counted("xmin", "troubled_collectors ORDER BY agent_id");
+
+        execute("UPDATE agent_listing SET version = version WHERE host_name LIKE '%0003'");
+
+        assertThat(counted("xmin", "troubled_collectors ORDER BY agent_id")).isEqualTo(versions);
+        assertThat(counted(columns, "troubled_collectors ORDER BY agent_id"))
+                .isEqualTo(
+                        counted(
+                                columns,
+                                "agent_listing WHERE collector_is_unsettled(kind, state) ORDER BY agent_id"));
+    }
+
+    @Test
     void offlineCollectors() {
         assertThat(cheaply(each -> new OfflineAgentsPg(each).count(LATER)))
                 .map(each -> line(each.name(), each.gone(), each.total()))
