@@ -84,9 +84,11 @@ final class HealthCheck {
         this.opampPath = opampPath;
         this.token = token;
         this.timeout = timeout;
+        // The JDK sends ALPN only for HTTP/2. Without ALPN, a request waits like a new agent.
+        boolean isTls = base.getScheme().equals("https");
         client =
                 HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
+                        .version(isTls ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1)
                         .followRedirects(HttpClient.Redirect.NEVER)
                         .proxy(HttpClient.Builder.NO_PROXY)
                         .connectTimeout(timeout);

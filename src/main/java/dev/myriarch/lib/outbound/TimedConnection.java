@@ -61,6 +61,8 @@ final class TimedConnection implements AutoCloseable {
         SSLParameters parameters = secure.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         parameters.setProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
+        // Without ALPN, our server would let a download wait like a new agent.
+        parameters.setApplicationProtocols(new String[] {"http/1.1"});
         secure.setSSLParameters(parameters);
         secure.startHandshake();
         socket = secure;
