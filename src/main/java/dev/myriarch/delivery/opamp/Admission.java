@@ -38,6 +38,9 @@ final class Admission implements AdmissionCapacity {
     /** A shorter wait for a handshake makes no agent late. */
     private static final Duration NOTABLE_WAIT = Duration.ofSeconds(1);
 
+    /** Delayed agents that a storm exceeds: so many at once, and then one a second. */
+    private static final int FEW_DELAYED = 10;
+
     private static final Logger LOG = System.getLogger("dev.myriarch.opamp");
 
     /** Bad credentials that a client may present per minute. */
@@ -61,6 +64,7 @@ final class Admission implements AdmissionCapacity {
     private final ReentrantLock lock = new ReentrantLock();
     private final TokenBucket replica;
     private final TokenBucket whileBehind;
+    private final TokenBucket fewDelayed;
     private final RetryAfterScheduler retryAfterScheduler;
     private final MessageConcurrencyLimiter messageLimiter;
     private final AtomicInteger connections = new AtomicInteger();
@@ -79,6 +83,7 @@ final class Admission implements AdmissionCapacity {
         this.retryAfterScheduler = new RetryAfterScheduler(AFTER_RATE, limits);
         double slowRate = SLOWLY * limits.connectRate();
         this.whileBehind = new TokenBucket(slowRate, Math.max(1, slowRate), clock.instant());
+        this.fewDelayed = new TokenBucket(1, FEW_DELAYED, clock.instant());
         this.limits = limits;
         this.credentials = credentials;
         this.clock = clock;
@@ -132,12 +137,22 @@ final class Admission implements AdmissionCapacity {
     }
 
     /**
-     * An authenticated agent reports the wait in front of its handshake. Waiting connections alone
-     * are no evidence, or anybody could extend the timeouts of rollouts.
+     * An authenticated agent reports how long connections from its address wait for a handshake.
+     * Those may be anonymous, so only many such agents are evidence of a storm. Otherwise anybody
+     * behind the agents' load balancer could extend the timeouts of rollouts.
      */
     void waitedForHandshake(Duration wait) {
-        if (wait.compareTo(NOTABLE_WAIT) > 0) {
-            lastDelay = clock.instant();
+        if (wait.compareTo(NOTABLE_WAIT) <= 0) {
+            return;
+        }
+        Instant now = clock.instant();
+        lock.lock();
+        try {
+            if (!fewDelayed.tryTake(now)) {
+                lastDelay = now;
+            }
+        } finally {
+            lock.unlock();
         }
     }
 

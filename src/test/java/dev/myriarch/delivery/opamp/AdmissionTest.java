@@ -15,6 +15,7 @@ import dev.myriarch.testing.SettableClock;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -181,12 +182,16 @@ class AdmissionTest {
     }
 
     @Test
-    void onlyALongWaitForTheHandshakeCountsAsADelay() {
+    void onlyLongWaitsOfManyAgentsForTheirHandshakesCountAsADelay() {
         Admission admission = admission(100, 5, 3, 0);
-        admission.waitedForHandshake(Duration.ofMillis(200));
-        assertThat(admission.lastDelay()).isBefore(clock.instant());
+        IntStream.range(0, 100).forEach(_ -> admission.waitedForHandshake(Duration.ofMillis(200)));
+        for (int reconnect = 0; reconnect < 100; reconnect++) {
+            admission.waitedForHandshake(Duration.ofSeconds(30));
+            clock.advance(Duration.ofSeconds(2));
+        }
+        assertThat(admission.lastDelay()).isEqualTo(Instant.EPOCH);
 
-        admission.waitedForHandshake(Duration.ofSeconds(2));
+        IntStream.range(0, 11).forEach(_ -> admission.waitedForHandshake(Duration.ofSeconds(2)));
         assertThat(admission.lastDelay()).isEqualTo(clock.instant());
     }
 

@@ -112,6 +112,9 @@ final class PreUpgradeConnectionLimiter {
 
     /** Gives a pending connection its slot; false when it has to wait for one. Does not block. */
     boolean start(HttpConnection connection) {
+        if (!clientHasRoom(connection)) {
+            return false;
+        }
         if (present.size() >= limits.max()) {
             // Every waiting client asks, and a search takes time.
             if (System.nanoTime() - foundFullAt < PAUSE) {
@@ -121,9 +124,6 @@ final class PreUpgradeConnectionLimiter {
                 foundFullAt = System.nanoTime();
                 return false;
             }
-        }
-        if (!clientHasRoom(connection)) {
-            return false;
         }
         if (pending.remove(connection)) {
             connection.renew();

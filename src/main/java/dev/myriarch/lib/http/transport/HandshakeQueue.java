@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class HandshakeQueue {
-    /**
-     * New agents between the start of their handshake and their first response. Below the slots of
-     * one address, so that users behind the same load balancer find one.
-     */
+    /** New agents between the start of their handshake and their first response. */
     static final int MAX_STARTED = 200;
 
-    /** A peer that stalls its handshake keeps new agents waiting for this long at most. */
-    static final Duration STARTED_FOR = Duration.ofSeconds(2);
+    /**
+     * How long one of them is counted at most. It is short, so that stalled handshakes and slow
+     * links leave 400 starts a second, for which the clients take turns.
+     */
+    static final Duration STARTED_FOR = Duration.ofMillis(500);
 
     /** Capacity and slots return without an event, so what lacked them is tried again. */
     private static final Duration RETRY = Duration.ofMillis(10);
@@ -47,7 +47,10 @@ public final class HandshakeQueue {
      */
     static final Duration MAX_LAG = Duration.ofMillis(20);
 
-    /** New agents that start between two retries while the CPU keeps up; otherwise one does. */
+    /**
+     * New agents that start between two retries while the CPU keeps up; otherwise one does, and one
+     * after each priority handshake.
+     */
     static final int STARTS_PER_PERMIT = 4;
 
     /** What a connection waits for. */
@@ -283,6 +286,9 @@ public final class HandshakeQueue {
             turn.startedAt = nanoTime.getAsLong();
             started.add(turn);
             startedByClient.merge(turn.client.key(), 1, Integer::sum);
+        } else {
+            // Otherwise a storm of self-telemetry would cause the lag that stops new agents.
+            startsLeft = Math.max(1, startsLeft);
         }
         return true;
     }

@@ -162,7 +162,6 @@ public final class TlsTransport implements Transport {
     }
 
     private HandshakeStatus unwrapOne(SSLEngine engine) throws IOException {
-        releasePermit();
         SSLEngineResult result = input.unwrap(engine, NOTHING.duplicate());
         return switch (result.getStatus()) {
             case OK -> result.getHandshakeStatus();

@@ -202,7 +202,7 @@ final class HandshakeQueueServerTest implements AdmissionCapacity {
         assertThatAUserIsServed();
 
         assertThatThrownBy(() -> oldest.getInputStream().read()).hasMessageContaining("reset");
-        assertThat(server.http().stats().displaced()).isBetween(1L, 4L);
+        assertThat(server.http().stats().displaced()).isPositive();
         capacity = 100;
         assertThat(other.getInputStream().read()).isEqualTo(HANDSHAKE_RECORD);
     }

@@ -83,6 +83,10 @@ final class HandshakeQueueTest implements AdmissionCapacity {
         List<Runnable> due = List.copyOf(retries);
         retries.clear();
         due.forEach(Runnable::run);
+        computeWithoutRetry();
+    }
+
+    private void computeWithoutRetry() {
         while (released < started.size()) {
             assertThat(started).as("one permit").hasSize(++released);
             queue.release();
@@ -141,15 +145,28 @@ final class HandshakeQueueTest implements AdmissionCapacity {
     @Test
     void newAgentsStartOneByOneWhileThreadsQueueForTheCpu() {
         join(20, "balancer", NEW_AGENT);
-        join(10, "balancer", PRIORITY);
-        queue.release();
 
         now += 2 * HandshakeQueue.MAX_LAG.toNanos();
-        computeUntilNextRetry();
-        assertThat(started).hasSize(10 + 1);
+        retries.removeFirst().run();
+        queue.release();
+        computeWithoutRetry();
+        assertThat(started).hasSize(1);
 
         computeUntilNextRetry();
-        assertThat(started).hasSize(10 + 1 + HandshakeQueue.STARTS_PER_PERMIT);
+        assertThat(started).hasSize(1 + HandshakeQueue.STARTS_PER_PERMIT);
+    }
+
+    @Test
+    void priorityHandshakesThatFillTheCpuDoNotStarveNewAgents() {
+        join(20, "balancer", NEW_AGENT);
+        join(10, "balancer", PRIORITY);
+
+        now += 2 * HandshakeQueue.MAX_LAG.toNanos();
+        retries.removeFirst().run();
+        queue.release();
+        computeWithoutRetry();
+
+        assertThat(started).hasSize(10 + 10);
     }
 
     @Test
