@@ -75,7 +75,10 @@ public final class Analyzer {
         changes.sort(all.stream().map(AnalyzedTarget::configs).toList());
         Round round = new Round(input, source, changes, targets, skipped);
         RoundResult result = round.run();
-        isInDoubt |= hasRelapsed(again, round.settled()) || failsAfterSuccess(result, all);
+        isInDoubt |=
+                round.hasNewDeviation()
+                        || hasRelapsed(again, round.settled())
+                        || failsAfterSuccess(result, all);
         settled = Optional.of(round.settled());
         return result;
     }

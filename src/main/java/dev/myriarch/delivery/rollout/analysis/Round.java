@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.TargetResults.Judged;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
@@ -56,6 +57,7 @@ final class Round {
     private final boolean isPartial;
     private Instant nextBakeEnd = Instant.MAX;
     private boolean hasMore;
+    private boolean hasNewDeviation;
 
     /**
      * @param known agents that need not be judged again yet
@@ -80,12 +82,20 @@ final class Round {
         targetResults = new TargetResults(input, firstWave, proven, undecided);
         lateProofs = new LateProofs(input, source, changes);
         recovery = new Recovery(input, source, targets);
-        settled = known.orElseGet(() -> new SettledAgents(input.now(), targets));
+        settled = known.orElseGet(() -> new SettledAgents(input.now(), changed, changes));
         isPartial = known.isPresent();
     }
 
     SettledAgents settled() {
         return settled;
+    }
+
+    /**
+     * Whether an agent that had passed has begun to deviate while others were not judged. A finding
+     * needs a share of all agents, and those others would count as healthy.
+     */
+    boolean hasNewDeviation() {
+        return isPartial && hasNewDeviation;
     }
 
     RoundResult run() {
@@ -223,7 +233,10 @@ final class Round {
                         && !judgement.isYoung()
                         && !recovery.isAffected(target.agent())
                         && judgement.symptoms().stream().noneMatch(Symptom::needsAttention);
-        Tally sum = isSettled ? settled.add(target.agent()) : tally;
+        hasNewDeviation |=
+                settled.noteDeviation(target.agent(), judged.deviates())
+                        && target.status() == TargetStatus.SUCCEEDED;
+        Tally sum = isSettled ? settled.add(target, changes.of(target.configs())) : tally;
         // After completion, one host with a problem of its own says little about the change.
         Tally.Cohort cohort = new Tally.Cohort(input.isWatch() ? firstWave : target.wave(), change);
         sum.add(cohort, seen, judgement, input);

@@ -14,17 +14,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The agents that have passed and show nothing, and the sum of their judgements. A sum cannot be
+ * The agents that have passed and await no report, and the sum of their judgements. A sum cannot be
  * taken apart, so it is kept for groups of agents, which are judged again together. Not
  * thread-safe.
  */
 final class SettledAgents {
     private static final int GROUP = 100;
 
+    /** A fault of a rare kind of host is a finding, and a sample of all hosts would miss it. */
+    private static final int OF_EACH_KIND = 5;
+
     private final Instant since;
 
     /** A fault that takes time shows first on the agents that were changed first. */
-    private final Set<AgentId> earliest;
+    private final Set<AgentId> earliest = new HashSet<>();
+
+    private final Map<Kind, Set<AgentId>> firstOfKind = new HashMap<>();
+
+    /** Agents whose last judgement had a symptom that pauses a rollout if enough have it. */
+    private final Set<AgentId> deviating = new HashSet<>();
 
     private final Map<AgentId, Group> byAgent = new HashMap<>();
 
@@ -40,17 +48,26 @@ final class SettledAgents {
         private final Tally tally = new Tally();
     }
 
+    /** The hosts of one wave with the same change and components. */
+    private record Kind(int wave, DistinctChanges.Distinct change) {}
+
     /** Empty, for a round that judges every agent. */
-    SettledAgents(Instant now, List<AnalyzedTarget> targets) {
+    SettledAgents(Instant now, List<AnalyzedTarget> changed, DistinctChanges changes) {
         since = now;
         sampledAt = now;
-        earliest =
-                targets.stream()
-                        .filter(AnalyzedTarget::runsChange)
-                        .sorted(Comparator.comparing(AnalyzedTarget::startedAt))
-                        .limit(GROUP)
-                        .map(AnalyzedTarget::agent)
-                        .collect(Collectors.toSet());
+        List<AnalyzedTarget> inOrder =
+                changed.stream().sorted(Comparator.comparing(AnalyzedTarget::startedAt)).toList();
+        inOrder.forEach(each -> addIfFirstOfKind(each, changes.of(each.configs())));
+        inOrder.stream().limit(GROUP).forEach(each -> earliest.add(each.agent()));
+    }
+
+    private void addIfFirstOfKind(AnalyzedTarget target, DistinctChanges.Distinct change) {
+        Set<AgentId> first =
+                firstOfKind.computeIfAbsent(new Kind(target.wave(), change), _ -> new HashSet<>());
+        if (first.size() < OF_EACH_KIND) {
+            first.add(target.agent());
+            earliest.add(target.agent());
+        }
     }
 
     /** Whether every agent was judged within the last interval. */
@@ -63,12 +80,22 @@ final class SettledAgents {
     }
 
     /** Returns the tally that takes the agent's judgement. */
-    Tally add(AgentId agent) {
+    Tally add(AnalyzedTarget target, DistinctChanges.Distinct change) {
+        addIfFirstOfKind(target, change);
+        AgentId agent = target.agent();
         Group group =
                 earliest.contains(agent) || dropping.contains(agent) ? everyInterval : newest();
         group.agents.add(agent);
         byAgent.put(agent, group);
         return group.tally;
+    }
+
+    /** Notes whether an agent deviates, and returns whether it has just begun to. */
+    boolean noteDeviation(AgentId agent, boolean deviates) {
+        if (!deviates) {
+            deviating.remove(agent);
+        }
+        return deviates && deviating.add(agent);
     }
 
     private Group newest() {

@@ -26,11 +26,17 @@ final class LongWaveTest {
     private static final FlowFigures LOSING = WrittenFleet.flow(Map.of("otlp", 100), 0, 100);
     private static final int AT_ONCE = 50;
 
+    /** Reports after which a fall is no longer only suspected. */
+    private static final int LONG_AGO = 7;
+
     private final WrittenFleet fleet = new WrittenFleet();
     private final List<WrittenFleet.Host> hosts = new ArrayList<>();
 
     /** By host, the first report with a loss. */
     private final Map<Integer, Integer> losesFrom = new HashMap<>();
+
+    /** By host, the first report with a tenth of the items. */
+    private final Map<Integer, Integer> fallsFrom = new HashMap<>();
 
     private Analysis analysis = fleet.round(0, -1);
     private int report;
@@ -90,12 +96,60 @@ final class LongWaveTest {
         assertThat(intervalsUntilFailed(700)).isBetween(4, 10);
     }
 
+    @Test
+    void aFallThatTheSampleShowsHasEveryHostJudged() {
+        addAndPass(800);
+
+        // 7% of the wave, but none of the earliest, and too few in one sample for a finding.
+        IntStream.range(9, 66).forEach(each -> fallsFrom.put(12 * each, report - LONG_AGO));
+
+        assertThat(intervalsUntilPaused()).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void aRareKindOfHostIsJudgedInEveryInterval() {
+        add(700);
+        String rare =
+                CONFIG.replace("{otlp: {}}", "{otlp: {}, file_log: {}}")
+                        .replace("[otlp]", "[otlp, file_log]");
+        Configs change = new Configs(rare, rare.replace("5s", "9s"));
+        add(10, change, "file_log");
+        add(90);
+        // Without an unchanged host of its kind, a late fall may be the time of day.
+        FlowFigures normal = WrittenFleet.flow(Map.of("file_log", 100), 100, 0);
+        fleet.add(0, TargetStatus.WAITING_WINDOW, change, _ -> normal);
+        addAndPass(0);
+
+        IntStream.range(700, 710).forEach(host -> fallsFrom.put(host, report - LONG_AGO));
+
+        assertThat(intervalsUntilPaused()).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void oneHostThatKeepsDeviatingDoesNotEndTheSampling() {
+        addAndPass(800);
+        fallsFrom.put(0, report - LONG_AGO);
+        IntStream.range(0, 3).forEach(_ -> interval());
+        int before = fleet.historiesRead();
+
+        IntStream.range(0, 3).forEach(_ -> interval());
+
+        assertThat(fleet.historiesRead() - before).isLessThanOrEqualTo(3 * 400);
+        assertThat(analysis.pausing()).isEmpty();
+    }
+
     /** A further host keeps the wave open. */
     private void addAndPass(int count) {
         add(count);
         fleet.add(0, TargetStatus.WAITING_WINDOW, CHANGE, _ -> HEALTHY);
-        runUntil(() -> count(TargetStatus.SUCCEEDED) == count);
-        interval();
+        runUntil(() -> count(TargetStatus.SUCCEEDED) == hosts.size());
+        IntStream.rangeClosed(0, LONG_AGO).forEach(_ -> interval());
+    }
+
+    private int intervalsUntilPaused() {
+        int first = report;
+        runUntil(() -> !analysis.pausing().isEmpty());
+        return report - first;
     }
 
     private int intervalsUntilFailed(int host) {
@@ -105,17 +159,28 @@ final class LongWaveTest {
     }
 
     private void add(int count) {
-        IntStream.range(0, count)
-                .forEach(host ->
-                        hosts.add(
-                                fleet.add(
-                                        0,
-                                        TargetStatus.PENDING,
-                                        CHANGE,
-                                        at ->
-                                                at < losesFrom.getOrDefault(host, Integer.MAX_VALUE)
-                                                        ? HEALTHY
-                                                        : LOSING)));
+        add(count, CHANGE, "otlp");
+    }
+
+    private void add(int count, Configs configs, String receiver) {
+        FlowFigures normal = WrittenFleet.flow(Map.of(receiver, 100), 100, 0);
+        FlowFigures fallen = WrittenFleet.flow(Map.of(receiver, 10), 10, 0);
+        for (int added = 0; added < count; added++) {
+            int host = hosts.size();
+            hosts.add(
+                    fleet.add(
+                            0,
+                            TargetStatus.PENDING,
+                            configs,
+                            at -> {
+                                if (at >= losesFrom.getOrDefault(host, Integer.MAX_VALUE)) {
+                                    return LOSING;
+                                }
+                                return at < fallsFrom.getOrDefault(host, Integer.MAX_VALUE)
+                                        ? normal
+                                        : fallen;
+                            }));
+        }
     }
 
     private void runUntil(BooleanSupplier condition) {
