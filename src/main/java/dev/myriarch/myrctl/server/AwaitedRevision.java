@@ -168,12 +168,19 @@ record AwaitedRevision(RestClient server, String prefix) {
                 .isPresent();
     }
 
+    /**
+     * A collector upgrade counts only alone: released pipelines do not wait for one that comes with
+     * a configuration, and it can take days.
+     */
     private Optional<Value> rollout(String fleet, List<String> awaited) {
         return RolloutResolver.newestFromGit(server, fleet).stream()
                 .filter(this::isDeliveredBy)
                 .min(
                         Comparator.comparingInt(
-                                each -> rank(ResponseFields.text(each, "status"), awaited)));
+                                each -> rank(ResponseFields.text(each, "status"), awaited)))
+                .or(() ->
+                        RolloutResolver.newestOfCollectorVersions(server, fleet)
+                                .filter(this::isDeliveredBy));
     }
 
     private static int rank(String status, List<String> awaited) {
@@ -188,8 +195,10 @@ record AwaitedRevision(RestClient server, String prefix) {
 
     /** A restart or revert names a revision too, but does not bring its commits. */
     private boolean isDeliveredBy(Value rollout) {
-        boolean isOfHosts = !ResponseFields.text(rollout, "hostPackage").isEmpty();
-        String revision = ResponseFields.text(rollout, isOfHosts ? "gitCommit" : "toRef");
+        boolean isOfVersion =
+                ResponseFields.text(rollout, "kind").equals("version")
+                        || !ResponseFields.text(rollout, "hostPackage").isEmpty();
+        String revision = ResponseFields.text(rollout, isOfVersion ? "gitCommit" : "toRef");
         return ResponseFields.text(rollout, "origin").equals("gitops")
                 ? isIn(revision)
                 : revision.startsWith(prefix);

@@ -108,6 +108,10 @@ final class RolloutResolver {
         return found;
     }
 
+    static Optional<Value> newestOfCollectorVersions(RestClient server, String fleet) {
+        return newest(server, fleet, new Parameter("kind", "version"));
+    }
+
     static Optional<Value> newestOfPackage(RestClient server, String fleet, String hostPackage) {
         try {
             return newest(server, fleet, new Parameter("hostPackage", hostPackage));

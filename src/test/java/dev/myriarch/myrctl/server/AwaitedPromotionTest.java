@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.view.StageText;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,17 @@ final class AwaitedPromotionTest {
         assertThat(awaited("f").orElseThrow().isHeld()).isFalse();
         assertThat(awaited("e").orElseThrow().hasFailed()).isFalse();
         assertThat(awaited("f").orElseThrow().hasFailed()).isFalse();
+    }
+
+    @Test
+    void noTimeIsShownAsLeftDuringTheAnalysisAfterTheSoak() {
+        String stage =
+                """
+                {"revision": "f", "state": "soaking", "message": "soaking", "expectedAt": "%s-01-01T00:00:00Z"}
+                """;
+
+        assertThat(StageText.waiting(Json.read(stage.formatted(2000)))).endsWith(": soaking");
+        assertThat(StageText.waiting(Json.read(stage.formatted(2999)))).endsWith("d left");
     }
 
     private static Optional<AwaitedPromotion> awaited(String commit) {

@@ -32,12 +32,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class HostRolloutLookupServerTest {
     private static final String CONFIG = "01900000-0000-7000-8000-000000000001";
     private static final String SUPERVISOR = "01900000-0000-7000-8000-000000000002";
+    private static final String COLLECTOR = "01900000-0000-7000-8000-000000000003";
 
     private final HttpServer http =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final RestClient client;
     private volatile String config = config("old", "completed");
     private volatile String supervisor = supervisor("abc", "running");
+    private volatile String collector = "";
     private volatile String outdatedHost = "";
 
     HostRolloutLookupServerTest() throws IOException {
@@ -74,6 +76,12 @@ final class HostRolloutLookupServerTest {
         }
         if (uri.contains("hostPackage=")) {
             return "{\"items\": [" + (uri.contains("=supervisor") ? supervisor : "") + "]}";
+        }
+        if (uri.contains("kind=version")) {
+            return "{\"items\": [" + collector + "]}";
+        }
+        if (uri.contains(COLLECTOR)) {
+            return collector;
         }
         if (uri.contains("/rollouts?")) {
             String items =
@@ -116,6 +124,25 @@ final class HostRolloutLookupServerTest {
 
         assertThat(outcome())
                 .isEqualTo(expected.equals("none") ? "f has no rollout of revision abc" : expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "old, abc, running",
+        "abc, abc, completed",
+        "old, old, f has no rollout of revision abc"
+    })
+    void aWaitForARevisionCoversACollectorUpgradeThatComesAlone(
+            String configRevision, String upgradeRevision, String expected) {
+        config = config(configRevision, "completed");
+        supervisor = supervisor("old", "completed");
+        collector =
+                """
+                {"id": "%s", "origin": "gitops", "kind": "version", "toRef": "0.164.0", "gitCommit": "%s", "status": "running"}
+                """
+                        .formatted(COLLECTOR, upgradeRevision);
+
+        assertThat(outcome()).isEqualTo(expected);
     }
 
     private String outcome() {
