@@ -7,10 +7,12 @@ import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Inventory;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
+import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -119,9 +121,9 @@ public final class FleetComparison {
         Set<String> keys = new HashSet<>(from.entriesOrEmpty().keySet());
         keys.addAll(to.entriesOrEmpty().keySet());
         for (String key : keys) {
-            boolean had = from.entriesOrEmpty().containsKey(key);
-            if (had != to.entriesOrEmpty().containsKey(key)) {
-                settings.add(presence(path + "::" + key, had));
+            boolean hadKey = from.entriesOrEmpty().containsKey(key);
+            if (hadKey != to.entriesOrEmpty().containsKey(key)) {
+                settings.add(presence(path + "::" + key, hadKey));
             }
             compare(path + "::" + key, from.at(key), to.at(key), settings);
         }
@@ -134,6 +136,10 @@ public final class FleetComparison {
             compareMembers(path, before, after, true, settings);
             compareMembers(path, after, before, false, settings);
         }
+        Map<String, Set<String>> had = listed(path, before, new HashMap<>());
+        Map<String, Set<String>> has = listed(path, after, new HashMap<>());
+        compareListed(had, has, true, settings);
+        compareListed(has, had, false, settings);
         if (settings.size() == known) {
             settings.add(Setting.of(path, Json.write(from), Json.write(to)));
         }
@@ -161,6 +167,49 @@ public final class FleetComparison {
                         settings);
             }
         }
+    }
+
+    /** The scalars in these elements of a list, by their path without indexes. */
+    private static Map<String, Set<String>> listed(
+            String path, List<Value> elements, Map<String, Set<String>> found) {
+        for (Value each : elements) {
+            each.entriesOrEmpty()
+                    .forEach((key, value) -> listed(path + "::" + key, List.of(value), found));
+            listed(path, each.elementsOrEmpty(), found);
+            if (each.entriesOrEmpty().isEmpty() && each.elementsOrEmpty().isEmpty()) {
+                found.computeIfAbsent(path, _ -> new HashSet<>()).add(Json.write(each));
+            }
+        }
+        return found;
+    }
+
+    /**
+     * The scalars that the other list lacks, so that a fix is recognized after its element has
+     * moved. Their absence is named after what stands in their place: a third value is no return to
+     * the first.
+     */
+    private static void compareListed(
+            Map<String, Set<String>> own,
+            Map<String, Set<String>> other,
+            boolean isRemoved,
+            Set<Setting> settings) {
+        own.forEach((path, values) -> {
+            Set<String> theirs = other.getOrDefault(path, Set.of());
+            String instead =
+                    Sha256.hex(
+                            theirs.stream()
+                                    .filter(each -> !values.contains(each))
+                                    .sorted()
+                                    .collect(Collectors.joining(",")));
+            values.stream()
+                    .filter(each -> !theirs.contains(each))
+                    .forEach(each ->
+                            settings.add(
+                                    Setting.of(
+                                            path + " has " + each,
+                                            isRemoved ? "present" : instead,
+                                            isRemoved ? instead : "present")));
+        });
     }
 
     private static Setting presence(String path, boolean wasPresent) {

@@ -83,14 +83,6 @@ public record Promotion(
         return targets;
     }
 
-    /** The index of the latest one before this step. */
-    Optional<Integer> revertTargetBefore(int index) {
-        return revertTargets().stream()
-                .map(steps::indexOf)
-                .filter(each -> each < index)
-                .findFirst();
-    }
-
     /** The revisions whose files it may still need. */
     public List<String> keptRevisions() {
         return Stream.concat(

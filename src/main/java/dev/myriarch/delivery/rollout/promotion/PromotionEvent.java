@@ -48,26 +48,41 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
         if (held(before).isEmpty()) {
             held(after).map(stage -> held(before, after, stage)).ifPresent(events::add);
         }
+        after.pending().stream()
+                .filter(step -> RevertRules.waits(after, step))
+                .filter(step ->
+                        before.pending().stream()
+                                .noneMatch(each ->
+                                        each.number() == step.number()
+                                                && RevertRules.waits(before, each)))
+                .forEach(step ->
+                        events.add(
+                                held(
+                                        after,
+                                        step.revision(),
+                                        Remarks.waitingRevert(after.fleet()))));
         return events;
+    }
+
+    private static PromotionEvent held(Promotion promotion, String revision, String why) {
+        return new PromotionEvent(
+                Type.HELD,
+                promotion.fleet(),
+                revision,
+                "revision %s is held for fleet %s: %s"
+                        .formatted(ShortRevision.of(revision), promotion.fleet(), why));
     }
 
     private static PromotionEvent held(Promotion before, Promotion after, Stage stage) {
         boolean isIdle =
                 stage.waits().stream().anyMatch(each -> each.reason() == Stage.Reason.IDLE);
-        return new PromotionEvent(
-                Type.HELD,
-                after.fleet(),
+        return held(
+                after,
                 stage.revision(),
-                "revision %s is held for fleet %s: %s%s"
-                        .formatted(
-                                ShortRevision.of(stage.revision()),
-                                after.fleet(),
-                                stage.waits().stream()
-                                        .map(each -> each.message(false))
-                                        .collect(Collectors.joining("; ")),
-                                isIdle
-                                        ? unproven(before, after, after.indexOf(stage.revision()))
-                                        : ""));
+                stage.waits().stream()
+                                .map(each -> each.message(false))
+                                .collect(Collectors.joining("; "))
+                        + (isIdle ? unproven(before, after, after.indexOf(stage.revision())) : ""));
     }
 
     /** Of the steps up to {@code last} that were not promoted before. */
@@ -82,12 +97,13 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
                 .collect(Collectors.joining());
     }
 
+    /** A reverted step has lost its needs; one that only contains a reverted change has not. */
     private static boolean isPromoted(Step step, Promotion after) {
         return after.steps().stream()
                 .anyMatch(each ->
                         each.number() == step.number()
                                 && !each.isPending()
-                                && !each.progress().isReplaced());
+                                && (!each.progress().isReplaced() || !each.needs().isEmpty()));
     }
 
     private static Optional<Stage> held(Promotion promotion) {

@@ -62,22 +62,26 @@ final class Remarks {
                 .toList();
     }
 
-    /** A revert behind waiting changes is in effect, although its own revision waits. */
+    /** Whether a revert behind waiting changes is in effect, although its own revision waits. */
     private static Optional<Remark> reverted(Promotion promotion, int index) {
         Step step = promotion.steps().get(index);
-        boolean isRevert =
-                step.needs().isEmpty()
-                        && promotion.steps().subList(promotion.promotedIndex() + 1, index).stream()
-                                .anyMatch(earlier -> step.own().isInverseOf(earlier.own()));
+        if (RevertRules.waits(promotion, step)) {
+            return Optional.of(new Remark("", waitingRevert(promotion.fleet()), ""));
+        }
         return promotion
                 .revision()
-                .filter(_ -> isRevert)
+                .filter(_ -> RevertRules.revertedBy(promotion, step) >= 0)
                 .map(revision ->
                         new Remark(
                                 "",
                                 "the revert does not wait for that: until then the fleet follows revision %s, from before the reverted commit"
                                         .formatted(ShortRevision.of(revision)),
                                 ""));
+    }
+
+    static String waitingRevert(String fleet) {
+        return "the revert is not in effect: its revision contains commits that still wait, and a return to an earlier one would take back other changes. To apply it now, revert the waiting commits too, or promote them with `myrctl fleet promote %s --reason ...`"
+                .formatted(fleet);
     }
 
     /** Explains why earlier commits wait for longer than their own soak. */

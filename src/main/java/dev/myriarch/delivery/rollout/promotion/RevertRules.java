@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.promotion;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetChange.Setting;
 import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A commit is a revert if it exactly undoes one change of the fleet, or all since some revision,
@@ -136,15 +139,85 @@ final class RevertRules {
                 || steps.stream().noneMatch(step -> step.isPending() && !step.needs().isEmpty())) {
             return;
         }
-        // The commit contains changes that still wait, so a revision before the reverted one
-        // stands in. What was promoted since follows again without another soak.
-        Optional<Integer> target =
-                goodTargets(before).stream()
-                        .map(before.steps()::indexOf)
-                        .filter(index -> index < first)
-                        .findFirst();
-        target.ifPresent(index ->
-                steps.subList(index + 1, promoted + 1)
-                        .replaceAll(step -> step.withoutNeeds().pendingAgain().replaced()));
+        // The commit contains changes that still wait, so an earlier revision has to stand in.
+        List<FleetChange> changes =
+                Stream.concat(steps.stream().map(Step::own), Stream.of(commit.own())).toList();
+        standIn(before, changes, first, promoted)
+                .ifPresent(index ->
+                        steps.subList(index + 1, promoted + 1)
+                                .replaceAll(step -> step.withoutNeeds().pendingAgain().replaced()));
+    }
+
+    /** The step that the fleet returns to when the promotion of this one is withdrawn. */
+    static Optional<Integer> previous(Promotion promotion, int index) {
+        List<Step> steps = promotion.steps();
+        return standIn(promotion, steps.stream().map(Step::own).toList(), index, index - 1)
+                .or(() ->
+                        steps.subList(0, index).reversed().stream()
+                                .filter(step ->
+                                        step.progress().passage().compareTo(Step.Passage.PROVEN)
+                                                >= 0)
+                                .map(steps::indexOf)
+                                .findFirst());
+    }
+
+    /**
+     * The last good step before {@code first}, if Git has reverted every change between it and the
+     * step {@code kept}. Otherwise a return to it would take back what nobody has asked for.
+     *
+     * @param changes of the fleet, by step
+     */
+    private static Optional<Integer> standIn(
+            Promotion promotion, List<FleetChange> changes, int first, int kept) {
+        return goodTargets(promotion).stream()
+                .map(promotion.steps()::indexOf)
+                .filter(index -> index < first)
+                .findFirst()
+                .filter(target -> unreverted(changes, target + 1).allMatch(index -> index > kept))
+                .filter(target -> keepsVersions(promotion.steps().subList(target, kept + 1)));
+    }
+
+    /** A version from before the fleet had upstream fleets can come without a change. */
+    private static boolean keepsVersions(List<Step> steps) {
+        return IntStream.range(1, steps.size())
+                .filter(index -> steps.get(index).own().versions().isEmpty())
+                .allMatch(index -> {
+                    PromotedRevision before = steps.get(index - 1).source();
+                    PromotedRevision after = steps.get(index).source();
+                    return before.collector().equals(after.collector())
+                            && before.host().equals(after.host());
+                });
+    }
+
+    /** The indexes of the changes from {@code first} on that do not cancel each other. */
+    private static Stream<Integer> unreverted(List<FleetChange> changes, int first) {
+        List<Integer> open = new ArrayList<>();
+        for (int index = first; index < changes.size(); index++) {
+            FleetChange change = changes.get(index);
+            Optional<Integer> reverted =
+                    open.reversed().stream()
+                            .filter(earlier -> change.isInverseOf(changes.get(earlier)))
+                            .findFirst();
+            if (reverted.isPresent()) {
+                open.remove(/* element */ reverted.get());
+            } else if (!change.isEmpty()) {
+                open.add(index);
+            }
+        }
+        return open.stream();
+    }
+
+    /** The earlier step whose change this one reverts without a soak; -1 for none. */
+    static int revertedBy(Promotion promotion, Step step) {
+        return step.needs().isEmpty()
+                ? promotion.lastIndex(earlier ->
+                        earlier.number() < step.number() && step.own().isInverseOf(earlier.own()))
+                : -1;
+    }
+
+    /** Whether the step is a pending revert of a change that the promoted revision still has. */
+    static boolean waits(Promotion promotion, Step step) {
+        int reverted = revertedBy(promotion, step);
+        return step.isPending() && reverted >= 0 && reverted <= promotion.promotedIndex();
     }
 }

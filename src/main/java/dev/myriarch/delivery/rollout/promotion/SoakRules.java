@@ -126,7 +126,7 @@ final class SoakRules {
                                         need.upstream().equals(name) && need.tried() > position))
                 .boxed()
                 .findFirst()
-                .flatMap(promotion::revertTargetBefore)
+                .flatMap(index -> RevertRules.previous(promotion, index))
                 .ifPresent(target ->
                         steps.subList(target + 1, steps.size()).replaceAll(Step::pendingAgain));
         return promotion.with(steps);

@@ -159,6 +159,28 @@ final class PromotionPgTest {
     }
 
     @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"[] | %s", "[<old>] | %s", "[{key: <old>}] | {key: %s}"})
+    void aListElementThatMovesBeforeItsFixNeverReachesProduction(String old, String element) {
+        String extension = ", pprof/4: {save_to_file: %s}";
+        lab.extensions = extension.formatted(old);
+        lab.start();
+        for (String list : List.of("[%s]", "[first, %s]")) {
+            lab.extensions = extension.formatted(list.formatted(element.formatted("<bad>")));
+            lab.commit();
+        }
+        lab.runFor(2);
+        lab.extensions = lab.extensions.replace("bad", "fixed");
+        lab.commit();
+        lab.runFor(2);
+        assertThat(lab.offered(2)).doesNotContain("bad");
+
+        lab.runFor(2);
+        assertThat(lab.offered(2)).contains("fixed");
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theFixOfAChangeThatStagingRevertedOrAbortedIsNeverShownAsHeld(boolean isReverted) {
         lab.policy = isReverted ? "" : APPROVAL;
@@ -210,7 +232,8 @@ final class PromotionPgTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theRevertOfACommitFromBeforeAfterDoesNotWaitNorCarryAChangeAlong(boolean isBehind) {
+    void theRevertOfACommitFromBeforeAfterWaitsOnlyIfItWouldTakeBackAnotherChange(
+            boolean isBehind) {
         lab.fleets.put("production", "");
         lab.start();
         lab.commit("b");
@@ -221,7 +244,7 @@ final class PromotionPgTest {
         lab.commit();
 
         lab.commit("a");
-        assertThat(lab.offered(2)).isEqualTo(isBehind ? "a a a" : "a x a");
+        assertThat(lab.offered(2)).isEqualTo(isBehind ? "b x a" : "a x a");
 
         lab.runFor(4);
         assertThat(lab.offered(2)).isEqualTo(isBehind ? "a y a" : "a x a");
@@ -270,13 +293,10 @@ final class PromotionPgTest {
         lab.settle();
         assertThat(lab.offered(2)).isEqualTo("b x11 a");
         lab.fleets.put("production", AFTER);
-        lab.other = "waiting";
         lab.commit();
 
         lab.commit("a");
-        assertThat(lab.offered(2)).isEqualTo("a a a");
-        lab.runFor(4);
-        assertThat(lab.offered(2)).isEqualTo("a waiting a");
+        assertThat(lab.offered(2)).isEqualTo("a x11 a");
     }
 
     @Test

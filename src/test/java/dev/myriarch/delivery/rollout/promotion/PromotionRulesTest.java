@@ -46,6 +46,9 @@ final class PromotionRulesTest {
         List<Upstream.Regression> unresolved = List.of();
         List<Upstream.Evidence> evidence = List.of();
 
+        /** Empty while production completes each promotion at once. */
+        Optional<String> good = Optional.empty();
+
         void commit(FleetChange own, FleetChange staging) {
             promotion =
                     CommitRules.add(
@@ -84,9 +87,9 @@ final class PromotionRulesTest {
                             unjudged,
                             unresolved,
                             evidence);
-            Optional<String> good = promotion.revision();
+            Optional<String> own = good.or(promotion::revision);
             return PromotionRules.advance(
-                    SoakRules.observe(promotion, Map.of("staging", staging), good, now), good, now);
+                    SoakRules.observe(promotion, Map.of("staging", staging), own, now), own, now);
         }
 
         Stage stage(int revision) {
@@ -377,11 +380,7 @@ final class PromotionRulesTest {
 
     @Test
     void aRevertAfterAnotherRevertDoesNotWait() {
-        List.of("x", "y", "z")
-                .forEach(path -> {
-                    run.shared(path, 0, 1);
-                    run.minutes(SOAK + 1);
-                });
+        promoteEach("x", "y", "z");
         run.shared("x", 1, 0);
         assertThat(run.minutes(1)).isEqualTo(4);
 
@@ -389,43 +388,95 @@ final class PromotionRulesTest {
         assertThat(run.minutes(1)).isEqualTo(5);
     }
 
-    @Test
-    void aRevertDoesNotQueueBehindAHeldChangeAndTheOthersFollowAgain() {
-        List.of("w", "x", "y")
-                .forEach(path -> {
-                    run.shared(path, 0, 1);
-                    run.minutes(SOAK + 1);
-                });
-        run.commit(change("z", 0, 1), change("z", 0, 1));
-        run.commit(change("x", 1, 0), change("x", 1, 0));
-        assertThat(run.minutes(1)).isEqualTo(1);
-        assertThat(run.minutes(60)).isEqualTo(1);
-
-        run.shared("z", 1, 0);
-        assertThat(run.minutes(1)).isEqualTo(6);
+    private void promoteEach(String... paths) {
+        for (String path : paths) {
+            run.shared(path, 0, 1);
+            run.minutes(SOAK + 1);
+        }
     }
 
     @Test
-    void aRevertOfAnOldChangeNeitherWaitsForAHeldOneNorCarriesItAlong() {
-        for (int number = 1; number <= 30; number++) {
-            run.shared("s" + number, 0, 1);
-            run.minutes(SOAK + 1);
-        }
+    void aRevertOfTheLastChangeNeitherWaitsForAHeldOneNorCarriesItAlong() {
+        promoteEach("w", "x");
         for (int other = 0; other < 150; other++) {
             run.commit(FleetChange.NONE, FleetChange.NONE);
             run.minutes(1);
         }
         run.commit(change("z", 0, 1), change("z", 0, 1));
-        run.commit(change("s3", 1, 0), change("s3", 1, 0));
+        run.commit(change("x", 1, 0), change("x", 1, 0));
 
-        assertThat(run.minutes(1)).isEqualTo(2);
-        assertThat(run.promotion.keptRevisions()).contains("2");
+        assertThat(run.minutes(1)).isEqualTo(1);
         assertThat(run.stage(run.head).message(FleetScope.EVERYTHING))
-                .contains("until then the fleet follows revision 2");
+                .contains("until then the fleet follows revision 1");
 
         run.completed = run.head;
-        assertThat(run.minutes(SOAK)).isEqualTo(2);
+        assertThat(run.minutes(SOAK)).isEqualTo(1);
+        Promotion before = run.promotion;
         assertThat(run.minutes(1)).isEqualTo(run.head);
+        assertThat(PromotionEvent.between(before, run.promotion))
+                .extracting(PromotionEvent::type)
+                .containsExactly(PromotionEvent.Type.PROMOTED);
+    }
+
+    @Test
+    void aRevertTakesBackNoOtherChangeAndSaysHowToApplyIt() {
+        promoteEach("w", "x", "endpoint");
+        run.commit(change("z", 0, 1), change("z", 0, 1));
+        Promotion before = run.promotion;
+        run.commit(change("x", 1, 0), change("x", 1, 0));
+
+        assertThat(run.minutes(1)).isEqualTo(3);
+        assertThat(run.stage(5).message(FleetScope.EVERYTHING))
+                .contains("the revert is not in effect", "myrctl fleet promote production");
+        assertThat(PromotionEvent.between(before, run.promotion))
+                .singleElement()
+                .extracting(PromotionEvent::text)
+                .asString()
+                .contains("revision 5", "myrctl fleet promote production");
+        assertThat(PromotionEvent.between(run.promotion, run.decide())).isEmpty();
+
+        run.shared("z", 1, 0);
+        assertThat(run.minutes(1)).isEqualTo(6);
+    }
+
+    /** A version that was rolled out before the fleet got {@code after} is no change of a step. */
+    @Test
+    void aRevertDoesNotDowngradeAVersionFromBeforeAfter() {
+        PromotedRevision upgraded =
+                PromotedRevision.read(Map.of("revision", "" + ++run.head, "collector", "0.162.0"));
+        run.promotion =
+                CommitRules.alsoRunning(
+                        run.promotion,
+                        new CommitRules.Commit(
+                                upgraded, change("x", 0, 1), Map.of(), Optional.empty()),
+                        run.now);
+        run.shared("z", 0, 1);
+        run.shared("x", 1, 0);
+
+        assertThat(run.minutes(1)).isEqualTo(1);
+    }
+
+    @Test
+    void revertsOfAllChangesSinceARevisionDoNotWaitInAnyOrder() {
+        promoteEach("w", "x", "y");
+        run.commit(change("z", 0, 1), change("z", 0, 1));
+        run.commit(change("x", 1, 0), change("x", 1, 0));
+        run.commit(change("y", 1, 0), change("y", 1, 0));
+
+        assertThat(run.minutes(1)).isEqualTo(1);
+    }
+
+    @Test
+    void aWithdrawnPromotionDoesNotTakeBackTheChangesSinceARevertedCommit() {
+        promoteEach("w", "x", "endpoint");
+        run.shared("z", 0, 1);
+        run.shared("x", 1, 0);
+        assertThat(run.minutes(SOAK + 1)).isEqualTo(5);
+
+        run.good = Optional.of("3");
+        run.completed = 3;
+        run.stop = Upstream.Stop.PINNED;
+        assertThat(run.minutes(1)).isEqualTo(3);
     }
 
     @Test
