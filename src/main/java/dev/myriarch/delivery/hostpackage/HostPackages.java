@@ -131,14 +131,7 @@ public final class HostPackages {
         if (!(target(fleet, program) instanceof HostTarget.Wanted wanted)) {
             return Optional.empty();
         }
-        AgentCondition outdated =
-                new AgentCondition.Outdated(program, Map.of(fleet.name(), wanted.version()));
-        AgentPage page =
-                agents.list(
-                        AgentQuery.all()
-                                .where(List.of(outdated))
-                                .with("fleet", List.of(fleet.name()))
-                                .page("hostname", 1, 0));
+        AgentPage page = firstLacking(fleet, program, wanted.version(), List.of());
         if (page.items().isEmpty()) {
             return Optional.empty();
         }
@@ -156,6 +149,31 @@ public final class HostPackages {
                                         : "; %s cannot take it: %s"
                                                 .formatted(
                                                         first.description().hostName(), refusal)));
+    }
+
+    /** The fleet's version, if the first host that allows the program and lacks it can take it. */
+    public Optional<String> installable(Fleet fleet, HostPackage program) {
+        if (!(target(fleet, program) instanceof HostTarget.Wanted wanted)) {
+            return Optional.empty();
+        }
+        String version = wanted.version();
+        return firstLacking(fleet, program, version, List.of(new AgentCondition.Allows(program)))
+                .items()
+                .stream()
+                .filter(first -> refusals(fleet, program, version, List.of(first.id())).isEmpty())
+                .findFirst()
+                .map(_ -> version);
+    }
+
+    private AgentPage firstLacking(
+            Fleet fleet, HostPackage program, String version, List<AgentCondition> further) {
+        List<AgentCondition> conditions = new ArrayList<>(further);
+        conditions.add(new AgentCondition.Outdated(program, Map.of(fleet.name(), version)));
+        return agents.list(
+                AgentQuery.all()
+                        .where(conditions)
+                        .with("fleet", List.of(fleet.name()))
+                        .page("hostname", 1, 0));
     }
 
     public static String withoutUpdater(HostPackage hostPackage) {

@@ -72,6 +72,28 @@ class HostRolloutPgTest {
     }
 
     @Test
+    void aRolloutGoesOnWhileThePromotionOfItsFleetIsNotStoredYet() {
+        start(SUPERVISOR, 1);
+        lab.versions.apply(
+                "r2",
+                TestRepository.empty()
+                        .blueprint("b", TestRepository.MINIMAL_CONFIG)
+                        .object(
+                                "Fleet",
+                                "staging",
+                                "selector: {matchAttributes: {env: staging}}\nblueprint: b")
+                        .object(
+                                "Fleet",
+                                "f",
+                                "selector: {matchAttributes: {os.type: linux}}\nblueprint: b\nrollout: {after: {fleets: [staging]}}"));
+        // Such a fleet has no versions in the snapshot.
+        lab.targets.clear();
+        lab.planHosts(lab.versions.database());
+
+        assertThat(lab.status()).isEqualTo(RolloutStatus.RUNNING);
+    }
+
+    @Test
     void rollsOutInWavesWithAnApproval() {
         policy(
                 "waves: [{name: canary, count: 1}, {name: rest, percent: 100, requireApproval: true}]");

@@ -6,13 +6,16 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.controller.FleetBacklog;
+import dev.myriarch.delivery.rollout.controller.HostRolloutHistory;
 import dev.myriarch.delivery.rollout.controller.RolloutCommits;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
+import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.gen.MissingRolloutDto;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -21,6 +24,7 @@ import java.util.function.Predicate;
  * Explains why a fleet has no rollout of a commit that affects it. Thread-safe.
  *
  * @param missingPrograms which hosts of a fleet lack its supervisor or updater version, in words
+ * @param installable the version of a program that a host of the fleet lacks and can take
  */
 public record MissingRollouts(
         ActiveSnapshot snapshot,
@@ -28,8 +32,11 @@ public record MissingRollouts(
         RolloutStore rollouts,
         Predicate<String> isPinned,
         BooleanSupplier areChangesStopped,
-        Function<Fleet, Optional<String>> missingPrograms) {
+        Function<Fleet, Optional<String>> missingPrograms,
+        BiFunction<Fleet, HostPackage, Optional<String>> installable) {
     static final String UNPLANNED = "the leader has not planned the rollout yet";
+    private static final Reason CHANGES_STOPPED =
+            new Reason("changes_stopped", "an administrator has stopped all changes");
 
     private record Reason(String code, String text, Optional<RolloutId> rollout) {
         Reason(String code, String text) {
@@ -67,7 +74,7 @@ public record MissingRollouts(
         }
         if ((backlog.hasUnplanned() || backlog.lacksVersion())
                 && areChangesStopped.getAsBoolean()) {
-            return new Reason("changes_stopped", "an administrator has stopped all changes");
+            return CHANGES_STOPPED;
         }
         if (backlog.hasUnplanned()) {
             return rollouts.findLive(fleet, RolloutKind.CONFIG)
@@ -85,6 +92,12 @@ public record MissingRollouts(
                 && fleet.updates().executor() != Fleet.UpdateExecutor.NONE) {
             return new Reason("pending", UNPLANNED);
         }
+        Optional<Reason> program =
+                unplanned(fleet, HostPackage.UPDATER)
+                        .or(() -> unplanned(fleet, HostPackage.SUPERVISOR));
+        if (program.isPresent()) {
+            return program.get();
+        }
         if (backlog.stopped().isPresent()) {
             return new Reason(
                     "stopped_rollout",
@@ -98,6 +111,26 @@ public record MissingRollouts(
                 : new Reason(
                         "no_change",
                         missingPrograms.apply(fleet).orElse("no agent needs a rollout for it"));
+    }
+
+    /** Empty unless a host needs the program's version, and the last rollout is of another. */
+    private Optional<Reason> unplanned(Fleet fleet, HostPackage program) {
+        Optional<String> version = installable.apply(fleet, program);
+        if (version.isEmpty()
+                || new HostRolloutHistory(rollouts, program)
+                        .isLatest(fleet.name(), version.get())) {
+            return Optional.empty();
+        }
+        if (areChangesStopped.getAsBoolean()) {
+            return Optional.of(CHANGES_STOPPED);
+        }
+        return rollouts.findLive(fleet.name(), RolloutKind.of(program))
+                .filter(MissingRollouts::cannotBeReplaced)
+                .or(() ->
+                        rollouts.findLive(fleet.name(), RolloutKind.VERSION)
+                                .filter(_ -> program == HostPackage.SUPERVISOR))
+                .map(MissingRollouts::behind)
+                .or(() -> Optional.of(new Reason("pending", UNPLANNED)));
     }
 
     private static boolean cannotBeReplaced(Rollout live) {

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.controller;
 
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.plan.HostVersionHistory;
 import dev.myriarch.lib.base.names.HostPackage;
@@ -16,6 +17,13 @@ public record HostRolloutHistory(RolloutStore rollouts, HostPackage hostPackage)
     /** See {@link HostVersionHistory#isInDoubt}. */
     public boolean isInDoubt(String fleet, String version) {
         return HostVersionHistory.isInDoubt(version, recent(fleet));
+    }
+
+    /** Whether the fleet's last rollout is of this version, and was not superseded. */
+    public boolean isLatest(String fleet, String version) {
+        return newest(fleet, 1).stream()
+                .filter(each -> each.state().status() != RolloutStatus.SUPERSEDED)
+                .anyMatch(each -> each.change().to().equals(version));
     }
 
     /**

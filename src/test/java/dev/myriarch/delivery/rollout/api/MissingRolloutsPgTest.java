@@ -2,12 +2,14 @@ package dev.myriarch.delivery.rollout.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.executor.HostRolloutLab;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
+import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.gen.MissingRolloutDto;
 import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
@@ -33,7 +35,8 @@ final class MissingRolloutsPgTest {
                     fleet.rollouts(),
                     _ -> false,
                     () -> areChangesStopped,
-                    _ -> missingPrograms);
+                    _ -> missingPrograms,
+                    (_, _) -> Optional.empty());
 
     @BeforeEach
     void connect() {
@@ -107,6 +110,31 @@ final class MissingRolloutsPgTest {
 
         missingPrograms = Optional.of("supervisor 2.0.0 is missing on 1 host");
         assertThat(missing.explain("f", synced).text()).isEqualTo(missingPrograms.get());
+    }
+
+    @Test
+    void aSupervisorThatAHostCanTakeIsPendingUntilItIsPlanned() {
+        try (HostRolloutLab lab = new HostRolloutLab("healthWait: 1m\n")) {
+            MissingRollouts ofHosts =
+                    new MissingRollouts(
+                            lab.versions.snapshot(),
+                            new RolloutCommitsPg(lab.versions.database()),
+                            lab.versions.rollouts(),
+                            _ -> false,
+                            () -> false,
+                            lab.versions.hostPackages()::missingPrograms,
+                            lab.versions.hostPackages()::installable);
+            Instant synced = lab.versions.clock().instant();
+            lab.versions.report(1, "0.162.0");
+            lab.want(HostPackage.SUPERVISOR, "2.0.0");
+            assertThat(ofHosts.explain("f", synced).reason()).isEqualTo("no_change");
+
+            lab.hosts(2);
+            assertThat(ofHosts.explain("f", synced).reason()).isEqualTo("pending");
+
+            lab.run();
+            assertThat(ofHosts.explain("f", synced).reason()).isEqualTo("no_change");
+        }
     }
 
     @Test

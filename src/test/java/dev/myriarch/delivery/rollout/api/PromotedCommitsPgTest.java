@@ -106,7 +106,8 @@ final class PromotedCommitsPgTest {
                         database.rollouts(),
                         _ -> false,
                         () -> false,
-                        _ -> Optional.empty());
+                        _ -> Optional.empty(),
+                        (_, _) -> Optional.empty());
         return new CommitResults(commits, missing, database.promotionStore())
                         .of(List.of("r3", "r2", "r1"), FleetScope.EVERYTHING)
                         .getOrDefault("r2", List.of())
