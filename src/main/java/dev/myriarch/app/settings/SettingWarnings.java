@@ -23,8 +23,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Settings that are allowed and weaken a control. {@code serve} says so at every start, {@code
- * config validate} before it.
+ * Settings that are allowed, but weaken a control or are probably a mistake. {@code serve} says so
+ * at every start, {@code config validate} before it.
  */
 public final class SettingWarnings {
     private final List<Problem> warnings = new ArrayList<>();
@@ -66,6 +66,11 @@ public final class SettingWarnings {
                         && agents.trustedProxies().isEmpty(),
                 "opamp.trustedProxies",
                 "is empty, so rate limits see all agents behind the proxy as one client");
+        warnIf(
+                !agents.onMainListener() && agents.publicUrl().equalsIgnoreCase(server.publicUrl()),
+                "opamp.publicUrl",
+                "is the URL of the main listener, which serves no agents: set the URL of"
+                        + " opamp.listenAddr, unless a proxy routes the paths of hosts there");
         warnIf(
                 config.telemetry().metrics() && server.metricsListenAddr().isEmpty(),
                 "server.metricsListenAddr",

@@ -16,6 +16,8 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerConfigCommandTest {
     @TempDir private Path folder;
@@ -233,6 +235,26 @@ class ServerConfigCommandTest {
                         "opamp.autoRebindOnTokenRotation",
                         "artifacts.agentBaseUrls",
                         "artifacts.downloadTokenTtl");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://myriarch.example/, false, true",
+        "https://myriarch.example, true, false",
+        "https://myriarch.example:4320, false, false"
+    })
+    void sendingHostsToAMainListenerWithoutAgentsIsAWarning(
+            String url, boolean onMainListener, boolean expected) throws IOException {
+        Files.writeString(
+                config,
+                "opamp: {listenAddr: ':4320', publicUrl: '%s', onMainListener: %s}\n"
+                        .formatted(url, onMainListener),
+                StandardOpenOption.APPEND);
+
+        CommandRun run = validate("--skip-files");
+
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(warned(run).contains("opamp.publicUrl")).isEqualTo(expected);
     }
 
     private static List<String> warned(CommandRun run) {
