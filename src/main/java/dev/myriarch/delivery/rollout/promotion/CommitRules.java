@@ -155,7 +155,7 @@ final class CommitRules {
         int first = RevertRules.firstUndone(promotion, commit);
         boolean isRevert = first >= 0;
         if (isRevert) {
-            RevertRules.apply(steps, first, commit, promotion);
+            RevertRules.apply(steps, first, commit, promotion, now);
         }
         int undone =
                 IntStream.range(0, steps.size())

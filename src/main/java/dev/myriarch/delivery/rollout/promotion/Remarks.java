@@ -74,13 +74,13 @@ final class Remarks {
                 .map(revision ->
                         new Remark(
                                 "",
-                                "the revert does not wait for that: until then the fleet follows revision %s, from before the reverted commit"
+                                "the revert does not wait for that: until then the fleet follows revision %s, without the reverted commit and any promoted since"
                                         .formatted(ShortRevision.of(revision)),
                                 ""));
     }
 
     static String waitingRevert(String fleet) {
-        return "the revert is not in effect: its revision contains commits that still wait, and a return to an earlier one would take back other changes. To apply it now, revert the waiting commits too, or promote them with `myrctl fleet promote %s --reason ...`"
+        return "the revert is not in effect: its revision contains commits that still wait, and a return to an earlier one would take back a version, or changes older than a day. To apply it now, revert the waiting commits too, or promote them with `myrctl fleet promote %s --reason ...`"
                 .formatted(fleet);
     }
 

@@ -4,6 +4,8 @@ import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetChange.Setting;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +25,9 @@ import java.util.stream.Stream;
 final class RevertRules {
     /** Each comparison renders all agents of the fleet. */
     private static final int MAX_COMPARED = 10;
+
+    /** A revert may take back the settings promoted within this time, until it is promoted too. */
+    static final Duration RECENT = Duration.ofDays(1);
 
     private RevertRules() {}
 
@@ -131,7 +137,8 @@ final class RevertRules {
     }
 
     /** Ends the waits of the reverted steps. */
-    static void apply(List<Step> steps, int first, CommitRules.Commit commit, Promotion before) {
+    static void apply(
+            List<Step> steps, int first, CommitRules.Commit commit, Promotion before, Instant now) {
         int last = commit.sameAs().isPresent() ? steps.size() : first + 1;
         steps.subList(first, last).replaceAll(Step::withoutNeeds);
         int promoted = before.promotedIndex();
@@ -142,16 +149,26 @@ final class RevertRules {
         // The commit contains changes that still wait, so an earlier revision has to stand in.
         List<FleetChange> changes =
                 Stream.concat(steps.stream().map(Step::own), Stream.of(commit.own())).toList();
-        standIn(before, changes, first, promoted)
+        standIn(before, changes, first, promoted, index -> isRecent(steps.get(index), now))
                 .ifPresent(index ->
                         steps.subList(index + 1, promoted + 1)
                                 .replaceAll(step -> step.withoutNeeds().pendingAgain().replaced()));
     }
 
+    private static boolean isRecent(Step step, Instant now) {
+        return step.own().versions().isEmpty()
+                && step.progress().promotedAt().filter(now.minus(RECENT)::isBefore).isPresent();
+    }
+
     /** The step that the fleet returns to when the promotion of this one is withdrawn. */
     static Optional<Integer> previous(Promotion promotion, int index) {
         List<Step> steps = promotion.steps();
-        return standIn(promotion, steps.stream().map(Step::own).toList(), index, index - 1)
+        return standIn(
+                        promotion,
+                        steps.stream().map(Step::own).toList(),
+                        index,
+                        index - 1,
+                        _ -> false)
                 .or(() ->
                         steps.subList(0, index).reversed().stream()
                                 .filter(step ->
@@ -163,17 +180,23 @@ final class RevertRules {
 
     /**
      * The last good step before {@code first}, if Git has reverted every change between it and the
-     * step {@code kept}. Otherwise a return to it would take back what nobody has asked for.
+     * step {@code kept}, except those that the fleet may lose for a while.
      *
      * @param changes of the fleet, by step
      */
     private static Optional<Integer> standIn(
-            Promotion promotion, List<FleetChange> changes, int first, int kept) {
+            Promotion promotion,
+            List<FleetChange> changes,
+            int first,
+            int kept,
+            IntPredicate mayLose) {
         return goodTargets(promotion).stream()
                 .map(promotion.steps()::indexOf)
                 .filter(index -> index < first)
                 .findFirst()
-                .filter(target -> unreverted(changes, target + 1).allMatch(index -> index > kept))
+                .filter(target ->
+                        unreverted(changes, target + 1)
+                                .allMatch(index -> index > kept || mayLose.test(index)))
                 .filter(target -> keepsVersions(promotion.steps().subList(target, kept + 1)));
     }
 

@@ -419,8 +419,32 @@ final class PromotionRulesTest {
     }
 
     @Test
-    void aRevertTakesBackNoOtherChangeAndSaysHowToApplyIt() {
+    void aRevertDoesNotQueueBehindAHeldChangeAndRecentOnesFollowAgain() {
+        promoteEach("w", "x", "y");
+        run.commit(change("z", 0, 1), change("z", 0, 1));
+        run.commit(change("x", 1, 0), change("x", 1, 0));
+        assertThat(run.minutes(1)).isEqualTo(1);
+        assertThat(run.minutes(60)).isEqualTo(1);
+
+        run.shared("z", 1, 0);
+        assertThat(run.minutes(1)).isEqualTo(6);
+    }
+
+    @Test
+    void aRevertDoesNotDowngradeAVersionThatWasPromotedSince() {
+        promoteEach("x");
+        run.commit(version(1, 2), FleetChange.NONE);
+        assertThat(run.minutes(1)).isEqualTo(2);
+        run.commit(change("z", 0, 1), change("z", 0, 1));
+        run.commit(change("x", 1, 0), change("x", 1, 0));
+
+        assertThat(run.minutes(1)).isEqualTo(2);
+    }
+
+    @Test
+    void aRevertTakesBackNoOldChangeAndSaysHowToApplyIt() {
         promoteEach("w", "x", "endpoint");
+        run.now = run.now.plus(RevertRules.RECENT);
         run.commit(change("z", 0, 1), change("z", 0, 1));
         Promotion before = run.promotion;
         run.commit(change("x", 1, 0), change("x", 1, 0));
@@ -459,6 +483,7 @@ final class PromotionRulesTest {
     @Test
     void revertsOfAllChangesSinceARevisionDoNotWaitInAnyOrder() {
         promoteEach("w", "x", "y");
+        run.now = run.now.plus(RevertRules.RECENT);
         run.commit(change("z", 0, 1), change("z", 0, 1));
         run.commit(change("x", 1, 0), change("x", 1, 0));
         run.commit(change("y", 1, 0), change("y", 1, 0));
@@ -469,6 +494,7 @@ final class PromotionRulesTest {
     @Test
     void aWithdrawnPromotionDoesNotTakeBackTheChangesSinceARevertedCommit() {
         promoteEach("w", "x", "endpoint");
+        run.now = run.now.plus(RevertRules.RECENT);
         run.shared("z", 0, 1);
         run.shared("x", 1, 0);
         assertThat(run.minutes(SOAK + 1)).isEqualTo(5);
