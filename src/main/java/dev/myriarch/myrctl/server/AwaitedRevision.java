@@ -10,9 +10,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The commit that {@code myrctl wait} waits for. The server may have synced only a later one. */
 record AwaitedRevision(RestClient server, String prefix) {
+    private static final Set<String> UNDELIVERED =
+            Set.of("waiting", "config_error", "config_failed");
+
     /** Whether the revision is this commit or contains it. */
     boolean isIn(String revision) {
         if (revision.isEmpty() || revision.startsWith(prefix)) {
@@ -108,7 +112,7 @@ record AwaitedRevision(RestClient server, String prefix) {
         try {
             return rejection(server.get(Operation.GET_GIT_OPS_STATUS, Map.of(), List.of()));
         } catch (RemoteException e) {
-            if (e.kind() != RemoteException.Kind.REFUSED) {
+            if (e.kind() == RemoteException.Kind.UNREACHABLE) {
                 throw e;
             }
             // It only explains the wait, so a caller who may not read the status waits anyway.
@@ -180,7 +184,17 @@ record AwaitedRevision(RestClient server, String prefix) {
                                 each -> rank(ResponseFields.text(each, "status"), awaited)))
                 .or(() ->
                         RolloutResolver.newestOfCollectorVersions(server, fleet)
-                                .filter(this::isDeliveredBy));
+                                .filter(this::isDeliveredBy)
+                                .filter(_ -> !holdsConfiguration(fleet)));
+    }
+
+    /** Whether the commit may have a configuration change that has no rollout yet. */
+    private boolean holdsConfiguration(String fleet) {
+        Value detail = server.get(Operation.GET_FLEET, Map.of("name", fleet), List.of());
+        return !ResponseFields.text(detail, "status.pin.revision").isEmpty()
+                || ResponseFields.list(detail, "status.agents.syncStates").stream()
+                        .filter(each -> ResponseFields.number(each, "count") > 0)
+                        .anyMatch(each -> UNDELIVERED.contains(ResponseFields.text(each, "value")));
     }
 
     private static int rank(String status, List<String> awaited) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How myrctl finds host rollouts, on a fake server that lists them only on request. */
 final class HostRolloutLookupServerTest {
@@ -40,6 +41,7 @@ final class HostRolloutLookupServerTest {
     private volatile String config = config("old", "completed");
     private volatile String supervisor = supervisor("abc", "running");
     private volatile String collector = "";
+    private volatile String fleetStatus = "{}";
     private volatile String outdatedHost = "";
 
     HostRolloutLookupServerTest() throws IOException {
@@ -87,6 +89,9 @@ final class HostRolloutLookupServerTest {
             String items =
                     uri.contains("includeHostPackages=true") ? supervisor + "," + config : config;
             return "{\"items\": [" + items + "]}";
+        }
+        if (uri.endsWith("/fleets/f")) {
+            return "{\"status\": " + fleetStatus + "}";
         }
         if (uri.contains("/commits/")) {
             return "{\"contains\": false}";
@@ -143,6 +148,25 @@ final class HostRolloutLookupServerTest {
                         .formatted(COLLECTOR, upgradeRevision);
 
         assertThat(outcome()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"pin\": {\"revision\": \"old\"}}",
+                "{\"agents\": {\"syncStates\": [{\"value\": \"waiting\", \"count\": 2}]}}"
+            })
+    void aCollectorUpgradeIsNoEvidenceForAConfigurationThatIsHeld(String status) {
+        supervisor = supervisor("old", "completed");
+        collector =
+                """
+                {"id": "%s", "origin": "gitops", "kind": "version", "gitCommit": "abc", "status": "completed"}
+                """
+                        .formatted(COLLECTOR);
+        assertThat(outcome()).isEqualTo("completed");
+
+        fleetStatus = status;
+        assertThat(outcome()).isEqualTo("f has no rollout of revision abc");
     }
 
     private String outcome() {
