@@ -81,8 +81,16 @@ public record FleetChange(
     }
 
     public static FleetChange of(Set<Setting> settings, Map<Program, String> versions) {
+        return of(settings, Set.of(), versions);
+    }
+
+    /**
+     * @param listed settings that depend on the other elements of a list, so the digests omit them
+     */
+    static FleetChange of(
+            Set<Setting> settings, Set<Setting> listed, Map<Program, String> versions) {
         return new FleetChange(
-                settings.stream()
+                Stream.concat(settings.stream(), listed.stream())
                         .sorted(
                                 Comparator.comparing((Setting each) -> each.program().isEmpty())
                                         .thenComparingLong(Setting::path)

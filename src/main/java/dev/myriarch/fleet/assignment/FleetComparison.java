@@ -47,16 +47,19 @@ public final class FleetComparison {
      * @param fleet its present name
      */
     public FleetChange ofAgents(String fleet, FleetSource before, FleetSource after) {
+        Set<Setting> listed = new HashSet<>();
         return withVersions(
-                rendered(fleet, before, after)
+                rendered(fleet, before, after, listed)
                         .orElseGet(() -> differences(declared(before), declared(after))),
+                listed,
                 before,
                 after);
     }
 
     /** The same, or else what could change for an agent that joins later. */
     public FleetChange ofAnyAgent(String fleet, FleetSource before, FleetSource after) {
-        Optional<Set<Setting>> rendered = rendered(fleet, before, after);
+        Set<Setting> listed = new HashSet<>();
+        Optional<Set<Setting>> rendered = rendered(fleet, before, after, listed);
         Set<Setting> settings =
                 new HashSet<>(
                         rendered.orElseGet(
@@ -64,11 +67,11 @@ public final class FleetComparison {
         if (rendered.filter(each -> !each.isEmpty()).isEmpty()) {
             settings.addAll(differences(declared(before), declared(after)));
         }
-        return withVersions(settings, before, after);
+        return withVersions(settings, listed, before, after);
     }
 
     private static FleetChange withVersions(
-            Set<Setting> found, FleetSource before, FleetSource after) {
+            Set<Setting> found, Set<Setting> listed, FleetSource before, FleetSource after) {
         Set<Setting> settings = new HashSet<>(found);
         Map<Program, String> versions = new EnumMap<>(Program.class);
         for (Program program : Program.values()) {
@@ -79,11 +82,16 @@ public final class FleetComparison {
                 versions.put(program, to);
             }
         }
-        return FleetChange.of(settings, versions);
+        return FleetChange.of(settings, listed, versions);
     }
 
-    /** Empty when no agent has a configuration in both revisions or loses it. */
-    private Optional<Set<Setting>> rendered(String fleet, FleetSource before, FleetSource after) {
+    /**
+     * Empty when no agent has a configuration in both revisions or loses it.
+     *
+     * @param listed receives the results of {@link #compareListed}
+     */
+    private Optional<Set<Setting>> rendered(
+            String fleet, FleetSource before, FleetSource after, Set<Setting> listed) {
         Set<Setting> settings = new HashSet<>();
         Set<List<ConfigHash>> pairs = new HashSet<>();
         boolean isCompared = false;
@@ -100,7 +108,10 @@ public final class FleetComparison {
                     && pairs.add(List.of(from.hash(), to.hash()))) {
                 Set<Setting> own = new HashSet<>();
                 if (pairs.size() <= MAX_PAIRS) {
-                    compare("", FleetRenderer.tree(from), FleetRenderer.tree(to), own);
+                    Value had = FleetRenderer.tree(from);
+                    Value has = FleetRenderer.tree(to);
+                    compare("", had, has, own);
+                    compareLists("", had, has, listed);
                 }
                 settings.addAll(
                         own.isEmpty()
@@ -136,10 +147,6 @@ public final class FleetComparison {
             compareMembers(path, before, after, true, settings);
             compareMembers(path, after, before, false, settings);
         }
-        Map<String, Set<String>> had = listed(path, before, new HashMap<>());
-        Map<String, Set<String>> has = listed(path, after, new HashMap<>());
-        compareListed(had, has, true, settings);
-        compareListed(has, had, false, settings);
         if (settings.size() == known) {
             settings.add(Setting.of(path, Json.write(from), Json.write(to)));
         }
@@ -167,6 +174,19 @@ public final class FleetComparison {
                         settings);
             }
         }
+    }
+
+    private static void compareLists(String path, Value from, Value to, Set<Setting> settings) {
+        if (from.equals(to)) {
+            return;
+        }
+        Set<String> keys = new HashSet<>(from.entriesOrEmpty().keySet());
+        keys.addAll(to.entriesOrEmpty().keySet());
+        keys.forEach(key -> compareLists(path + "::" + key, from.at(key), to.at(key), settings));
+        Map<String, Set<String>> had = listed(path, from.elementsOrEmpty(), new HashMap<>());
+        Map<String, Set<String>> has = listed(path, to.elementsOrEmpty(), new HashMap<>());
+        compareListed(had, has, true, settings);
+        compareListed(has, had, false, settings);
     }
 
     /** The scalars in these elements of a list, by their path without indexes. */

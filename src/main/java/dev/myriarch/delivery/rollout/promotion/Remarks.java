@@ -80,7 +80,7 @@ final class Remarks {
     }
 
     static String waitingRevert(String fleet) {
-        return "the revert is not in effect: its revision contains commits that still wait, and a return to an earlier one would take back a version, or changes older than a day. To apply it now, revert the waiting commits too, or promote them with `myrctl fleet promote %s --reason ...`"
+        return "the revert is not in effect: its revision contains commits that still wait, and a return to an earlier one would take back a version, or changes that were not promoted within the last day. To apply it now, revert the waiting commits too, or promote them with `myrctl fleet promote %s --reason ...`"
                 .formatted(fleet);
     }
 

@@ -161,14 +161,14 @@ final class RevertRules {
     }
 
     /** The step that the fleet returns to when the promotion of this one is withdrawn. */
-    static Optional<Integer> previous(Promotion promotion, int index) {
+    static Optional<Integer> previous(Promotion promotion, int index, Instant now) {
         List<Step> steps = promotion.steps();
         return standIn(
                         promotion,
                         steps.stream().map(Step::own).toList(),
                         index,
                         index - 1,
-                        _ -> false)
+                        each -> isRecent(steps.get(each), now))
                 .or(() ->
                         steps.subList(0, index).reversed().stream()
                                 .filter(step ->

@@ -89,7 +89,7 @@ final class SoakRules {
         for (var each : new TreeMap<>(upstreams).entrySet()) {
             String name = each.getKey();
             boolean wasClean = promotion.condition(name).health() == Health.CLEAN;
-            next = takenBack(next, name, each.getValue(), good);
+            next = takenBack(next, name, each.getValue(), good, now);
             next = observe(next, name, each.getValue(), wasClean ? elapsed : Duration.ZERO);
             conditions.put(name, each.getValue().condition());
         }
@@ -112,7 +112,11 @@ final class SoakRules {
 
     /** A revert or rollback upstream withdraws a promotion whose rollout here has not completed. */
     private static Promotion takenBack(
-            Promotion promotion, String name, Upstream upstream, Optional<String> good) {
+            Promotion promotion,
+            String name,
+            Upstream upstream,
+            Optional<String> good,
+            Instant now) {
         if (upstream.condition().stop() == Upstream.Stop.NONE) {
             return promotion;
         }
@@ -126,7 +130,7 @@ final class SoakRules {
                                         need.upstream().equals(name) && need.tried() > position))
                 .boxed()
                 .findFirst()
-                .flatMap(index -> RevertRules.previous(promotion, index))
+                .flatMap(index -> RevertRules.previous(promotion, index, now))
                 .ifPresent(target ->
                         steps.subList(target + 1, steps.size()).replaceAll(Step::pendingAgain));
         return promotion.with(steps);

@@ -251,6 +251,26 @@ final class PromotionPgTest {
     }
 
     @Test
+    void theRevertOfAListElementDoesNotWaitIfAnotherOneSharesAValueWithIt() {
+        String extension = ", pprof/4: {save_to_file: [%s]}";
+        String first = "{key: <first>, action: delete}";
+        String last = "{key: <last>, action: delete}";
+        lab.extensions = extension.formatted("old");
+        lab.start();
+        for (String list : List.of(first + ", old", first + ", old, " + last)) {
+            lab.extensions = extension.formatted(list);
+            lab.commit();
+            lab.runFor(4);
+        }
+        assertThat(lab.offered(2)).contains("first", "last");
+
+        lab.extensions = extension.formatted("old, " + last);
+        lab.commit();
+
+        assertThat(lab.offered(2)).contains("last").doesNotContain("first");
+    }
+
+    @Test
     void theRevertOfARevertFromBeforeAfterWaits() {
         lab.fleets.put("production", "");
         lab.start();

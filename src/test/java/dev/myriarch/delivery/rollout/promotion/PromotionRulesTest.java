@@ -492,6 +492,18 @@ final class PromotionRulesTest {
     }
 
     @Test
+    void aWithdrawnPromotionDoesNotBringBackARecentChangeThatWasReverted() {
+        promoteEach("bad", "x", "c");
+        run.shared("bad", 1, 0);
+        assertThat(run.minutes(1)).isEqualTo(4);
+
+        run.good = Optional.of("2");
+        run.completed = 2;
+        run.stop = Upstream.Stop.PINNED;
+        assertThat(run.minutes(1)).isZero();
+    }
+
+    @Test
     void aWithdrawnPromotionDoesNotTakeBackTheChangesSinceARevertedCommit() {
         promoteEach("w", "x", "endpoint");
         run.now = run.now.plus(RevertRules.RECENT);
