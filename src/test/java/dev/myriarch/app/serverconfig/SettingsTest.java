@@ -29,6 +29,7 @@ class SettingsTest {
                     Map.entry("hosts.connection.url", "https://new.example.com"),
                     Map.entry("server.listenAddr", "\"127.0.0.1:1\""),
                     Map.entry("server.metricsListenAddr", "\"[::1]:1\""),
+                    Map.entry("opamp.listenAddr", "\"127.0.0.1:2\""),
                     Map.entry("server.tls.minVersion", "\"1.3\""),
                     Map.entry("ha.heartbeatInterval", "9s"),
                     Map.entry("auth.oidc.defaultRole", "viewer"),
