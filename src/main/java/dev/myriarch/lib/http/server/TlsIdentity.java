@@ -61,8 +61,7 @@ public final class TlsIdentity {
     }
 
     /**
-     * For a second listener, which requests no client certificate. Both share the handshake
-     * queue.
+     * For a second listener, which requests no client certificate. Both share the handshake queue.
      */
     public TlsIdentity withoutClientCertificates() {
         return settings.clientCaFile().isEmpty()
