@@ -22,6 +22,7 @@ import dev.myriarch.platform.gen.CommitApprovalDto;
 import dev.myriarch.platform.gen.CommitApprovalResultDto;
 import dev.myriarch.platform.gen.CommitApprovalResultListDto;
 import dev.myriarch.platform.gen.CommitDetailDto;
+import dev.myriarch.platform.gen.CommitStageDto;
 import dev.myriarch.platform.gen.CommitSummaryDto;
 import dev.myriarch.platform.gen.CommitWaveDto;
 import dev.myriarch.platform.gen.MissingRolloutDto;
@@ -108,6 +109,12 @@ public final class CommitHandlers {
         List<RolloutSummaryDto> own =
                 rolloutHandlers.summaries(rolloutsOf(commit.sha(), scope), scope);
         List<MissingRolloutDto> without = withoutRollout(commit, own, stages);
+        List<CommitStageDto> shown =
+                stages.list(
+                        missing::fleetsBefore,
+                        own,
+                        without,
+                        fleet -> explain(fleet, commit, stages));
         return ApiResponse.json(
                 new CommitDetailDto(
                                 commit,
@@ -117,8 +124,7 @@ public final class CommitHandlers {
                                         .text("contains")
                                         .map(hash -> visible.contains(commit.sha(), hash)),
                                 Optional.of(without),
-                                Optional.of(stages.list(missing::fleetsBefore, own, without))
-                                        .filter(list -> !list.isEmpty()))
+                                Optional.of(shown).filter(list -> !list.isEmpty()))
                         .toValue());
     }
 
@@ -127,14 +133,14 @@ public final class CommitHandlers {
         return commit.fleets().stream()
                 .filter(fleet -> own.stream().noneMatch(each -> each.fleetName().equals(fleet)))
                 .limit(MAX_EXPLAINED_FLEETS)
-                .map(fleet ->
-                        stages.missing(fleet)
-                                .orElseGet(() ->
-                                        missing.explain(
-                                                fleet,
-                                                stages.promotedAt(fleet)
-                                                        .orElse(commit.syncedAt()))))
+                .map(fleet -> explain(fleet, commit, stages))
                 .toList();
+    }
+
+    private MissingRolloutDto explain(String fleet, CommitSummaryDto commit, CommitStages stages) {
+        return stages.missing(fleet)
+                .orElseGet(() ->
+                        missing.explain(fleet, stages.promotedAt(fleet).orElse(commit.syncedAt())));
     }
 
     private List<Rollout> rolloutsOf(String sha, FleetScope scope) {

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.api;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.Stage;
 import dev.myriarch.delivery.rollout.promotion.Stages;
+import dev.myriarch.delivery.rollout.promotion.Step;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.CommitRolloutResultDto;
@@ -39,6 +40,9 @@ final class CommitStages {
     /** The fleets that were just given the commit, and whose agents have not been evaluated. */
     private final Set<String> unevaluated = new HashSet<>();
 
+    /** The visible fleets whose configuration the commit changes, as far as promotions know. */
+    private final Set<String> reconfigured = new HashSet<>();
+
     CommitStages(String revision, Map<String, Promotion> promotions, FleetScope scope) {
         this.revision = revision;
         this.scope = scope;
@@ -46,6 +50,12 @@ final class CommitStages {
                 Stages.of(promotion, revision)
                         .filter(stage -> scope.sees(fleet) && stage.changesFleet())
                         .ifPresent(stage -> stages.put(fleet, stage)));
+        promotions.forEach((fleet, promotion) ->
+                promotion.steps().stream()
+                        .filter(step -> step.revision().equals(revision))
+                        .flatMap(step -> reconfiguredBy(fleet, step))
+                        .filter(scope::sees)
+                        .forEach(reconfigured::add));
         for (String fleet : promoted()) {
             Promotion promotion = Objects.requireNonNull(promotions.get(fleet));
             Optional<Instant> latest =
@@ -55,6 +65,14 @@ final class CommitStages {
                 unevaluated.add(fleet);
             }
         }
+    }
+
+    private static Stream<String> reconfiguredBy(String fleet, Step step) {
+        return Stream.concat(
+                Stream.of(fleet).filter(_ -> step.own().changesConfiguration()),
+                step.trials().entrySet().stream()
+                        .filter(each -> each.getValue().change().changesConfiguration())
+                        .map(Map.Entry::getKey));
     }
 
     /** The visible fleets that the commit changes, and to which it has been promoted. */
@@ -101,16 +119,18 @@ final class CommitStages {
      *
      * @param after the fleets that a fleet declares before itself
      * @param rollouts those of the commit; for each fleet, the live and newer ones first
+     * @param explain why a fleet has no configuration rollout of the commit
      */
     List<CommitStageDto> list(
             Function<String, List<String>> after,
             List<RolloutSummaryDto> rollouts,
-            List<MissingRolloutDto> missing) {
+            List<MissingRolloutDto> missing,
+            Function<String, MissingRolloutDto> explain) {
         Map<String, Progress> progress = new HashMap<>();
         missing.forEach(each -> progress.put(each.fleetName(), progress(each)));
         rollouts.stream()
                 .collect(Collectors.groupingBy(RolloutSummaryDto::fleetName))
-                .forEach((fleet, own) -> progress.put(fleet, progress(deciding(own))));
+                .forEach((fleet, own) -> progress.put(fleet, progress(fleet, own, explain)));
         Map<String, List<String>> earlier = new HashMap<>();
         stages.forEach((fleet, stage) ->
                 earlier.put(
@@ -214,6 +234,28 @@ final class CommitStages {
             case HELD -> "held";
             case REPLACED, PROMOTED -> "superseded";
         };
+    }
+
+    /** A completed upgrade is no evidence for a configuration change of the same commit. */
+    private Progress progress(
+            String fleet,
+            List<RolloutSummaryDto> own,
+            Function<String, MissingRolloutDto> explain) {
+        Progress progress = progress(deciding(own));
+        boolean lacksConfiguration =
+                reconfigured.contains(fleet)
+                        && progress.state().equals("completed")
+                        && own.stream().noneMatch(CommitStages::isOfConfiguration);
+        return Optional.of(fleet)
+                .filter(_ -> lacksConfiguration)
+                .map(explain)
+                .filter(missing -> !missing.reason().equals("no_change"))
+                .map(CommitStages::progress)
+                .orElse(progress);
+    }
+
+    private static boolean isOfConfiguration(RolloutSummaryDto rollout) {
+        return rollout.kind().equals("config") && rollout.hostPackage().isEmpty();
     }
 
     /** Of the latest rollout of each kind, one that has not completed cleanly. */

@@ -9,11 +9,17 @@ import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.CommitStageDto;
+import dev.myriarch.platform.gen.MissingRolloutDto;
+import dev.myriarch.platform.gen.RolloutCountsDto;
+import dev.myriarch.platform.gen.RolloutSummaryDto;
 import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +88,63 @@ final class PromotedCommitsPgTest {
         assertThat(database.promotionStore().write(Optional.of(stored), unevaluated, List.of()))
                 .isTrue();
         assertThat(results()).as("not evaluated").containsExactly("1 pending", "1 completed");
+    }
+
+    @Test
+    void completedUpgradeDoesNotCompleteAStageWhoseConfigurationIsHeld() {
+        commit("r3", CHANGE, "1s");
+
+        assertThat(stagesAfter("version", "pinned")).containsExactly("no_rollout", "no_rollout");
+        assertThat(stagesAfter("version", "no_change")).containsExactly("completed", "completed");
+        assertThat(stagesAfter("config", "pinned")).containsExactly("completed", "completed");
+    }
+
+    /** The states of r2 if each fleet has one completed rollout of this kind. */
+    private List<String> stagesAfter(String kind, String reason) {
+        return new CommitStages("r2", database.promotionStore().all(), FleetScope.EVERYTHING)
+                        .list(
+                                fleet ->
+                                        fleet.equals("production") ? List.of("staging") : List.of(),
+                                List.of(completed("staging", kind), completed("production", kind)),
+                                List.of(),
+                                fleet ->
+                                        new MissingRolloutDto(
+                                                fleet, reason, "why", Optional.empty()))
+                        .stream()
+                        .map(CommitStageDto::state)
+                        .toList();
+    }
+
+    private static RolloutSummaryDto completed(String fleet, String kind) {
+        return new RolloutSummaryDto(
+                new UUID(0, 1),
+                kind,
+                Optional.empty(),
+                Optional.empty(),
+                fleet,
+                "default",
+                "completed",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                "r2",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                1,
+                new RolloutCountsDto(0, 0, 0, 0, 0, 0, 0, 0, Optional.empty(), 0, 0),
+                "gitops",
+                "gitops",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Instant.EPOCH,
+                Optional.empty(),
+                Instant.EPOCH,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** The leaders of this database send nothing, as one that stops after the write. */
