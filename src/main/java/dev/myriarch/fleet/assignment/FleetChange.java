@@ -80,14 +80,10 @@ public record FleetChange(
         }
     }
 
-    public static FleetChange of(Set<Setting> settings, Map<Program, String> versions) {
-        return of(settings, Set.of(), versions);
-    }
-
     /**
      * @param listed settings that depend on the other elements of a list, so the digests omit them
      */
-    static FleetChange of(
+    public static FleetChange of(
             Set<Setting> settings, Set<Setting> listed, Map<Program, String> versions) {
         return new FleetChange(
                 Stream.concat(settings.stream(), listed.stream())

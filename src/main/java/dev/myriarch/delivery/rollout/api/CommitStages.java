@@ -3,7 +3,6 @@ package dev.myriarch.delivery.rollout.api;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.Stage;
 import dev.myriarch.delivery.rollout.promotion.Stages;
-import dev.myriarch.delivery.rollout.promotion.Step;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.CommitRolloutResultDto;
@@ -53,7 +52,7 @@ final class CommitStages {
         promotions.forEach((fleet, promotion) ->
                 promotion.steps().stream()
                         .filter(step -> step.revision().equals(revision))
-                        .flatMap(step -> reconfiguredBy(fleet, step))
+                        .flatMap(step -> step.reconfigured(fleet))
                         .filter(scope::sees)
                         .forEach(reconfigured::add));
         for (String fleet : promoted()) {
@@ -65,14 +64,6 @@ final class CommitStages {
                 unevaluated.add(fleet);
             }
         }
-    }
-
-    private static Stream<String> reconfiguredBy(String fleet, Step step) {
-        return Stream.concat(
-                Stream.of(fleet).filter(_ -> step.own().changesConfiguration()),
-                step.trials().entrySet().stream()
-                        .filter(each -> each.getValue().change().changesConfiguration())
-                        .map(Map.Entry::getKey));
     }
 
     /** The visible fleets that the commit changes, and to which it has been promoted. */

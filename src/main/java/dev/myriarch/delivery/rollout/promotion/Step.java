@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One applied revision on its way to a fleet.
@@ -72,6 +73,15 @@ public record Step(
 
     public String revision() {
         return source.revision();
+    }
+
+    /** Of its own fleet and the upstream fleets, those whose configuration it changes. */
+    public Stream<String> reconfigured(String fleet) {
+        return Stream.concat(
+                Stream.of(fleet).filter(_ -> own.changesConfiguration()),
+                trials.entrySet().stream()
+                        .filter(each -> each.getValue().change().changesConfiguration())
+                        .map(Map.Entry::getKey));
     }
 
     boolean isPending() {

@@ -104,7 +104,8 @@ final class PromotionRulesTest {
     }
 
     private static FleetChange change(String path, Object from, Object to) {
-        return FleetChange.of(Set.of(Setting.of(path, from.toString(), to.toString())), Map.of());
+        return FleetChange.of(
+                Set.of(Setting.of(path, from.toString(), to.toString())), Set.of(), Map.of());
     }
 
     @Test
@@ -228,7 +229,7 @@ final class PromotionRulesTest {
     void aFixOfAnySettingOfALargeCommitReplacesIt() {
         Set<Setting> settings = new HashSet<>();
         IntStream.range(0, 300).forEach(each -> settings.add(Setting.of("s" + each, "0", "1")));
-        FleetChange large = FleetChange.of(settings, Map.of());
+        FleetChange large = FleetChange.of(settings, Set.of(), Map.of());
         for (int fixed = 0; fixed < 20; fixed++) {
             Run each = new Run();
             each.commit(large, large);
@@ -306,6 +307,7 @@ final class PromotionRulesTest {
         });
         return FleetChange.of(
                 settings,
+                Set.of(),
                 to.getOrDefault(VERSION, 0).equals(from.get(VERSION))
                         ? Map.of()
                         : Map.of(Program.COLLECTOR, "" + to.getOrDefault(VERSION, 0)));
