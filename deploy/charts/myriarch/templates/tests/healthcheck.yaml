@@ -13,7 +13,7 @@ spec:
   restartPolicy: Never
   {{- include "myriarch.pod" . | nindent 2 }}
   {{- $isPlain := eq (include "myriarch.scheme" .) "HTTP" }}
-  {{- /* With TLS, the certificate has the public name, and is trusted whoever issued it. */}}
+  {{- /* With TLS, the certificate has the public name, and the check trusts it regardless of its CA. */}}
   {{- $urls := dict "healthcheck" ($isPlain | ternary (printf "http://%s:%v" (include "myriarch.name" .) .Values.service.port) .Values.publicUrl) }}
   {{- with include "myriarch.agents" . | fromYaml }}
   {{- with $isPlain | ternary (printf "http://%s-agents:%v" (include "myriarch.name" $) .service.port) .publicUrl }}

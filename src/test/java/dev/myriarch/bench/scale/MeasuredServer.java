@@ -19,7 +19,7 @@ interface MeasuredServer extends AutoCloseable {
     /** Returns when the server has stored that all WebSockets have closed. */
     void awaitDisconnected();
 
-    /** Fails when the server ends, or the time of the run is over. */
+    /** Fails when the server ends, or the run's time limit expires. */
     void await(String what, Supplier<String> standing, BooleanSupplier condition);
 
     @Override
@@ -34,7 +34,7 @@ interface MeasuredServer extends AutoCloseable {
 
     default void rest(Duration time) {
         long end = System.nanoTime() + time.toNanos();
-        await("the rest is over", () -> "at rest", () -> System.nanoTime() >= end);
+        await("the rest finishes", () -> "at rest", () -> System.nanoTime() >= end);
     }
 
     /** The cores that it uses during this time. */

@@ -401,7 +401,7 @@ final class ScaleFleet implements AutoCloseable {
 
     void rest(Duration time) {
         Duration end = watch.elapsed().plus(time);
-        await("the rest is over", () -> watch.elapsed().compareTo(end) >= 0);
+        await("the rest finishes", () -> watch.elapsed().compareTo(end) >= 0);
     }
 
     private void await(String what, BooleanSupplier condition) {

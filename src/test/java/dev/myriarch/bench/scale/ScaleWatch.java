@@ -74,7 +74,7 @@ final class ScaleWatch {
             replicas.get().forEach(ScaleWatch::requireAlive);
             if (elapsed().compareTo(limit) > 0) {
                 throw new AssertionError(
-                        "the limit of %d s is over before %s: %s"
+                        "the limit of %d s expired before %s: %s"
                                 .formatted(limit.toSeconds(), what, standing.get()));
             }
             if (elapsed().minus(told).compareTo(TELL_EVERY) > 0) {

@@ -34,14 +34,14 @@ final class TlsOpening {
         return Map.copyOf(waiting);
     }
 
-    /** Empty when the connection is over. The caller closes the turn after the first response. */
+    /** Empty if the handshake failed. The caller closes the turn after the first response. */
     Optional<HandshakeQueue.Turn> open(
             HttpConnection connection, TlsTransport tls, ServerRuntime runtime) {
         TlsIdentity identity = runtime.tls().orElseThrow();
         PreUpgradeConnectionLimiter slots = runtime.connectionLimiter();
         Optional<HandshakeQueue.Turn> turn = Optional.empty();
         boolean opened = false;
-        // As if idle: whoever stops the server does not wait for a handshake.
+        // As if idle: a graceful shutdown does not wait for a handshake.
         connection.idle(true);
         try {
             if (runtime.connections().stopping()) {
