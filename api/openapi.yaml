@@ -100,9 +100,11 @@ paths:
       parameters:
         - name: code
           in: query
+          description: The provider's authorization code
           schema: {type: string, maxLength: 4096}
         - name: state
           in: query
+          description: The value that the server sent to the provider when the sign-in started
           schema: {type: string, maxLength: 200}
         - name: iss
           in: query
@@ -667,6 +669,7 @@ paths:
         - {$ref: "#/components/parameters/agentId"}
         - name: limit
           in: query
+          description: The most events to return
           schema: {type: integer, minimum: 1, maximum: 500, default: 100}
         - name: before
           in: query
@@ -706,6 +709,7 @@ paths:
         - {$ref: "#/components/parameters/agentId"}
         - name: limit
           in: query
+          description: The most entries to return
           schema: {type: integer, minimum: 1, maximum: 200, default: 200}
       responses:
         "200":
@@ -967,6 +971,11 @@ paths:
         content:
           application/json:
             schema: {$ref: "#/components/schemas/TemporaryChangeRequest"}
+            example:
+              kind: tap
+              pipeline: logs
+              duration: 40s
+              maxRecords: 5000
       responses:
         "201":
           description: The change, which the agent is offered now
@@ -1337,6 +1346,9 @@ paths:
         content:
           application/json:
             schema: {$ref: "#/components/schemas/RevertFleetRequest"}
+            example:
+              to: 3f2a91c
+              reason: drops logs
       responses:
         "200":
           description: What was started
@@ -1404,6 +1416,9 @@ paths:
         content:
           application/json:
             schema: {$ref: "#/components/schemas/PromoteFleetRequest"}
+            example:
+              reason: the link to the backend is full
+              revision: a08905a1f773
       responses:
         "200":
           description: What was started
@@ -1670,9 +1685,11 @@ paths:
       parameters:
         - name: distribution
           in: query
+          description: Only artifacts of this distribution, such as otelcol-contrib
           schema: {type: string, maxLength: 100}
         - name: version
           in: query
+          description: Only artifacts of this version
           schema: {type: string, maxLength: 100}
         - name: status
           in: query
@@ -1963,6 +1980,10 @@ paths:
         content:
           application/json:
             schema: {$ref: "#/components/schemas/MoveApprovalRequest"}
+            example:
+              revision: a3491cf9d2551ae3f320db4b989d8b2ca6bf7576
+              fleet: web-production
+              reason: agreed
       responses:
         "202": {$ref: "#/components/responses/Accepted"}
         default: {$ref: "#/components/responses/Problem"}
@@ -2701,6 +2722,7 @@ paths:
         - {$ref: "#/components/parameters/rolloutId"}
         - name: limit
           in: query
+          description: The most events to return
           schema: {type: integer, minimum: 1, maximum: 500, default: 100}
         - name: before
           in: query
@@ -3017,6 +3039,7 @@ paths:
         - {$ref: "#/components/parameters/distribution"}
         - name: includePrerelease
           in: query
+          description: Also list pre-releases
           schema: {type: boolean, default: false}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/offset"}
@@ -3278,12 +3301,15 @@ paths:
           schema: {type: string, maxLength: 200}
         - name: action
           in: query
+          description: An action such as rollout.approve, or a prefix followed by *
           schema: {type: string, maxLength: 100}
         - name: targetType
           in: query
+          description: The kind of object, or a prefix followed by *
           schema: {type: string, maxLength: 100}
         - name: targetId
           in: query
+          description: The object's ID, or a prefix followed by *
           schema: {type: string, maxLength: 255}
         - name: fleet
           in: query
@@ -4873,16 +4899,16 @@ components:
       required: [signal, received, refused, sent, failed]
       properties:
         signal: {type: string, enum: [logs, metrics, traces, profiles]}
-        received: {type: number, description: "Accepted by receivers"}
-        refused: {type: number, description: "Refused by receivers, or failed in them"}
-        sent: {type: number, description: "Sent by exporters; an item counts once for each exporter"}
-        failed: {type: number, description: "Failed to send, or rejected by a full queue"}
+        received: {type: number, description: "Items per second that receivers accepted"}
+        refused: {type: number, description: "Items per second that receivers refused, or that failed in them"}
+        sent: {type: number, description: "Items per second that exporters sent; an item counts once for each exporter"}
+        failed: {type: number, description: "Items per second that failed to send, or that a full queue rejected"}
     FlowTotals:
       type: object
       required: [signals, queueSize, queueCapacity, memoryBytes, cpuCores]
       properties:
         signals: {type: array, items: {$ref: "#/components/schemas/FlowSignalTotals"}}
-        queueSize: {type: number, description: "Sum over the exporters' queues"}
+        queueSize: {type: number, description: "Sum over the exporters' queues, each in its own unit: requests, items or bytes"}
         queueCapacity: {type: number, description: "Sum over the exporters' queues, in the unit of queueSize"}
         memoryBytes: {type: integer, format: int64, description: Resident memory}
         cpuCores: {type: number, description: "CPU in use, in cores: 0.5 is half a core"}
@@ -5054,7 +5080,7 @@ components:
       required: [records, bytes, breakdowns]
       properties:
         records: {type: integer, description: "Log records, spans and data points"}
-        bytes: {type: integer, format: int64, description: With each distinct resource and scope once}
+        bytes: {type: integer, format: int64, description: "Bytes of uncompressed protobuf, with each distinct resource and scope once"}
         breakdowns:
           type: array
           description: Only those for which some record has a value
@@ -5081,7 +5107,7 @@ components:
       properties:
         name: {type: string, description: Untrusted text; empty for the records without a value}
         records: {type: integer, description: The number of these records}
-        bytes: {type: integer, format: int64, description: With their part of the resources and scopes}
+        bytes: {type: integer, format: int64, description: "Bytes of these records, with their part of the resources and scopes"}
     TemporaryChangeRequest:
       type: object
       required: [kind]
@@ -6741,7 +6767,7 @@ components:
       required: [rolloutId, wave]
       properties:
         rolloutId: {type: string, format: uuid}
-        wave: {type: integer, minimum: 0, description: Index of the wave}
+        wave: {type: integer, minimum: 0, description: "Index of the wave, from 0"}
     CommitApprovalResultList:
       type: object
       required: [items]
@@ -7215,7 +7241,7 @@ components:
         toDistribution: {type: string, description: Present if a version rollout moves agents to this distribution}
         gitCommit: {type: string, description: The repository revision that the rollout was created from}
         causedBy: {$ref: "#/components/schemas/CommitTitle"}
-        currentWave: {type: integer, description: Index of the current or next wave}
+        currentWave: {type: integer, description: "Index of the current or next wave, from 0"}
         waveCount: {type: integer}
         counts: {$ref: "#/components/schemas/RolloutCounts"}
         createdBy: {type: string, description: "Principal reference, or gitops"}
@@ -7277,7 +7303,7 @@ components:
           type: string
           description: The version executor; absent for configuration rollouts
           enum: [updater, webhook, awx, gitops-pr, manual]
-        currentWave: {type: integer, description: Index of the current or next wave}
+        currentWave: {type: integer, description: "Index of the current or next wave, from 0"}
         waves:
           type: array
           items: {$ref: "#/components/schemas/RolloutWave"}
@@ -7414,7 +7440,7 @@ components:
       properties:
         name: {type: string}
         kind: {type: string, enum: [data_flow, pipeline, prometheus]}
-        wave: {type: integer, description: "Index of its wave; absent for data_flow, which covers all waves"}
+        wave: {type: integer, description: "Index of its wave, from 0; absent for data_flow, which covers all waves"}
         result: {type: string, enum: [pending, passed, failed, inconclusive]}
     AnalysisFinding:
       type: object
@@ -7435,7 +7461,7 @@ components:
             finding or its cause goes away. regression: found after the rollout completed
           enum: [fail, pause, regression]
         text: {type: string, description: "What was measured on the first of the hosts, in one sentence"}
-        wave: {type: integer, description: Index of the first wave with the finding}
+        wave: {type: integer, description: "Index of the first wave with the finding, from 0"}
         componentKind: {type: string, enum: [receiver, processor, exporter, connector, extension]}
         component: {type: string, description: "Such as otlp_http/gateway"}
         signal: {type: string, description: "logs, metrics, traces or profiles"}
@@ -7449,8 +7475,8 @@ components:
           type: string
           description: "Of before, after and series; absent for a finding without figures"
           enum: [items_per_second, percent, queue_size, bytes, cores, bytes_per_second]
-        before: {type: number, description: On the first of the hosts before the change}
-        after: {type: number, description: On that host with the change}
+        before: {type: number, description: "On the first of the hosts before the change, in `unit`"}
+        after: {type: number, description: "On that host with the change, in `unit`"}
         changedAt: {type: string, format: date-time, description: When that host got the change}
         series:
           type: array
@@ -7735,7 +7761,7 @@ components:
       type: object
       required: [wave]
       properties:
-        wave: {type: integer, minimum: 0, description: Index of the wave}
+        wave: {type: integer, minimum: 0, description: "Index of the wave, from 0"}
         reason: {type: string, maxLength: 1000, description: For the timeline and the audit log}
         expectedStatus:
           type: string
@@ -7760,7 +7786,7 @@ components:
         rolloutId: {type: string, format: uuid}
         agentId: {type: string, format: uuid}
         hostname: {type: string}
-        wave: {type: integer, description: Index of its wave}
+        wave: {type: integer, description: "Index of its wave, from 0"}
         status:
           type: string
           enum:
@@ -8104,8 +8130,8 @@ components:
       properties:
         agentId: {type: string, format: uuid}
         hostname: {type: string}
-        wave: {type: integer, description: Index of its wave}
-        change: {type: integer, description: Index of the change}
+        wave: {type: integer, description: "Index of its wave, from 0"}
+        change: {type: integer, description: "Index in changes, from 0"}
         status: {type: string, description: "The agent's status in the rollout, such as succeeded"}
         reason: {type: string, description: "Reason code for the status, such as offline"}
         attempts: {type: integer, description: How often the rollout has started this agent; 0 before the first start}
@@ -8161,7 +8187,7 @@ components:
       type: object
       required: [format, fleet, version, opamp, collector, supervisor, updater]
       properties:
-        format: {type: integer, description: 1}
+        format: {type: integer, description: "Version of the plan's format; always 1"}
         fleet: {type: string}
         version: {$ref: "#/components/schemas/InstallPlanVersion"}
         opamp: {$ref: "#/components/schemas/InstallPlanOpamp"}

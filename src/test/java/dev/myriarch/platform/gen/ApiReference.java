@@ -47,7 +47,8 @@ record ApiReference(Value contract) {
                 "\n## Errors\n\nAn error is a [Problem](api-schemas.md#problem) with one of these codes.\n");
         page.append("\n| `code` | Status | Meaning |\n| --- | --- | --- |\n");
         for (ErrorCode code : ErrorCode.values()) {
-            page.append("| `%s` | %d | %s |\n".formatted(code.text(), code.status(), code.title()));
+            page.append(
+                    "| `%s` | %d | %s |\n".formatted(code.text(), code.status(), meaning(code)));
         }
         byTag.forEach((tag, endpoints) -> {
             page.append(
@@ -63,6 +64,32 @@ record ApiReference(Value contract) {
             endpoints.forEach(endpoint -> page.append(section(endpoint)));
         });
         return page.toString();
+    }
+
+    private static String meaning(ErrorCode code) {
+        return switch (code) {
+            case BAD_REQUEST ->
+                    "A parameter or the body is malformed or unknown; `detail` names it";
+            case UNAUTHORIZED -> "The token or session is missing, expired or revoked";
+            case CSRF_FAILED ->
+                    "A session's request lacks a valid `X-CSRF-Token`, or comes from another site";
+            case FORBIDDEN -> "The caller's role or fleets do not allow the operation";
+            case NOT_FOUND ->
+                    "The path or object does not exist, or is in a fleet that the caller cannot see";
+            case METHOD_NOT_ALLOWED -> "The path does not take this HTTP method";
+            case CONFLICT ->
+                    "Another change is in the way, such as a live rollout; read the object again before you retry";
+            case PRECONDITION_FAILED ->
+                    "The object's state does not allow the action, as with a restart of an offline agent";
+            case PAYLOAD_TOO_LARGE -> "The body exceeds the operation's limit";
+            case UNSUPPORTED_MEDIA_TYPE -> "The operation does not take this `Content-Type`";
+            case VALIDATION_FAILED ->
+                    "The request is well-formed, but a value is not acceptable; `detail` says which";
+            case TOO_MANY_REQUESTS -> "The caller has reached a rate limit; retry later";
+            case INTERNAL ->
+                    "A fault in the server; search its log for the response's `X-Request-Id`";
+            case UNAVAILABLE -> "The replica is overloaded or cannot use its database; retry later";
+        };
     }
 
     private String introduction(Map<String, List<Endpoint>> byTag) {
