@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * How PostgreSQL answers listings of a large inventory; times are in docs/develop/benchmarks.md.
+ * How PostgreSQL answers listings of a large inventory; scripts/bench/listing measures the times.
  */
 class ListingPlanPgTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
