@@ -32,7 +32,7 @@ final class AgentIdResolver {
                                     ResponseFields.text(each, "hostname").equalsIgnoreCase(given))
                             .toList();
         }
-        agents = withoutUpdaters(agents);
+        agents = withoutReplaced(withoutUpdaters(agents));
         if (agents.isEmpty() && ShortId.isAbbreviation(given)) {
             agents =
                     list(server, "q", "id=*%s OR id=%s*".formatted(given, given)).stream()
@@ -67,6 +67,23 @@ final class AgentIdResolver {
                         .toList();
         // A full page may omit a second collector.
         return others.isEmpty() || agents.size() >= MAX_CANDIDATES ? agents : others;
+    }
+
+    /** A migrated host keeps the offline entry of its read-only collector until that is deleted. */
+    static List<Value> withoutReplaced(List<Value> agents) {
+        if (agents.size() >= MAX_CANDIDATES
+                || agents.stream().noneMatch(AgentIdResolver::isOnline)) {
+            return agents;
+        }
+        return agents.stream()
+                .filter(each ->
+                        isOnline(each)
+                                || !ResponseFields.text(each, "kind").equals("read_only_collector"))
+                .toList();
+    }
+
+    private static boolean isOnline(Value agent) {
+        return ResponseFields.text(agent, "status").equals("online");
     }
 
     private static List<Value> list(RestClient server, String parameter, String value) {

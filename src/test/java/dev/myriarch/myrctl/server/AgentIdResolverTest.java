@@ -34,6 +34,24 @@ class AgentIdResolverTest {
     }
 
     @Test
+    void anOfflineReadOnlyCollectorCountsOnlyWhileNoOtherIsOnline() {
+        Value replaced = agent("read_only_collector", "offline");
+        Value online = agent("collector", "online");
+        Value offline = agent("collector", "offline");
+        Value beside = agent("read_only_collector", "online");
+
+        assertThat(AgentIdResolver.withoutReplaced(List.of(replaced, online)))
+                .containsExactly(online);
+        assertThat(AgentIdResolver.withoutReplaced(List.of(replaced, offline))).hasSize(2);
+        assertThat(AgentIdResolver.withoutReplaced(List.of(offline, online))).hasSize(2);
+        assertThat(AgentIdResolver.withoutReplaced(List.of(beside, online))).hasSize(2);
+    }
+
+    private static Value agent(String kind, String status) {
+        return new Value.Mapping(Map.of("kind", Value.of(kind), "status", Value.of(status)));
+    }
+
+    @Test
     void aFullPageStaysAmbiguous() {
         String[] kinds = Collections.nCopies(10, "updater").toArray(String[]::new);
         kinds[0] = "collector";
