@@ -11,7 +11,8 @@ export type Tone =
   | 'offline'
   | 'unknown';
 
-export type StatusWord = { tone: Tone; word: string };
+/** `icon` replaces the tone's, where two states of one chart share a tone. */
+export type StatusWord = { tone: Tone; word: string; icon?: 'arrowDown' };
 
 /** How much an issue of the repository matters. */
 export const SEVERITIES: Record<GitopsIssue['severity'], StatusWord> = {
@@ -75,7 +76,7 @@ export function stateStatus(state: AgentSummary['state']): StatusWord {
 
 const HEALTH_WORDS: Record<AgentSummary['healthState'], StatusWord> = {
   unhealthy: { tone: 'failed', word: 'Unhealthy' },
-  dropping_data: { tone: 'failed', word: 'Dropping data' },
+  dropping_data: { tone: 'failed', word: 'Dropping data', icon: 'arrowDown' },
   offline: stateStatus('offline'),
   starting: { tone: 'progressing', word: 'Starting' },
   unknown: { tone: 'unknown', word: 'Unknown' },

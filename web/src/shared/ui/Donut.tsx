@@ -1,8 +1,8 @@
 import { countText, percentText } from '../lib/numbers';
-import type { Tone } from '../lib/status';
+import type { StatusWord } from '../lib/status';
 import styles from './Donut.module.css';
 
-export type Slice = { tone: Tone; word: string; count: number };
+export type Slice = StatusWord & { count: number };
 
 const RADIUS = 42;
 const WIDTH = 12;
@@ -66,6 +66,7 @@ export function Donut({
             cy="54"
             r={RADIUS}
             data-tone={slice.tone}
+            opacity={slice.icon && 0.55}
             className={styles.slice}
             strokeWidth={WIDTH}
             strokeDasharray={`${length} ${CIRCUMFERENCE - length}`}

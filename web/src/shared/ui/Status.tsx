@@ -29,7 +29,7 @@ export function Status({
 }) {
   return (
     <span className={`${styles.status} ${styles[variant]}`} data-tone={status.tone}>
-      <Icon name={ICONS[status.tone]} size={variant === 'pill' ? 14 : 15} />
+      <Icon name={status.icon ?? ICONS[status.tone]} size={variant === 'pill' ? 14 : 15} />
       <span>{status.word}</span>
     </span>
   );
