@@ -22,6 +22,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code myriarchd serve} of one build, in a directory with {@link ServerFiles}. */
 final class ServerProcess implements AutoCloseable {
@@ -132,7 +135,7 @@ final class ServerProcess implements AutoCloseable {
     Value awaitRollout(String fleet, String status, Iterable<PollingAgent> agents, String token) {
         String newest = "/rollouts?limit=1&fleet=" + fleet;
         await(
-                "the rollout of %s is %s".formatted(fleet, status),
+                () -> "the rollout of %s is %s; %s".formatted(fleet, status, describe(fleet)),
                 () -> {
                     agents.forEach(agent -> agent.poll(this, token));
                     return ApiClient.text(api().get(newest), "items.0.status").equals(status);
@@ -140,13 +143,32 @@ final class ServerProcess implements AutoCloseable {
         return items(newest).getFirst();
     }
 
+    /** Short, because the summary of a failed check cuts the message. */
+    private String describe(String fleet) {
+        Value rollout = newestRollout(fleet);
+        return Stream.concat(
+                        Stream.of(rollout),
+                        items("/rollouts/%s/targets".formatted(ApiClient.text(rollout, "id")))
+                                .stream())
+                .map(each ->
+                        Stream.of("status", "statusReason", "reason", "lastError", "waiting.code")
+                                .map(field -> ApiClient.text(each, field))
+                                .filter(text -> !text.isEmpty())
+                                .collect(Collectors.joining(" ")))
+                .collect(Collectors.joining(", ", "it and its targets are: ", ""));
+    }
+
     private void approve(Value rollout, int wave) {
         assertThat(act(rollout, "approve", "{\"wave\": %d}".formatted(wave))).isEqualTo(200);
     }
 
     void await(String what, BooleanSupplier condition) {
+        await(() -> what, condition);
+    }
+
+    private void await(Supplier<String> what, BooleanSupplier condition) {
         Await.patiently(
-                () -> what + "; log: " + process.errors(),
+                () -> what.get() + "; log: " + process.errors(),
                 Build.TIMEOUT,
                 () -> {
                     LockSupport.parkNanos(POLL_INTERVAL.toNanos());
