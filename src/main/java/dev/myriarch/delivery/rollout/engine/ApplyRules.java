@@ -31,6 +31,9 @@ final class ApplyRules {
     /** An agent that keeps losing its connection gets no more than this many timeouts. */
     private static final int MOST_TIMEOUTS = 3;
 
+    /** A time that is further ahead is from before a jump of the database's clock. */
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
+
     private ApplyRules() {}
 
     static Verdict judge(DecisionContext context, RolloutTarget target, AgentView agent) {
@@ -65,11 +68,18 @@ final class ApplyRules {
     private static Instant toldAt(DecisionContext context, AgentView agent, Instant since) {
         return context.kind().isVersioned()
                 ? context.now()
-                : agent.running()
-                        .config()
-                        .map(Reported.RemoteConfig::at)
-                        .filter(at -> !at.isBefore(since) && !at.isAfter(context.now()))
-                        .orElse(context.now());
+                : bakeStart(
+                        context, agent.running().config().map(Reported.RemoteConfig::at), since);
+    }
+
+    /**
+     * The time of a report since the offer, or else now. The clock of the replica that stored it
+     * may be ahead: with an earlier start, the rest of that report would count as a later event.
+     */
+    static Instant bakeStart(DecisionContext context, Optional<Instant> reported, Instant offered) {
+        Instant limit = context.now().plus(MAX_CLOCK_SKEW);
+        return reported.filter(at -> !at.isBefore(offered) && !at.isAfter(limit))
+                .orElse(context.now());
     }
 
     /**
@@ -229,7 +239,7 @@ final class ApplyRules {
                 : version;
     }
 
-    private static Instant latest(Instant one, Instant other) {
+    static Instant latest(Instant one, Instant other) {
         return one.isAfter(other) ? one : other;
     }
 }

@@ -145,7 +145,7 @@ final class HealthRules {
                             .health()
                             .map(AgentView.Health::at)
                             .filter(since::isBefore)
-                            .orElse(context.now());
+                            .orElse(ApplyRules.latest(since, context.now()));
             return new Becomes(target.state().verifying(again), before.healthy());
         }
         Instant until = since.plus(context.policy().timing().healthWait());

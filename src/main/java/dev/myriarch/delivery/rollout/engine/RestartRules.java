@@ -40,11 +40,7 @@ final class RestartRules {
                     TargetRefMatcher.isHealthy(agent)
                             ? target.observations().healthy()
                             : target.observations().unwell(false);
-            // Another replica stored the report, with its own clock.
-            Instant at =
-                    restarted
-                            .filter(each -> !each.isBefore(since) && !each.isAfter(context.now()))
-                            .orElse(context.now());
+            Instant at = ApplyRules.bakeStart(context, restarted, since);
             return new Verdict.Becomes(target.state().verifying(at), seen);
         }
         Instant until = ApplyRules.deadline(context, agent, since);

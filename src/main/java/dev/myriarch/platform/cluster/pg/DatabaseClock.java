@@ -6,7 +6,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -17,19 +16,28 @@ import java.util.function.LongSupplier;
 public final class DatabaseClock implements InstantSource {
     private static final Logger LOG = System.getLogger("dev.myriarch.cluster");
 
-    /** An answer that took longer says too little about the moment it was made. */
-    private static final long SLOWEST_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private static final Duration WORTH_A_WARNING = Duration.ofSeconds(2);
 
     private final Jdbc database;
     private final LongSupplier nanoTime;
     private volatile Sample last;
 
-    /**
-     * @param slow whether the time may be off
-     */
-    private record Sample(Instant time, long nanos, boolean slow) {}
+    private record Sample(Instant time, long nanos) {}
+
+    /** At {@code nanos}, the database's time was from {@code time} to a round trip later. */
+    private record Response(Instant time, long nanos, long roundTripNanos) {
+        Sample middle() {
+            return new Sample(time.plusNanos(roundTripNanos / 2), nanos);
+        }
+
+        Sample nearestTo(Instant estimate) {
+            Instant latest = time.plusNanos(roundTripNanos);
+            if (estimate.isBefore(time)) {
+                return new Sample(time, nanos);
+            }
+            return new Sample(estimate.isAfter(latest) ? latest : estimate, nanos);
+        }
+    }
 
     /** Asks the database at once. */
     public DatabaseClock(Jdbc database) {
@@ -39,10 +47,10 @@ public final class DatabaseClock implements InstantSource {
     DatabaseClock(Jdbc database, LongSupplier nanoTime) {
         this.database = database;
         this.nanoTime = nanoTime;
-        this.last = ask();
+        this.last = ask().middle();
     }
 
-    private Sample ask() {
+    private Response ask() {
         long before = nanoTime.getAsLong();
         Instant time =
                 database.one(
@@ -50,17 +58,19 @@ public final class DatabaseClock implements InstantSource {
                                 Jdbc.Binder.NONE,
                                 row -> row.instant("now"))
                         .orElseThrow();
-        long took = nanoTime.getAsLong() - before;
-        return new Sample(time, before + took / 2, took > SLOWEST_NANOS);
+        long after = nanoTime.getAsLong();
+        return new Response(time, after, after - before);
     }
 
-    /** Asks the database again; when it does not answer, the time goes on as before. */
+    /**
+     * Asks the database again, and moves the clock only as far as the response proves it wrong, so
+     * that a slow response does not set it back. Without a response the time goes on as before.
+     */
     public void adjust() {
-        Sample present = ask();
-        if (present.slow && !last.slow) {
-            return;
-        }
-        Duration difference = Duration.between(at(last, present.nanos), present.time);
+        Response response = ask();
+        Instant estimate = at(last, response.nanos);
+        Sample present = response.nearestTo(estimate);
+        Duration difference = Duration.between(estimate, present.time);
         if (difference.abs().compareTo(WORTH_A_WARNING) > 0) {
             LOG.log(
                     Level.WARNING,

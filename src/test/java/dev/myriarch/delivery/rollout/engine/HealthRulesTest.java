@@ -186,6 +186,30 @@ class HealthRulesTest {
         assertThat(lab.after(SECOND).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
     }
 
+    /** The replica that stores a report has a clock of its own. */
+    @ParameterizedTest
+    @ValueSource(ints = {-20, 0, 20, 2000})
+    void theProcessThatAppliesTheChangeIsNoRestartDespiteClockSkew(int skewMillis) {
+        Instant reported = lab.after(SECOND).now.plusMillis(skewMillis);
+        agent(agent -> agent.applies(reported).restarted(reported));
+        assertThat(lab.target(0).observations().relapses()).isZero();
+        assertThat(lab.after(WAIT.plusSeconds(2)).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void oneRestartCountsOnceDespiteClockSkew() {
+        lab.allApply().after(SECOND);
+        agent(agent -> agent.restarted(lab.now.plusMillis(20)));
+        assertThat(lab.target(0).observations().relapses()).isEqualTo(1);
+        assertThat(lab.after(WAIT.plus(SECOND)).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
+    @Test
+    void aReportFromTheFarFutureDoesNotExtendTheWait() {
+        agent(agent -> agent.applies(lab.now.plus(Duration.ofDays(1))));
+        assertThat(lab.after(WAIT).status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+    }
+
     @Test
     void theSecondReconnectWithANewProcessIsACrashLoop() {
         lab.allApply().after(Duration.ofSeconds(20));

@@ -32,6 +32,24 @@ class DatabaseClockPgTest {
         }
     }
 
+    @Test
+    void aSlowResponseDoesNotSetTheClockBack() {
+        try (TestDatabase test = TestDatabase.createEmpty()) {
+            AtomicLong nanos = new AtomicLong();
+            AtomicLong step = new AtomicLong();
+            DatabaseClock clock =
+                    new DatabaseClock(test.database(), () -> nanos.getAndAdd(step.get()));
+            Instant start = clock.instant();
+
+            // The database reads its clock at once, and the response takes a second.
+            step.set(Duration.ofSeconds(1).toNanos());
+            clock.adjust();
+            step.set(0);
+
+            assertThat(clock.instant()).isAfterOrEqualTo(start.plusNanos(nanos.get()));
+        }
+    }
+
     private static Instant databaseTime(TestDatabase test) {
         return test.database()
                 .one("SELECT clock_timestamp() AS now", Jdbc.Binder.NONE, row -> row.instant("now"))
