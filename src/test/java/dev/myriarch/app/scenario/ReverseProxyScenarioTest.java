@@ -390,7 +390,11 @@ class ReverseProxyScenarioTest {
 
         server = start();
         Await.until("the server is found again", SOON, () -> status(client, proxy) == 200);
-        TestAgent back = agent(proxy, "back-" + kind.program());
+        TestAgent back =
+                Await.present(
+                        "the proxy forwards a WebSocket again",
+                        SOON,
+                        Await.attempt(() -> agent(proxy, "back-" + kind.program())));
         Await.until("a configuration", SOON, () -> back.hasConfigWith("receivers"));
     }
 
