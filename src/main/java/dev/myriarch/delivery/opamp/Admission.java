@@ -27,8 +27,9 @@ import java.util.function.Supplier;
 
 /**
  * Decides which connections are accepted. Refusing the handshake is the only brake that clients
- * respect: a client that is accepted and then closed reconnects at once. With TLS, new agents wait
- * in the {@code HandshakeQueue} until this class has the capacity for them. Thread-safe.
+ * respect: a client that is accepted and then closed reconnects at once. The replica has one rate,
+ * which falls as messages queue up. With TLS, new agents wait for it in the {@code HandshakeQueue}.
+ * Thread-safe.
  */
 final class Admission implements AdmissionCapacity {
     private static final Duration AFTER_SHUTDOWN = Duration.ofSeconds(10);
@@ -63,13 +64,11 @@ final class Admission implements AdmissionCapacity {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final TokenBucket replica;
-    private final TokenBucket whileBehind;
     private final TokenBucket fewDelayed;
     private final RetryAfterScheduler retryAfterScheduler;
     private final MessageConcurrencyLimiter messageLimiter;
     private final AtomicInteger connections = new AtomicInteger();
     private final Map<UUID, Integer> perToken = new ConcurrentHashMap<>();
-    private final SilentConnections silent;
     private volatile boolean stopping;
     private volatile Instant lastDelay = Instant.EPOCH;
 
@@ -79,10 +78,7 @@ final class Admission implements AdmissionCapacity {
             MessageConcurrencyLimiter messageLimiter,
             InstantSource clock) {
         this.messageLimiter = messageLimiter;
-        this.silent = new SilentConnections(2L * limits.connectRate());
         this.retryAfterScheduler = new RetryAfterScheduler(AFTER_RATE, limits);
-        double slowRate = SLOWLY * limits.connectRate();
-        this.whileBehind = new TokenBucket(slowRate, Math.max(1, slowRate), clock.instant());
         this.fewDelayed = new TokenBucket(1, FEW_DELAYED, clock.instant());
         this.limits = limits;
         this.credentials = credentials;
@@ -156,14 +152,13 @@ final class Admission implements AdmissionCapacity {
         }
     }
 
-    /** Shrinks as reports queue up, so that an agent is rarely rejected after its handshake. */
     @Override
     public int total() {
         Instant now = clock.instant();
-        int headroom = silent.areTooMany(now) ? 0 : messageLimiter.headroom();
         lock.lock();
         try {
-            return Math.min(replica.available(now), Math.max(headroom, whileBehind.available(now)));
+            boolean _ = followLoad();
+            return replica.available(now);
         } finally {
             lock.unlock();
         }
@@ -179,19 +174,24 @@ final class Admission implements AdmissionCapacity {
      * message has shown whether the agent is new.
      *
      * @param certificate asked for once the client may try at all, because verifying takes time
+     * @param wasQueued the connection has waited for both rates already. It is charged but not
+     *     refused for them, even if they ran out during its handshake
      */
     Verdict admit(
             InetAddress client,
             Optional<String> authorization,
             Supplier<AgentCredentials.Certificate> certificate,
-            OpampTransport transport) {
+            OpampTransport transport,
+            boolean wasQueued) {
         Instant now = clock.instant();
         if (stopping) {
             return refused(503, AFTER_SHUTDOWN, "shutdown");
         }
         String key = ClientKey.of(client);
         boolean isPoll = transport == OpampTransport.HTTP;
-        if (!isPoll && !perClient.tryAcquire(key)) {
+        if (!isPoll && wasQueued) {
+            perClient.acquire(key);
+        } else if (!isPoll && !perClient.tryAcquire(key)) {
             return refused(429, AFTER_RATE, "rate_limited");
         }
         Ticket ticket = new Ticket();
@@ -209,7 +209,7 @@ final class Admission implements AdmissionCapacity {
                     case AgentAuthentication.Accepted accepted ->
                             isPoll
                                     ? new Verdict.Admitted(accepted, ticket, end(shown))
-                                    : accept(accepted, end(shown), ticket, now);
+                                    : accept(accepted, end(shown), ticket, wasQueued);
                 };
         if (verdict instanceof Verdict.Refused) {
             ticket.release();
@@ -221,9 +221,9 @@ final class Admission implements AdmissionCapacity {
     }
 
     /** Applies the rates of new connections to an authenticated poll; empty when it may go on. */
-    Optional<Verdict.Refused> admitAsNew(InetAddress client, Optional<UUID> token) {
+    Optional<Verdict.Refused> admitAsNew(InetAddress client) {
         return perClient.tryAcquire(ClientKey.of(client))
-                ? takeReplica(token, clock.instant())
+                ? takeReplica(false)
                 : Optional.of(refused(429, AFTER_RATE, "rate_limited"));
     }
 
@@ -264,20 +264,15 @@ final class Admission implements AdmissionCapacity {
             AgentAuthentication.Accepted accepted,
             Optional<Instant> certificateUntil,
             Ticket ticket,
-            Instant now) {
-        Optional<Verdict.Refused> tooFast = takeReplica(accepted.enrollmentToken(), now);
+            boolean wasQueued) {
+        Optional<Verdict.Refused> tooFast = takeReplica(wasQueued);
         if (tooFast.isPresent()) {
             return tooFast.get();
         }
         if (!ticket.takeToken(accepted.enrollmentToken())) {
             return refused(429, AFTER_FULL, "token_limit");
         }
-        silent.add(ticket, accepted.enrollmentToken(), now);
         return new Verdict.Admitted(accepted, ticket, certificateUntil);
-    }
-
-    private boolean isBehind(Optional<UUID> token, Instant now) {
-        return messageLimiter.isOverloaded() || silent.areTooManyFor(token, now);
     }
 
     /** The listener looked at it when the connection began, and polls share one for a long time. */
@@ -295,11 +290,13 @@ final class Admission implements AdmissionCapacity {
     }
 
     /** After the authentication, so that bad credentials cannot exhaust it. */
-    private Optional<Verdict.Refused> takeReplica(Optional<UUID> token, Instant now) {
+    private Optional<Verdict.Refused> takeReplica(boolean wasQueued) {
+        Instant now = clock.instant();
         lock.lock();
         try {
-            boolean isBusy = isBehind(token, now) && !whileBehind.tryTake(now);
-            if (!isBusy && replica.tryTake(now)) {
+            boolean isBusy = followLoad();
+            if (wasQueued || replica.available(now) > 0) {
+                replica.take(now);
                 return Optional.empty();
             }
             lastDelay = now;
@@ -310,6 +307,14 @@ final class Admission implements AdmissionCapacity {
         }
     }
 
+    /** Sets the replica's rate; true when the load has lowered it. The lock is held. */
+    private boolean followLoad() {
+        double part = Math.max(SLOWLY, messageLimiter.headroom());
+        double rate = part * limits.connectRate();
+        replica.resize(rate, Math.max(1, 2 * rate));
+        return part < 1;
+    }
+
     private static Verdict.Refused refused(int status, Duration retryAfter, String reason) {
         return new Verdict.Refused(status, Optional.of(retryAfter), reason);
     }
@@ -318,7 +323,6 @@ final class Admission implements AdmissionCapacity {
     final class Ticket {
         private final AtomicBoolean placed = new AtomicBoolean();
         private volatile Optional<UUID> token = Optional.empty();
-        private volatile boolean hasSpoken;
 
         private boolean takePlace() {
             if (connections.incrementAndGet() > limits.maxConnections()) {
@@ -347,16 +351,7 @@ final class Admission implements AdmissionCapacity {
             return taken[0];
         }
 
-        /** Called for each message. */
-        void spoke() {
-            if (!hasSpoken) {
-                hasSpoken = true;
-                silent.remove(this);
-            }
-        }
-
         void release() {
-            silent.remove(this);
             if (placed.compareAndSet(true, false)) {
                 connections.decrementAndGet();
                 token.ifPresent(id ->

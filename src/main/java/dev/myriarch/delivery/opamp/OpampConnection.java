@@ -7,14 +7,12 @@ import dev.myriarch.delivery.opamp.session.PushChannel;
 import dev.myriarch.delivery.opamp.session.SessionManager;
 import dev.myriarch.delivery.opamp.spi.OpampMetrics;
 import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
-import dev.myriarch.delivery.opamp.throttle.ReportBatchWindow;
 import dev.myriarch.delivery.opamp.wire.AgentMessage;
 import dev.myriarch.delivery.opamp.wire.HeartbeatParser;
 import dev.myriarch.delivery.opamp.wire.MessageCodec;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
 import dev.myriarch.delivery.opamp.wire.Peer;
 import dev.myriarch.delivery.opamp.wire.ServerMessages;
-import dev.myriarch.lib.base.BurstScope;
 import dev.myriarch.lib.http.net.PeerMemory;
 import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.lib.proto.ServerToAgent;
@@ -49,16 +47,14 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
     private final OpampMetrics metrics;
     private final PeerMemory memory;
     private final OpampConversation conversation;
-    private final ReportBatchWindow.Member beat;
     private final Consumer<OpampConnection> onOpened;
-    private final Runnable onMessage;
     private final Consumer<OpampConnection> onClosed;
     private volatile @Nullable WebSocket socket;
     private volatile boolean stopping;
     private volatile boolean closing;
     private volatile Optional<Presence.Ending> credentialEnded = Optional.empty();
     private int malformed;
-    private boolean isBatched;
+    private boolean awaitsThread;
 
     /**
      * @param conversation builds the conversation on this channel
@@ -68,7 +64,6 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
             Peer peer,
             Function<PushChannel, OpampConversation> conversation,
             Consumer<OpampConnection> onOpened,
-            Runnable onMessage,
             Consumer<OpampConnection> onClosed,
             OpampMetrics metrics,
             PeerMemory memory) {
@@ -76,9 +71,7 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
         this.memory = memory;
         this.metrics = metrics;
         this.conversation = conversation.apply(new Handle());
-        this.beat = this.conversation.batchWindow().new Member();
         this.onOpened = onOpened;
-        this.onMessage = onMessage;
         this.onClosed = onClosed;
     }
 
@@ -112,23 +105,14 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
 
     @Override
     public boolean beginsBurst(byte[] bytes) {
-        // A pause would hold up all agents behind a gateway.
-        if (peer.credential().multiplex()) {
-            return false;
-        }
-        // The first message after a reconnection looks like a heartbeat, but has to be stored.
-        boolean isReport = !conversation.hasBegun() || HeartbeatParser.read(bytes).isEmpty();
-        isBatched = isReport && beat.await();
-        return true;
+        // The messages of a gateway are about different agents.
+        return !peer.credential().multiplex();
     }
 
     @Override
     public void burst(List<byte[]> messages) {
-        onMessage.run();
-        BurstScope.run(isBatched, () -> replyToAll(new ArrayDeque<>(messages)));
-    }
-
-    private void replyToAll(Queue<byte[]> open) {
+        awaitsThread(false);
+        Queue<byte[]> open = new ArrayDeque<>(messages);
         while (!open.isEmpty()) {
             int bytes = open.stream().mapToInt(message -> message.length).sum();
             Runnable reply =
@@ -209,17 +193,29 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
     @Override
     public Optional<byte[]> answerNow(byte[] bytes) {
         Optional<AgentMessage> heartbeat = HeartbeatParser.read(bytes);
-        if (heartbeat.isEmpty() || credentialEnded.isPresent()) {
-            return Optional.empty();
-        }
         long since = System.nanoTime();
-        Optional<byte[]> answer = conversation.receiveNow(heartbeat.get());
+        Optional<byte[]> answer =
+                heartbeat.filter(_ -> credentialEnded.isEmpty()).flatMap(conversation::receiveNow);
+        awaitsThread(answer.isEmpty());
         if (answer.isPresent()) {
             malformed = 0;
             metrics.received(OpampTransport.WEBSOCKET, since);
             metrics.sent();
         }
         return answer;
+    }
+
+    /**
+     * A message counts as load from its arrival, because a replica that is short of CPU could admit
+     * thousands of agents before their first messages get a thread.
+     */
+    private void awaitsThread(boolean awaits) {
+        if (awaits && !awaitsThread) {
+            conversation.messageLimiter().begin(0);
+        } else if (!awaits && awaitsThread) {
+            conversation.messageLimiter().end(0);
+        }
+        awaitsThread = awaits;
     }
 
     @Override
@@ -229,6 +225,7 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
 
     @Override
     public void closed(CloseCause cause) {
+        awaitsThread(false);
         try {
             conversation.end(
                     credentialEnded.orElseGet(() -> Presence.Ending.of(disconnectCause(cause))));

@@ -14,6 +14,7 @@ import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.http.net.PeerMemory;
 import dev.myriarch.lib.http.server.ExchangeMemory;
 import dev.myriarch.lib.http.server.ServerExchange;
+import dev.myriarch.lib.http.transport.HandshakeQueue;
 import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
@@ -99,8 +100,15 @@ final class OpampEndpoint implements HttpHandler {
         var client = web.clientAddress().of(exchange);
         Optional<String> authorization =
                 Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"));
+        Optional<HandshakeQueue.Turn> turn =
+                ServerExchange.of(exchange).flatMap(ServerExchange::handshakeTurn);
+        boolean wasQueued = turn.filter(HandshakeQueue.Turn::isNewAgent).isPresent();
         switch (admission.admit(
-                client, authorization, () -> web.certificates().of(exchange), transport)) {
+                client,
+                authorization,
+                () -> web.certificates().of(exchange),
+                transport,
+                wasQueued)) {
             case Admission.Verdict.Refused refused -> {
                 String program = exchange.getRequestHeaders().getFirst("User-Agent");
                 if (refused.status() == 401
@@ -114,9 +122,7 @@ final class OpampEndpoint implements HttpHandler {
                             AgentAuthentication.Accepted credential,
                             Admission.Ticket ticket,
                             Optional<Instant> certificateUntil) -> {
-                ServerExchange.of(exchange)
-                        .map(ServerExchange::handshakeDelay)
-                        .ifPresent(admission::waitedForHandshake);
+                turn.ifPresent(first -> admission.waitedForHandshake(first.delay()));
                 Peer peer =
                         new Peer(credential, client.getHostAddress(), transport, certificateUntil);
                 switch (transport) {

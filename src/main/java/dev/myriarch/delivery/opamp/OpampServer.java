@@ -320,7 +320,6 @@ public final class OpampServer implements AutoCloseable {
                             peer,
                             channel -> conversation(peer, Optional.of(channel)),
                             connections::add,
-                            ticket::spoke,
                             closed -> {
                                 connections.remove(closed);
                                 ticket.release();

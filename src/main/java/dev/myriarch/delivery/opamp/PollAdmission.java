@@ -56,8 +56,7 @@ final class PollAdmission {
         if (isHere && agent.filter(this::isWithinRate).isPresent()) {
             return Optional.empty();
         }
-        Optional<Admission.Verdict.Refused> refusal =
-                admission.admitAsNew(client, accepted.enrollmentToken());
+        Optional<Admission.Verdict.Refused> refusal = admission.admitAsNew(client);
         if (refusal.isEmpty() || isHere) {
             return refusal;
         }

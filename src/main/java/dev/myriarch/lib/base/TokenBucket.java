@@ -11,8 +11,8 @@ public final class TokenBucket {
     /** Threads read the clock before they get the lock, so times arrive slightly out of order. */
     private static final double MAX_REORDER_SECONDS = 1;
 
-    private final double perSecond;
-    private final double burst;
+    private double perSecond;
+    private double burst;
     private double level;
     private Instant filledAt;
 
@@ -37,6 +37,19 @@ public final class TokenBucket {
         return true;
     }
 
+    /** Takes one even if there is none; the next ones come that much later. */
+    public void take(Instant now) {
+        fill(now);
+        level -= 1;
+    }
+
+    /** The new rate also applies to the time since the last use. */
+    public void resize(double newPerSecond, double newBurst) {
+        perSecond = newPerSecond;
+        burst = newBurst;
+        level = Math.min(level, burst);
+    }
+
     /** Returns a token that was taken and not used. */
     public void giveBack() {
         level = Math.min(burst, level + 1);
@@ -45,7 +58,7 @@ public final class TokenBucket {
     /** How many could be taken now. */
     public int available(Instant now) {
         fill(now);
-        return (int) level;
+        return (int) Math.max(0, level);
     }
 
     public boolean isFull(Instant now) {

@@ -1,6 +1,5 @@
 package dev.myriarch.lib.db;
 
-import dev.myriarch.lib.base.BurstScope;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Batches the requests of many threads into one database call. Requests that arrive during a call
  * are queued, and the next call serves them together. One of the waiting threads makes the call, so
- * there is no background thread and a lone request does not wait. Inside a {@link BurstScope} the
- * caller waits a few milliseconds for more requests, because each step of a burst would otherwise
- * take several calls. Thread-safe; the queue is limited.
+ * there is no background thread and a lone request does not wait. After a call that several
+ * requests shared, the next one waits while more keep arriving (ADR 0013). Thread-safe; the queue
+ * is limited.
  *
  * @param <Q> a request
  * @param <A> its result
@@ -29,13 +28,13 @@ public final class RequestBatcher<Q, A> {
     /** A batch of this size starts without waiting for more requests. */
     static final int ENOUGH = 64;
 
-    /** A burst is complete when nobody has come for so long. */
-    private static final Duration LULL = Duration.ofMillis(4);
-
-    private static final int MAX_LULLS = 5;
+    private static final Pace PACE =
+            new Pace(
+                    Duration.ofMillis(Long.getLong("lull", 10)),
+                    Duration.ofMillis(Long.getLong("interval", 50)));
 
     private final Limits limits;
-    private final Duration lull;
+    private final Pace pace;
     private final Function<Q, ?> subject;
     private final Function<List<Q>, List<Outcome<A>>> call;
     private final ReentrantLock lock = new ReentrantLock();
@@ -43,6 +42,18 @@ public final class RequestBatcher<Q, A> {
     private boolean busy;
     private @Nullable Thread gatherer;
     private volatile @Nullable Thread caller;
+
+    // In nano time. The first is used only by the thread that makes the next call.
+    private long gathersUntil = System.nanoTime();
+    private long lastArrival;
+
+    /**
+     * How long a call waits for more requests.
+     *
+     * @param lull at most this long after the last request, because those who wait may be all
+     * @param interval at most this long after the previous call
+     */
+    record Pace(Duration lull, Duration interval) {}
 
     /**
      * @param waiting requests that may wait
@@ -70,7 +81,6 @@ public final class RequestBatcher<Q, A> {
     private static final class Waiting<Q, A> {
         final Q request;
         final Thread thread = Thread.currentThread();
-        final boolean isHurried = !BurstScope.isActive();
         volatile Phase phase = Phase.QUEUED;
 
         /** Only the first in the queue sets a timer: the time of the others is over later. */
@@ -95,16 +105,16 @@ public final class RequestBatcher<Q, A> {
      */
     public RequestBatcher(
             Limits limits, Function<Q, ?> subject, Function<List<Q>, List<Outcome<A>>> call) {
-        this(limits, LULL, subject, call);
+        this(limits, PACE, subject, call);
     }
 
     RequestBatcher(
             Limits limits,
-            Duration lull,
+            Pace pace,
             Function<Q, ?> subject,
             Function<List<Q>, List<Outcome<A>>> call) {
         this.limits = limits;
-        this.lull = lull;
+        this.pace = pace;
         this.subject = subject;
         this.call = call;
     }
@@ -151,7 +161,8 @@ public final class RequestBatcher<Q, A> {
             }
             own.watchesClock = queue.isEmpty();
             queue.addLast(own);
-            if (gatherer != null && (own.isHurried || hasEnough())) {
+            lastArrival = System.nanoTime();
+            if (gatherer != null && hasEnough()) {
                 LockSupport.unpark(gatherer);
             }
             boolean first = !busy;
@@ -219,27 +230,23 @@ public final class RequestBatcher<Q, A> {
         }
     }
 
-    /** Waits while more of a burst keep coming. */
     private void gather() {
-        int seen = 0;
-        for (int lulls = 0; ; lulls++) {
+        while (true) {
+            long left;
             lock.lock();
             try {
-                if (isComplete() || queue.size() == seen || lulls == MAX_LULLS) {
+                long now = System.nanoTime();
+                left = Math.min(gathersUntil - now, lastArrival + pace.lull().toNanos() - now);
+                if (left <= 0 || hasEnough()) {
                     gatherer = null;
                     return;
                 }
-                seen = queue.size();
                 gatherer = Thread.currentThread();
             } finally {
                 lock.unlock();
             }
-            LockSupport.parkNanos(this, lull.toNanos());
+            LockSupport.parkNanos(this, left);
         }
-    }
-
-    private boolean isComplete() {
-        return hasEnough() || queue.stream().anyMatch(one -> one.isHurried);
     }
 
     private boolean hasEnough() {
@@ -248,18 +255,18 @@ public final class RequestBatcher<Q, A> {
 
     /** Makes one call, in which the own request is the first, and hands on. */
     private void lead(Waiting<Q, A> own) {
-        if (!own.isHurried) {
-            gather();
-        }
-        List<Waiting<Q, A>> taken = take();
         // An interrupt of this thread is not one of the others.
         boolean interrupted = Thread.interrupted();
+        gather();
+        List<Waiting<Q, A>> taken = take();
+        interrupted |= Thread.interrupted();
         caller = own.thread;
         try {
             answer(taken);
         } finally {
             caller = null;
             restore(interrupted);
+            gathersUntil = System.nanoTime() + (taken.size() > 1 ? pace.interval().toNanos() : 0);
             handOn();
             for (Waiting<Q, A> one : taken) {
                 if (one != own) {

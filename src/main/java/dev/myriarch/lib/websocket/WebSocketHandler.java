@@ -16,7 +16,7 @@ public interface WebSocketHandler {
 
     /**
      * Whether this binary message goes to {@link #burst} instead, with those that have arrived
-     * behind it when this returns. May wait a moment for them.
+     * behind it when this returns.
      */
     default boolean beginsBurst(byte[] message) {
         return false;

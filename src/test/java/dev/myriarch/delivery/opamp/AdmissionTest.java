@@ -26,6 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AdmissionTest {
     private static final InetAddress CLIENT = address("192.0.2.1");
@@ -61,7 +63,11 @@ class AdmissionTest {
 
     private static Verdict ask(Admission admission, InetAddress client, OpampTransport transport) {
         return admission.admit(
-                client, Optional.of("Bearer x"), AgentCredentials.Certificate.None::new, transport);
+                client,
+                Optional.of("Bearer x"),
+                AgentCredentials.Certificate.None::new,
+                transport,
+                false);
     }
 
     private static Verdict ask(Admission admission) {
@@ -107,10 +113,7 @@ class AdmissionTest {
         long second = 0;
         for (; !coming.isEmpty(); second++) {
             for (int left = coming.getOrDefault(second, 0); left > 0; left--) {
-                Verdict verdict = ask(admission);
-                if (verdict instanceof Verdict.Admitted admitted) {
-                    admitted.ticket().spoke();
-                } else if (verdict instanceof Verdict.Refused refused) {
+                if (ask(admission) instanceof Verdict.Refused refused) {
                     refusals++;
                     coming.merge(
                             second + refused.retryAfter().orElseThrow().toSeconds(),
@@ -146,13 +149,17 @@ class AdmissionTest {
                 .forEach(_ -> messageLimiter.begin(0));
 
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
         assertThat(ask(admission)).isEqualTo(refused(429, 5, "busy"));
         assertThat(ask(admission, CLIENT, OpampTransport.HTTP))
                 .isInstanceOf(Verdict.Admitted.class);
         clock.advance(Duration.ofSeconds(1));
         assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
-        messageLimiter.end(0);
-        assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        assertThat(ask(admission)).isInstanceOf(Verdict.Refused.class);
+
+        IntStream.range(0, 201).forEach(_ -> messageLimiter.end(0));
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(admission.total()).isEqualTo(50);
     }
 
     @Test
@@ -167,18 +174,48 @@ class AdmissionTest {
         assertThat(admission.forClient("192.0.2.2")).isEqualTo(6);
     }
 
-    @Test
-    void theCapacityShrinksBeforeAgentsAreRejectedAsBusy() {
+    @ParameterizedTest
+    @CsvSource({"0, 200", "300, 200", "400, 100", "450, 50", "500, 4", "5000, 4"})
+    void theRateFollowsTheLoadAndTheCapacityIsWhatIsAdmitted(int messages, int rate) {
         Admission admission = admission(1_000, 200, 1_000, 0);
-        IntStream.range(0, 350).forEach(_ -> messageLimiter.begin(0));
-        assertThat(admission.total()).isEqualTo(50);
+        IntStream.range(0, messages).forEach(_ -> messageLimiter.begin(0));
 
-        IntStream.range(0, 200).forEach(_ -> messageLimiter.begin(0));
-        for (int left = 4; left > 0; left--) {
-            assertThat(admission.total()).isEqualTo(left);
-            assertThat(ask(admission)).isInstanceOf(Verdict.Admitted.class);
+        for (int expected : List.of(2 * rate, rate)) {
+            assertThat(admission.total()).isEqualTo(expected);
+            assertThat(
+                            Stream.generate(() -> ask(admission))
+                                    .takeWhile(Verdict.Admitted.class::isInstance))
+                    .hasSize(expected);
+            clock.advance(Duration.ofSeconds(1));
         }
+    }
+
+    @Test
+    void aQueuedAgentIsNotRefusedAfterItsHandshakeAndTheNextOnesWaitForIt() {
+        Admission admission = admission(100, 1, 1, 0);
+        for (int agent = 0; agent < 5; agent++) {
+            assertThat(askQueued(admission)).isInstanceOf(Verdict.Admitted.class);
+        }
+
+        clock.advance(Duration.ofSeconds(3));
         assertThat(admission.total()).isZero();
+        assertThat(admission.forClient("192.0.2.1")).isZero();
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(admission.total()).isOne();
+        assertThat(admission.forClient("192.0.2.1")).isOne();
+
+        answer = new AgentAuthentication.Refused();
+        assertThat(askQueued(admission)).isEqualTo(refused(401, 0, "unauthorized"));
+        assertThat(admission.total()).isOne();
+    }
+
+    private static Verdict askQueued(Admission admission) {
+        return admission.admit(
+                CLIENT,
+                Optional.of("Bearer x"),
+                AgentCredentials.Certificate.None::new,
+                OpampTransport.WEBSOCKET,
+                true);
     }
 
     @Test
@@ -196,29 +233,14 @@ class AdmissionTest {
     }
 
     @Test
-    void firstMessagesThatAreStillToComeCountAsWorkForAWhile() {
-        Admission admission = admission(1_000, 10, 1_000, 0);
-        for (int attempt = 0; attempt < 40; attempt++) {
-            ask(admission);
-            clock.advance(Duration.ofMillis(100));
-        }
-        assertThat(admission.connections()).isEqualTo(22);
-
-        clock.advance(Duration.ofSeconds(30));
-        IntStream.range(0, 20).forEach(_ -> ask(admission));
-        assertThat(admission.connections()).isEqualTo(42);
-    }
-
-    @Test
-    void whoKeepsSilentSlowsOtherTokensDownOnlyTogetherWithThreeMore() {
+    void whoKeepsSilentSlowsNobodyDown() {
         Admission admission = admission(1_000, 10, 1_000, 0);
         List<Integer> letIn =
                 IntStream.rangeClosed(1, 5)
                         .mapToObj(token -> keepSilent(admission, token))
                         .toList();
 
-        // Without the brake thirty of each would get in. It lets one through every five seconds.
-        assertThat(letIn).containsExactly(22, 15, 10, 3, 1);
+        assertThat(letIn).containsOnly(30);
     }
 
     /** Thirty come with one token at the replica's rate; returns how many got in. */
@@ -262,7 +284,7 @@ class AdmissionTest {
     void addressesOfOneNetworkOfVersionSixShareARate() {
         Admission admission = admission(100, 100, 1, 0);
         ask(admission, address("2001:db8::1"), OpampTransport.WEBSOCKET);
-        assertThat(admission.admitAsNew(address("2001:db8::2"), Optional.empty())).isEmpty();
+        assertThat(admission.admitAsNew(address("2001:db8::2"))).isEmpty();
 
         assertThat(ask(admission, address("2001:db8::ffff:1"), OpampTransport.WEBSOCKET))
                 .isEqualTo(refused(429, 5, "rate_limited"));
@@ -317,7 +339,8 @@ class AdmissionTest {
                                 CLIENT,
                                 Optional.empty(),
                                 AgentCredentials.Certificate.None::new,
-                                OpampTransport.HTTP))
+                                OpampTransport.HTTP,
+                                false))
                 .isEqualTo(refused(401, 0, "unauthorized"));
 
         answer = ACCEPTED;
@@ -343,10 +366,20 @@ class AdmissionTest {
         for (int i = 0; i < 2; i++) {
             assertThat(
                             admission.admit(
-                                    CLIENT, Optional.empty(), rejected, OpampTransport.WEBSOCKET))
+                                    CLIENT,
+                                    Optional.empty(),
+                                    rejected,
+                                    OpampTransport.WEBSOCKET,
+                                    false))
                     .isEqualTo(refused(401, 0, "unauthorized"));
         }
-        assertThat(admission.admit(CLIENT, Optional.empty(), rejected, OpampTransport.WEBSOCKET))
+        assertThat(
+                        admission.admit(
+                                CLIENT,
+                                Optional.empty(),
+                                rejected,
+                                OpampTransport.WEBSOCKET,
+                                false))
                 .isEqualTo(refused(429, 5, "rate_limited"));
         assertThat(verified).hasValue(2);
         assertThat(authentications).isZero();

@@ -7,16 +7,14 @@ import dev.myriarch.delivery.opamp.session.FastPathHarness;
 import dev.myriarch.delivery.opamp.session.OpampConversation;
 import dev.myriarch.delivery.opamp.session.Presence;
 import dev.myriarch.delivery.opamp.session.Replay;
-import dev.myriarch.delivery.opamp.throttle.ReportBatchWindow;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.fleet.agent.Reported;
-import dev.myriarch.lib.base.BurstDetector;
 import dev.myriarch.lib.proto.AgentDescription;
 import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.lib.proto.ComponentHealth;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.testing.AgentMessages;
-import dev.myriarch.testing.Await;
 import dev.myriarch.testing.Recording;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
@@ -25,10 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -165,7 +159,7 @@ class BurstPgTest {
     }
 
     @Test
-    void aGatewayHasNoBurstsAndSoNoPauses() {
+    void aGatewayHasNoBursts() {
         byte[] report = FastPathHarness.framed(health(Replay.SUPERVISOR, 1));
         assertThat(together.connection.beginsBurst(report)).isTrue();
 
@@ -176,33 +170,21 @@ class BurstPgTest {
     }
 
     @Test
-    void aReportWaitsInACrowd() {
-        Duration delay =
-                Await.present("a report under load", Duration.ofMinutes(1), this::delayUnderLoad);
+    void aMessageThatWaitsForAThreadCountsAsLoad() {
+        MessageConcurrencyLimiter limiter = together.harness.manager.messageLimiter();
+        IntStream.range(1, MessageConcurrencyLimiter.OVERLOAD_THRESHOLD)
+                .forEach(_ -> limiter.begin(0));
+        byte[] first = FastPathHarness.framed(recorded("000", "000").getFirst());
+        assertThat(limiter.headroom()).isPositive();
 
-        assertThat(delay).isGreaterThanOrEqualTo(ReportBatchWindow.MIN_DELAY);
-    }
+        assertThat(together.connection.answerNow(first)).isEmpty();
+        assertThat(limiter.headroom()).isZero();
+        together.connection.binary(first);
+        assertThat(limiter.headroom()).isPositive();
 
-    /** Empty when the load, which is counted per second, expired during the measurement. */
-    private Optional<Duration> delayUnderLoad() {
-        byte[] report = FastPathHarness.framed(health(Replay.SUPERVISOR, 1));
-        ReportBatchWindow batchWindow = together.harness.manager.batchWindow();
-        try (ExecutorService others = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int other = 0; other < 2 * BurstDetector.THRESHOLD; other++) {
-                Future<Boolean> _ = others.submit(() -> batchWindow.new Member().await());
-            }
-        }
-        // A new thread has no unpark permit left from earlier work, which would end the wait.
-        Duration delay =
-                CompletableFuture.supplyAsync(
-                                () -> {
-                                    long begin = System.nanoTime();
-                                    assertThat(together.connection.beginsBurst(report)).isTrue();
-                                    return Duration.ofNanos(System.nanoTime() - begin);
-                                },
-                                Thread::startVirtualThread)
-                        .join();
-        return batchWindow.isActive() ? Optional.of(delay) : Optional.empty();
+        assertThat(together.connection.answerNow(first)).isEmpty();
+        together.connect(SessionHarness.TOKEN);
+        assertThat(limiter.headroom()).as("after the connection has ended").isPositive();
     }
 
     @Test

@@ -282,7 +282,6 @@ public final class SessionHarness implements AutoCloseable {
                                 conversation(
                                         credential, "192.0.2.1", OpampTransport.WEBSOCKET, channel),
                         _ -> {},
-                        () -> {},
                         _ -> {},
                         metrics,
                         PeerMemory.unlimited());

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
-import dev.myriarch.lib.base.BurstScope;
 import dev.myriarch.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +19,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RequestBatcherTest {
     private static final Duration LONG = Duration.ofMinutes(5);
@@ -203,43 +204,60 @@ final class RequestBatcherTest {
         }
     }
 
-    private RequestBatcher<String, String> gathering(Duration lull) {
+    private RequestBatcher<String, String> gathering(Duration lull, Duration interval) {
         return new RequestBatcher<>(
                 new RequestBatcher.Limits(100, 100, LONG),
-                lull,
+                new RequestBatcher.Pace(lull, interval),
                 question -> question,
                 this::answer);
     }
 
-    private List<Future<?>> askInACrowd(RequestBatcher<String, String> batcher, int many) {
-        return IntStream.range(0, many)
-                .<Future<?>>mapToObj(number ->
-                        threads.submit(() -> BurstScope.run(true, () -> batcher.ask("q" + number))))
-                .toList();
+    private void shareACall(RequestBatcher<String, String> batcher) throws Exception {
+        List<Future<String>> answers = askDuringTheFirst(batcher, List.of("a", "b"));
+        gate.countDown();
+        for (Future<String> answer : answers) {
+            answer.get(1, TimeUnit.MINUTES);
+        }
+        calls.clear();
+    }
+
+    private void askTogether(RequestBatcher<String, String> batcher, int many) throws Exception {
+        List<Future<String>> answers =
+                IntStream.range(0, many)
+                        .mapToObj(number -> threads.submit(() -> batcher.ask("q" + number)))
+                        .toList();
+        for (Future<String> answer : answers) {
+            answer.get(1, TimeUnit.MINUTES);
+        }
     }
 
     @Test
-    void theFirstOfACrowdWaitsUntilThereAreEnough() throws Exception {
-        for (Future<?> each : askInACrowd(gathering(LONG), RequestBatcher.ENOUGH)) {
-            each.get(1, TimeUnit.MINUTES);
-        }
+    void afterASharedCallTheNextWaitsUntilThereAreEnough() throws Exception {
+        RequestBatcher<String, String> batcher = gathering(LONG, LONG);
+        shareACall(batcher);
+
+        askTogether(batcher, RequestBatcher.ENOUGH);
+
         assertThat(calls).singleElement().asInstanceOf(LIST).hasSize(RequestBatcher.ENOUGH);
     }
 
     @Test
-    void whoeverIsNotOfTheCrowdDoesNotWaitForIt() throws Exception {
-        RequestBatcher<String, String> batcher = gathering(LONG);
-        List<Future<?>> _ = askInACrowd(batcher, 3);
-        Await.until("queued", LONG, () -> batcher.waiting() == 3);
+    void requestsOneAfterTheOtherNeverWait() throws Exception {
+        RequestBatcher<String, String> batcher = gathering(LONG, LONG);
+        for (int request = 0; request < 3; request++) {
+            askTogether(batcher, 1);
+        }
 
-        assertThat(threads.submit(() -> batcher.ask("gateway")).get(1, TimeUnit.MINUTES))
-                .isEqualTo("gateway!");
-        assertThat(calls).singleElement().asInstanceOf(LIST).hasSize(4);
+        assertThat(calls).hasSize(3);
     }
 
-    @Test
-    void theLastOfACrowdGoesOnAlone() throws Exception {
-        askInACrowd(gathering(Duration.ofMillis(1)), 1).getFirst().get(1, TimeUnit.MINUTES);
+    @ParameterizedTest
+    @CsvSource({"PT0.001S, PT5M", "PT5M, PT0.001S"})
+    void theWaitEndsWithALullOrWithTheInterval(Duration lull, Duration interval) throws Exception {
+        RequestBatcher<String, String> batcher = gathering(lull, interval);
+        shareACall(batcher);
+
+        askTogether(batcher, 1);
 
         assertThat(calls).containsExactly(List.of("q0"));
     }

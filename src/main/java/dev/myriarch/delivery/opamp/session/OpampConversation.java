@@ -3,7 +3,6 @@ package dev.myriarch.delivery.opamp.session;
 import com.google.protobuf.ByteString;
 import dev.myriarch.delivery.opamp.decision.HealthPhase;
 import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
-import dev.myriarch.delivery.opamp.throttle.ReportBatchWindow;
 import dev.myriarch.delivery.opamp.wire.AgentMessage;
 import dev.myriarch.delivery.opamp.wire.MessageMapper;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
@@ -73,21 +72,12 @@ public final class OpampConversation {
         return manager.messageLimiter();
     }
 
-    public ReportBatchWindow batchWindow() {
-        return manager.batchWindow();
-    }
-
     /** How a message is answered. */
     public sealed interface Reply {
         record Answer(ServerToAgent message) implements Reply {}
 
         /** The peer breaks the rules of a connection; it is closed. */
         record Close(ServerToAgent last, String reason) implements Reply {}
-    }
-
-    /** Whether it speaks for an agent. */
-    public boolean hasBegun() {
-        return !sessions.isEmpty();
     }
 
     /**

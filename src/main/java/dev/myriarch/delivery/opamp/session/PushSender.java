@@ -3,10 +3,8 @@ package dev.myriarch.delivery.opamp.session;
 import dev.myriarch.delivery.opamp.spi.OpampMetrics;
 import dev.myriarch.delivery.opamp.spi.OpampPorts;
 import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
-import dev.myriarch.delivery.opamp.throttle.ReportBatchWindow;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
-import dev.myriarch.lib.base.BurstScope;
 import dev.myriarch.lib.base.FailureLog;
 import dev.myriarch.lib.base.Span;
 import dev.myriarch.lib.proto.ServerToAgent;
@@ -19,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Sends pending offers and commands to agents on a WebSocket without waiting for their next
@@ -38,8 +35,6 @@ public final class PushSender {
     private final OpampMetrics metrics;
     private final FailureLog failures;
     private final PushQueue pushQueue;
-    private final ReportBatchWindow batchWindow =
-            new ReportBatchWindow(System::nanoTime, LockSupport::parkNanos);
 
     /** Sessions that are owed a push; at most as many as there are. */
     private final Set<AgentSession> owed = ConcurrentHashMap.newKeySet();
@@ -62,10 +57,6 @@ public final class PushSender {
         this.pushQueue = new PushQueue(AT_ONCE, messageLimiter);
     }
 
-    ReportBatchWindow batchWindow() {
-        return batchWindow;
-    }
-
     /** On a thread of its own, because a peer that takes nothing holds whoever sends to it. */
     public void later(Runnable task) {
         try {
@@ -86,10 +77,6 @@ public final class PushSender {
 
     /** Sends what the agent is owed; for agents that poll, the next poll brings it. */
     void push(AgentSession session) {
-        BurstScope.run(batchWindow.isActive(), () -> sendTraced(session));
-    }
-
-    private void sendTraced(AgentSession session) {
         boolean _ =
                 Span.<Boolean, RuntimeException>call(
                         "agent.push",

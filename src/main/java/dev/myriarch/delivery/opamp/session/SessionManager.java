@@ -6,7 +6,6 @@ import dev.myriarch.delivery.opamp.spi.OpampMetrics;
 import dev.myriarch.delivery.opamp.spi.OpampPorts;
 import dev.myriarch.delivery.opamp.spi.OpampSettings;
 import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
-import dev.myriarch.delivery.opamp.throttle.ReportBatchWindow;
 import dev.myriarch.delivery.opamp.wire.AgentMessage;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
 import dev.myriarch.delivery.opamp.wire.Peer;
@@ -148,10 +147,6 @@ public final class SessionManager {
 
     public MessageConcurrencyLimiter messageLimiter() {
         return messageLimiter;
-    }
-
-    public ReportBatchWindow batchWindow() {
-        return pushes.batchWindow();
     }
 
     public PushSender pushes() {

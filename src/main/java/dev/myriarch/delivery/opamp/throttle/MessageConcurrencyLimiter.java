@@ -24,7 +24,7 @@ public final class MessageConcurrencyLimiter {
     /** Enough to fill the groups in which agents are read and written. */
     public static final int MAX_CONCURRENT = 100;
 
-    /** More than arrive in one {@link ReportBatchWindow} at the default rate, or with its burst. */
+    /** More than the burst of new agents at the default rate. */
     public static final int OVERLOAD_THRESHOLD = 5 * MAX_CONCURRENT;
 
     /**
@@ -96,6 +96,7 @@ public final class MessageConcurrencyLimiter {
         }
     }
 
+    /** Counts a message as in progress until {@link #end}. */
     public void begin(int bytes) {
         open.incrementAndGet();
         openBytes.addAndGet(bytes);
@@ -120,13 +121,9 @@ public final class MessageConcurrencyLimiter {
         return delaysReports() || (open.get() > MAX_CONCURRENT && openBytes.get() > MAX_BYTES);
     }
 
-    /** How many new agents could report now, leaving a margin below the overload threshold. */
-    public int headroom() {
-        return Math.max(0, OVERLOAD_THRESHOLD - MAX_CONCURRENT - open.get());
-    }
-
-    public boolean isOverloaded() {
-        return open.get() > OVERLOAD_THRESHOLD;
+    /** From 1 down to 0 at {@link #OVERLOAD_THRESHOLD}: the part of its rate for new agents. */
+    public double headroom() {
+        return Math.clamp((OVERLOAD_THRESHOLD - open.get()) / (2.0 * MAX_CONCURRENT), 0, 1);
     }
 
     /** Waits while reports are late, for some seconds at most. */

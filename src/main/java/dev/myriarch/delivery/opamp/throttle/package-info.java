@@ -1,7 +1,4 @@
-/**
- * Overload protection for agent messages: a concurrency limit and a batch window. Start with {@link
- * MessageConcurrencyLimiter}.
- */
+/** Overload protection for agent messages: {@link MessageConcurrencyLimiter}. */
 @NullMarked
 package dev.myriarch.delivery.opamp.throttle;
 

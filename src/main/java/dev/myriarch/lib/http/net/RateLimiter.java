@@ -50,13 +50,26 @@ public final class RateLimiter {
         Instant now = clock.instant();
         lock.lock();
         try {
-            return buckets.computeIfAbsent(
-                            slot(key, now),
-                            _ -> new TokenBucket(rate.perSecond(), rate.burst(), now))
-                    .tryTake(now);
+            return bucket(key, now).tryTake(now);
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Takes a token of {@code key} even if there is none, see {@link TokenBucket#take}. */
+    public void acquire(String key) {
+        Instant now = clock.instant();
+        lock.lock();
+        try {
+            bucket(key, now).take(now);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private TokenBucket bucket(String key, Instant now) {
+        return buckets.computeIfAbsent(
+                slot(key, now), _ -> new TokenBucket(rate.perSecond(), rate.burst(), now));
     }
 
     /** How many tokens {@code key} could take now. */

@@ -176,7 +176,7 @@ final class ConnectionLoop implements Runnable {
                         runtime.memory(), memory, headBytes.count(), connection::markKnown);
         ServerExchange exchange =
                 new ServerExchange(head, context, connection, input, runtime, held);
-        turn.ifPresent(first -> exchange.handshakeDelay(first.delay()));
+        exchange.handshakeTurn(turn);
         runHandler(exchange, context);
         endTurn();
         if (exchange.upgrade().isPresent()) {

@@ -10,6 +10,7 @@ import dev.myriarch.lib.http.protocol.InputBuffer;
 import dev.myriarch.lib.http.protocol.RequestBody;
 import dev.myriarch.lib.http.protocol.RequestHead;
 import dev.myriarch.lib.http.protocol.ResponseHead;
+import dev.myriarch.lib.http.transport.HandshakeQueue;
 import dev.myriarch.lib.http.transport.HttpConnection;
 import dev.myriarch.lib.http.transport.UpgradeHandler;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public final class ServerExchange extends HttpExchange {
     private OutputStream outputStream;
     private int responseCode = -1;
     private boolean closeAfter;
-    private Duration handshakeDelay = Duration.ZERO;
+    private Optional<HandshakeQueue.Turn> handshakeTurn = Optional.empty();
     private boolean abandoned;
     private Optional<UpgradeHandler> upgrade = Optional.empty();
 
@@ -126,13 +126,13 @@ public final class ServerExchange extends HttpExchange {
         }
     }
 
-    /** See {@code HandshakeQueue.Turn#delay}; zero after the first request of a connection. */
-    public Duration handshakeDelay() {
-        return handshakeDelay;
+    /** Empty without TLS, and after the first request of a connection. */
+    public Optional<HandshakeQueue.Turn> handshakeTurn() {
+        return handshakeTurn;
     }
 
-    void handshakeDelay(Duration delay) {
-        handshakeDelay = delay;
+    void handshakeTurn(Optional<HandshakeQueue.Turn> turn) {
+        handshakeTurn = turn;
     }
 
     /** True when the handler closed the exchange without an answer. */

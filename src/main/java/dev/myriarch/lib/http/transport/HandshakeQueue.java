@@ -154,6 +154,11 @@ public final class HandshakeQueue {
             permit.complete(false);
         }
 
+        /** Whether it waits, or has waited, for the {@link AdmissionCapacity}. */
+        public boolean isNewAgent() {
+            return kind == Kind.NEW_AGENT;
+        }
+
         /** How long the oldest connection of its client had waited when this one started. */
         public Duration delay() {
             return delay;

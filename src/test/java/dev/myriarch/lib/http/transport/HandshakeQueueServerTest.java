@@ -68,7 +68,10 @@ final class HandshakeQueueServerTest implements AdmissionCapacity {
                         files.identity(),
                         exchange -> {
                             Duration delay =
-                                    ServerExchange.of(exchange).orElseThrow().handshakeDelay();
+                                    ServerExchange.of(exchange)
+                                            .flatMap(ServerExchange::handshakeTurn)
+                                            .map(HandshakeQueue.Turn::delay)
+                                            .orElse(Duration.ZERO);
                             exchange.sendResponseHeaders(delay.isZero() ? 204 : 202, -1);
                         });
         if (servesAgents) {
