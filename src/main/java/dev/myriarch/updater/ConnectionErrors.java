@@ -33,7 +33,7 @@ final class ConnectionErrors {
     }
 
     static String explain(WebSocketClient.Result result) {
-        if (!(result instanceof WebSocketClient.Result.Failed(String reason))) {
+        if (!(result instanceof WebSocketClient.Result.Failed(String reason, _))) {
             return "there is no connection";
         }
         return reason.contains("certification path")

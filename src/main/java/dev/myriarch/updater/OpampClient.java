@@ -88,7 +88,7 @@ final class OpampClient implements AutoCloseable {
         }
         WebSocketClient client =
                 new WebSocketClient(
-                        new UpgradeClient.Settings(tls, access.proxy(), 1, WATCH_INTERVAL),
+                        new UpgradeClient.Settings(tls, access.proxy(), 1, WATCH_INTERVAL, true),
                         new SecureRandom(),
                         InstantSource.system());
         WebSocketClient.Result result;

@@ -3,25 +3,32 @@ package dev.myriarch.app.cli;
 import dev.myriarch.app.observe.TextLogFormatter;
 import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.http.client.UpgradeClient;
 import dev.myriarch.lib.http.tls.PemFile;
 import dev.myriarch.lib.http.tls.TlsFileException;
+import dev.myriarch.lib.websocket.WebSocket;
+import dev.myriarch.lib.websocket.WebSocketClient;
+import dev.myriarch.lib.websocket.WebSocketClientOptions;
+import dev.myriarch.lib.websocket.WebSocketHandler;
+import dev.myriarch.lib.websocket.WebSocketOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.WebSocket;
-import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -38,12 +45,14 @@ final class HealthCheck {
     static final int UNHEALTHY = 1;
     static final int NO_ANSWER = 3;
 
+    private static final int NORMAL_CLOSURE = 1000;
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
     private final URI base;
     private final String opampPath;
     private final Optional<Secret> token;
     private final Duration timeout;
+    private final SSLContext tls;
     private final HttpClient.Builder client;
 
     /**
@@ -93,9 +102,21 @@ final class HealthCheck {
                         .proxy(HttpClient.Builder.NO_PROXY)
                         .connectTimeout(timeout);
         if (caFile.isPresent()) {
-            client.sslContext(trusting(caFile.get()));
-        } else if (base.getScheme().equals("http")) {
-            client.sslContext(trustingNobody()).sslParameters(new SSLParameters());
+            tls = trusting(caFile.get());
+        } else {
+            tls = isTls ? trustingTheSystem() : trustingNobody();
+        }
+        client.sslContext(tls);
+        if (!isTls) {
+            client.sslParameters(new SSLParameters());
+        }
+    }
+
+    private static SSLContext trustingTheSystem() {
+        try {
+            return SSLContext.getDefault();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has TLS", e);
         }
     }
 
@@ -135,7 +156,7 @@ final class HealthCheck {
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             passed.add(readiness(http, deadline));
-            passed.add(opamp(http, deadline));
+            passed.add(opamp(deadline));
             return new Result(passed, Optional.empty(), 0);
         } catch (FailedException e) {
             return new Result(passed, Optional.of(String.valueOf(e.getMessage())), e.exitCode);
@@ -164,14 +185,9 @@ final class HealthCheck {
         return "readyz ok: GET %s answered 200".formatted(uri);
     }
 
-    private String opamp(HttpClient http, long deadline) throws FailedException {
-        CompletableFuture<Boolean> closed = new CompletableFuture<>();
-        WebSocket.Builder builder =
-                http.newWebSocketBuilder().header("User-Agent", Brand.HEALTH_CHECK_USER_AGENT);
-        token.ifPresent(text -> builder.header("Authorization", "Bearer " + text.reveal()));
-        URI uri = URI.create(base.toString().replaceFirst("^http", "ws") + opampPath);
+    private String opamp(long deadline) throws FailedException {
         String what = "the upgrade at " + opampPath;
-        int status = upgrade(builder.buildAsync(uri, new Farewell(closed)), closed, deadline, what);
+        int status = upgrade(deadline, what);
         if (status == 101) {
             return token.isPresent()
                     ? "opamp ok: %s was accepted with 101 (the server accepts the token)"
@@ -197,47 +213,38 @@ final class HealthCheck {
                         .formatted(what, status, token.isPresent() ? "101" : "101 or 401"));
     }
 
-    private static int upgrade(
-            CompletableFuture<WebSocket> opening,
-            CompletableFuture<Boolean> closed,
-            long deadline,
-            String what)
-            throws FailedException {
+    /** Not with the JDK's WebSocket client, which cannot send ALPN. */
+    private int upgrade(long deadline, String what) throws FailedException {
+        Map<String, String> headers = new HashMap<>();
+        headers.put("User-Agent", Brand.HEALTH_CHECK_USER_AGENT);
+        token.ifPresent(text -> headers.put("Authorization", "Bearer " + text.reveal()));
+        URI uri = URI.create(base.toString().replaceFirst("^http", "ws") + opampPath);
+        var options =
+                new WebSocketClientOptions(
+                        Duration.ofNanos(Math.max(1, deadline - System.nanoTime())),
+                        WebSocketOptions.defaults().withCompression(false));
+        var sockets =
+                new WebSocketClient(
+                        UpgradeClient.Settings.probe(tls),
+                        new SecureRandom(),
+                        InstantSource.system());
         try {
-            leave(await(opening, deadline, "opamp", what), closed);
-            return 101;
-        } catch (RefusedException e) {
-            if (e.status == 101) {
-                throw new FailedException(
-                        UNHEALTHY, "opamp failed: %s answered with no WebSocket".formatted(what));
-            }
-            return e.status;
-        }
-    }
-
-    /** The server answered the upgrade in another way. */
-    private static final class RefusedException extends RuntimeException {
-        private final int status;
-
-        RefusedException(int status) {
-            super("refused with " + status);
-            this.status = status;
-        }
-    }
-
-    /** Says good-bye and waits a moment for the answer; whether it comes does not matter. */
-    private static void leave(WebSocket socket, CompletableFuture<Boolean> closed) {
-        try {
-            boolean _ =
-                    socket.sendClose(WebSocket.NORMAL_CLOSURE, "")
-                            .thenCombine(closed, (_, answered) -> answered)
-                            .get(FAREWELL.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            // The connection ends now in any case.
+            return switch (sockets.connect(uri, headers, options, new Ignoring())) {
+                case WebSocketClient.Result.Opened(WebSocket socket) -> {
+                    socket.close(NORMAL_CLOSURE, "");
+                    yield 101;
+                }
+                case WebSocketClient.Result.Refused(int status, _) -> status;
+                case WebSocketClient.Result.Failed(String reason, boolean wasAnswered) ->
+                        throw wasAnswered
+                                ? new FailedException(
+                                        UNHEALTHY,
+                                        "opamp failed: %s answered with no WebSocket"
+                                                .formatted(what))
+                                : noAnswer("opamp", what, TextLogFormatter.oneLine(reason));
+            };
         } finally {
-            socket.abort();
+            sockets.close(FAREWELL);
         }
     }
 
@@ -253,10 +260,6 @@ final class HealthCheck {
             throw noAnswer(request, what, "interrupted");
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            if (cause instanceof WebSocketHandshakeException refused
-                    && refused.getResponse() != null) {
-                throw new RefusedException(refused.getResponse().statusCode());
-            }
             throw noAnswer(request, what, reason(cause));
         }
     }
@@ -276,17 +279,17 @@ final class HealthCheck {
         return TextLogFormatter.oneLine(reason);
     }
 
-    /** Waits for the end and looks at nothing else. */
-    private record Farewell(CompletableFuture<Boolean> closed) implements WebSocket.Listener {
+    private static final class Ignoring implements WebSocketHandler {
         @Override
-        public CompletionStage<?> onClose(WebSocket socket, int code, String text) {
-            closed.complete(true);
-            return CompletableFuture.completedFuture(true);
-        }
+        public void opened(WebSocket socket) {}
 
         @Override
-        public void onError(WebSocket socket, Throwable error) {
-            closed.complete(false);
-        }
+        public void binary(byte[] message) {}
+
+        @Override
+        public void text(String message) {}
+
+        @Override
+        public void closed(CloseCause cause) {}
     }
 }

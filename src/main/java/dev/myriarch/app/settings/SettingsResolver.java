@@ -399,7 +399,8 @@ public final class SettingsResolver {
                         tls.clientCaFile(),
                         false,
                         tls.minVersion().equals("1.3") ? TlsVersion.V1_3 : TlsVersion.V1_2,
-                        TlsSettings.HANDSHAKE_LIMIT));
+                        TlsSettings.HANDSHAKE_LIMIT,
+                        TlsSettings.QUEUE_LIMIT));
     }
 
     private int maxPreUpgradeConnections() {

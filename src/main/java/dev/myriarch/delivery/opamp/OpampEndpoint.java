@@ -14,7 +14,6 @@ import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.http.net.PeerMemory;
 import dev.myriarch.lib.http.server.ExchangeMemory;
 import dev.myriarch.lib.http.server.ServerExchange;
-import dev.myriarch.lib.http.transport.HandshakeQueue;
 import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
@@ -100,9 +99,8 @@ final class OpampEndpoint implements HttpHandler {
         var client = web.clientAddress().of(exchange);
         Optional<String> authorization =
                 Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"));
-        Optional<HandshakeQueue.Turn> turn =
-                ServerExchange.of(exchange).flatMap(ServerExchange::handshakeTurn);
-        boolean wasQueued = turn.filter(HandshakeQueue.Turn::isNewAgent).isPresent();
+        Optional<ServerExchange> own = ServerExchange.of(exchange);
+        boolean wasQueued = own.filter(ServerExchange::waitedForAdmission).isPresent();
         switch (admission.admit(
                 client,
                 authorization,
@@ -122,7 +120,7 @@ final class OpampEndpoint implements HttpHandler {
                             AgentAuthentication.Accepted credential,
                             Admission.Ticket ticket,
                             Optional<Instant> certificateUntil) -> {
-                turn.ifPresent(first -> admission.waitedForHandshake(first.delay()));
+                own.map(ServerExchange::handshakeDelay).ifPresent(admission::waitedForHandshake);
                 Peer peer =
                         new Peer(credential, client.getHostAddress(), transport, certificateUntil);
                 switch (transport) {

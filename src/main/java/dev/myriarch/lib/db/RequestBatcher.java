@@ -28,10 +28,7 @@ public final class RequestBatcher<Q, A> {
     /** A batch of this size starts without waiting for more requests. */
     static final int ENOUGH = 64;
 
-    private static final Pace PACE =
-            new Pace(
-                    Duration.ofMillis(Long.getLong("lull", 10)),
-                    Duration.ofMillis(Long.getLong("interval", 50)));
+    private static final Pace PACE = new Pace(Duration.ofMillis(10), Duration.ofMillis(50));
 
     private final Limits limits;
     private final Pace pace;

@@ -45,8 +45,12 @@ public final class WebSocketClient implements AutoCloseable {
          */
         record Refused(int status, Optional<Duration> retryAfter) implements Result {}
 
-        /** Nobody answered in time, TLS failed, or the answer breaks the rules. */
-        record Failed(String reason) implements Result {}
+        /**
+         * Nobody answered in time, TLS failed, or the answer breaks the rules.
+         *
+         * @param wasAnswered true in the last case
+         */
+        record Failed(String reason, boolean wasAnswered) implements Result {}
     }
 
     /**
@@ -89,7 +93,7 @@ public final class WebSocketClient implements AutoCloseable {
         try {
             outcome = upgrades.open(address, fields, options.handshakeTimeout());
         } catch (IOException failure) {
-            return new Result.Failed(String.valueOf(failure.getMessage()));
+            return new Result.Failed(String.valueOf(failure.getMessage()), false);
         }
         return switch (outcome) {
             case UpgradeClient.Outcome.Answered(int status, Headers answer) ->
@@ -107,7 +111,7 @@ public final class WebSocketClient implements AutoCloseable {
         Optional<String> broken = brokenRule(switched.headers(), key, options.compression());
         if (broken.isPresent()) {
             switched.connection().drop();
-            return new Result.Failed(broken.get());
+            return new Result.Failed(broken.get(), true);
         }
         boolean compression = switched.headers().containsKey(PermessageDeflate.HEADER);
         WebSocketSession session =

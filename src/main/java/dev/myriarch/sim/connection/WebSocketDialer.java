@@ -55,7 +55,7 @@ final class WebSocketDialer implements SimConnection.Dialer {
                     new SimConnection.Attempt.Opened(new Line(socket));
             case WebSocketClient.Result.Refused(int status, var retryAfter) ->
                     new SimConnection.Attempt.Refused(status, retryAfter);
-            case WebSocketClient.Result.Failed(String reason) ->
+            case WebSocketClient.Result.Failed(String reason, _) ->
                     new SimConnection.Attempt.Failed(reason);
         };
     }

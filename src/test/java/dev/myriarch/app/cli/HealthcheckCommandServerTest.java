@@ -3,6 +3,7 @@ package dev.myriarch.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.myriarch.lib.http.net.AdmissionCapacity;
 import dev.myriarch.lib.http.protocol.HttpLimits;
 import dev.myriarch.lib.http.server.ThreadHttpServer;
 import dev.myriarch.lib.http.server.TlsIdentity;
@@ -109,6 +110,14 @@ class HealthcheckCommandServerTest {
         assertThat(run.out().getLast())
                 .startsWith("opamp not checked: this listener serves no agents");
         assertThat(check("--token-file", tokenFile(TOKEN)).code()).isEqualTo(1);
+    }
+
+    @Test
+    void anUpgradeToSomethingElseIsNotHealthy() {
+        upgrade = 101;
+        CommandRun run = check();
+        assertThat(run.code()).as(run.err()).isEqualTo(1);
+        assertThat(run.err()).contains("answered with no WebSocket");
     }
 
     @Test
@@ -223,6 +232,19 @@ class HealthcheckCommandServerTest {
                     boolean probe = exchange.getRequestURI().getPath().equals("/readyz");
                     exchange.sendResponseHeaders(probe ? 200 : 401, -1);
                     exchange.close();
+                });
+        // Neither request may wait like a new agent.
+        secure.paceNewAgents(
+                new AdmissionCapacity() {
+                    @Override
+                    public int total() {
+                        return 0;
+                    }
+
+                    @Override
+                    public int forClient(String clientKey) {
+                        return 0;
+                    }
                 });
         secure.start();
         try {

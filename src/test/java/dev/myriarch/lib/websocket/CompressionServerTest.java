@@ -207,7 +207,8 @@ class CompressionServerTest {
                     .isEqualTo(
                             new WebSocketClient.Result.Failed(
                                     "the server chose an extension or protocol that was not"
-                                            + " offered"));
+                                            + " offered",
+                                    true));
         }
     }
 }

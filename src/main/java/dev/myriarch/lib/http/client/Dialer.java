@@ -33,14 +33,13 @@ final class Dialer {
 
     private final SSLContext tls;
     private final Optional<URI> proxy;
+    private final boolean isAgent;
     private final HandshakeQueue handshakes = new HandshakeQueue();
 
-    /**
-     * @param proxy http address
-     */
-    Dialer(SSLContext tls, Optional<URI> proxy) {
-        this.tls = tls;
-        this.proxy = proxy;
+    Dialer(UpgradeClient.Settings settings) {
+        this.tls = settings.tls();
+        this.proxy = settings.proxy();
+        this.isAgent = settings.isAgent();
     }
 
     /** A connection whose TLS handshake, if any, is still to come. */
@@ -137,7 +136,9 @@ final class Dialer {
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        // No ALPN, like a supervisor: the server then delays the handshake instead of sending 429.
+        if (!isAgent) {
+            parameters.setApplicationProtocols(new String[] {"http/1.1"});
+        }
         parameters.setProtocols(TlsVersion.V1_2.protocols());
         engine.setSSLParameters(parameters);
         return engine;

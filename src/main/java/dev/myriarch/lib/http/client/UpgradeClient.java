@@ -46,17 +46,28 @@ public final class UpgradeClient implements AutoCloseable {
      * @param proxy http address of one that makes tunnels, for all servers
      * @param maxConnections that may be open at once
      * @param watchInterval by how much a deadline may be missed; a client that rests wakes as often
+     * @param isAgent sends no ALPN, like a supervisor: the server then delays the handshake for its
+     *     admission rate instead of sending 429
      */
     public record Settings(
-            SSLContext tls, Optional<URI> proxy, int maxConnections, Duration watchInterval) {
-        /** Directly, with deadlines that are kept to a quarter of a second. */
+            SSLContext tls,
+            Optional<URI> proxy,
+            int maxConnections,
+            Duration watchInterval,
+            boolean isAgent) {
+        /** An agent, directly, with deadlines that are kept to a quarter of a second. */
         public static Settings direct(SSLContext tls, int maxConnections) {
-            return new Settings(tls, Optional.empty(), maxConnections, WATCHDOG_INTERVAL);
+            return new Settings(tls, Optional.empty(), maxConnections, WATCHDOG_INTERVAL, true);
+        }
+
+        /** One direct connection, which does not wait among new agents. */
+        public static Settings probe(SSLContext tls) {
+            return new Settings(tls, Optional.empty(), 1, WATCHDOG_INTERVAL, false);
         }
     }
 
     public UpgradeClient(Settings settings) {
-        dialer = new Dialer(settings.tls(), settings.proxy());
+        dialer = new Dialer(settings);
         connections = new ConnectionRegistry(settings.maxConnections());
         watchdog = new Watchdog(connections.open(), settings.watchInterval());
         loops.start();

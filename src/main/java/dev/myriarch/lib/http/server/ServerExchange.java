@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -126,9 +127,14 @@ public final class ServerExchange extends HttpExchange {
         }
     }
 
-    /** Empty without TLS, and after the first request of a connection. */
-    public Optional<HandshakeQueue.Turn> handshakeTurn() {
-        return handshakeTurn;
+    /** See {@link HandshakeQueue.Turn#delay}; zero after the first request of a connection. */
+    public Duration handshakeDelay() {
+        return handshakeTurn.map(HandshakeQueue.Turn::delay).orElse(Duration.ZERO);
+    }
+
+    /** Whether it is the first request of a connection that was queued as a new agent. */
+    public boolean waitedForAdmission() {
+        return handshakeTurn.filter(HandshakeQueue.Turn::isNewAgent).isPresent();
     }
 
     void handshakeTurn(Optional<HandshakeQueue.Turn> turn) {

@@ -88,6 +88,10 @@ public final class TlsIdentity {
         return settings.handshakeLimit();
     }
 
+    Duration queueLimit() {
+        return settings.queueLimit();
+    }
+
     /** For one connection, with the certificate that is valid now. */
     public SSLEngine engine() {
         reload();

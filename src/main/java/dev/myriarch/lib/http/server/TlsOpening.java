@@ -7,7 +7,6 @@ import dev.myriarch.lib.http.transport.HttpConnection;
 import dev.myriarch.lib.http.transport.TlsTransport;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,9 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class TlsOpening {
     private static final System.Logger LOG = System.getLogger("dev.myriarch.http");
-
-    /** A supervisor gives up after 45 seconds, which include its handshake and its upgrade. */
-    private static final Duration MAX_WAIT = Duration.ofSeconds(40);
 
     private final Map<Kind, Integer> waiting =
             new ConcurrentHashMap<>(Map.of(Kind.PRIORITY, 0, Kind.NEW_AGENT, 0));
@@ -50,7 +46,7 @@ final class TlsOpening {
             connection.readDeadline(identity.handshakeLimit());
             InetAddress address = tls.remoteAddress().getAddress();
             Kind kind = kind(tls.readHello(), slots.isProxy(address));
-            connection.readDeadline(MAX_WAIT);
+            connection.readDeadline(identity.queueLimit());
             var client =
                     new HandshakeQueue.Client(ClientKey.of(address), tls.localAddress().getPort());
             turn = Optional.of(identity.queue().join(client, kind, () -> slots.start(connection)));

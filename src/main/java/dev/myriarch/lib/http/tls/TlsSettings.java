@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param clientCaFile PEM: authorities of client certificates; empty: none is asked for
  * @param clientCertificateRequired false: a client may come without one
  * @param handshakeLimit time for the whole handshake
+ * @param queueLimit how long a connection may wait for the start of its handshake
  */
 public record TlsSettings(
         Path certificateFile,
@@ -19,12 +20,16 @@ public record TlsSettings(
         Optional<Path> clientCaFile,
         boolean clientCertificateRequired,
         TlsVersion minVersion,
-        Duration handshakeLimit) {
+        Duration handshakeLimit,
+        Duration queueLimit) {
     /**
      * Long enough for a whole fleet that reconnects to a server that just started: with two cores,
      * 10,000 agents take about 20 seconds.
      */
     public static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(30);
+
+    /** A supervisor gives up after 45 seconds, which include its handshake and its upgrade. */
+    public static final Duration QUEUE_LIMIT = Duration.ofSeconds(40);
 
     public TlsSettings {
         if (clientCertificateRequired && clientCaFile.isEmpty()) {
@@ -37,7 +42,13 @@ public record TlsSettings(
 
     public TlsSettings withoutClientCertificates() {
         return new TlsSettings(
-                certificateFile, keyFile, Optional.empty(), false, minVersion, handshakeLimit);
+                certificateFile,
+                keyFile,
+                Optional.empty(),
+                false,
+                minVersion,
+                handshakeLimit,
+                queueLimit);
     }
 
     /** TLS 1.2 or newer without client certificates. */
@@ -48,6 +59,7 @@ public record TlsSettings(
                 Optional.empty(),
                 false,
                 TlsVersion.V1_2,
-                HANDSHAKE_LIMIT);
+                HANDSHAKE_LIMIT,
+                QUEUE_LIMIT);
     }
 }

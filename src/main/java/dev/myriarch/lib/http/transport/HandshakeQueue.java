@@ -41,6 +41,9 @@ public final class HandshakeQueue {
     /** Capacity and slots return without an event, so what lacked them is tried again. */
     private static final Duration RETRY = Duration.ofMillis(10);
 
+    /** Clients of a kind that one retry asks, in turns, because it holds the lock meanwhile. */
+    static final int MAX_RETRIED = 256;
+
     /**
      * A retry that is this late shows that threads queue for the CPU. The scheduler has no
      * priorities, so every further new agent would delay each step of a user's request.
@@ -109,7 +112,7 @@ public final class HandshakeQueue {
         /** In the order of their turns; a client's connections in the order of arrival. */
         private final SequencedMap<Client, SequencedSet<Turn>> ready = new LinkedHashMap<>();
 
-        /** Clients that lacked capacity or a slot, until the next retry. */
+        /** Clients that lacked capacity or a slot, until a retry reaches them. */
         private final SequencedMap<Client, SequencedSet<Turn>> paused = new LinkedHashMap<>();
 
         private SequencedMap<Client, SequencedSet<Turn>> holding(Client client) {
@@ -224,8 +227,10 @@ public final class HandshakeQueue {
         retryIsScheduled = false;
         startsLeft = nanoTime.getAsLong() - due > MAX_LAG.toNanos() ? 1 : maxStarts;
         for (Line line : new Line[] {priority, newAgents}) {
-            line.ready.putAll(line.paused);
-            line.paused.clear();
+            for (int i = 0; i < MAX_RETRIED && !line.paused.isEmpty(); i++) {
+                Map.Entry<Client, SequencedSet<Turn>> longest = line.paused.pollFirstEntry();
+                line.ready.put(longest.getKey(), longest.getValue());
+            }
         }
         dispatch();
     }

@@ -374,8 +374,9 @@ public final class TlsTransport implements Transport {
 
     @Override
     public void kill() {
-        markWoken();
+        // In this order, or a thread that waits in the queue could close it without a reset.
         raw.kill();
+        markWoken();
     }
 
     private void markWoken() {

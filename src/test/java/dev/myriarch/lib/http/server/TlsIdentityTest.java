@@ -154,7 +154,8 @@ class TlsIdentityTest {
                         java.util.Optional.of(file),
                         true,
                         TlsVersion.V1_2,
-                        TlsSettings.HANDSHAKE_LIMIT);
+                        TlsSettings.HANDSHAKE_LIMIT,
+                        TlsSettings.QUEUE_LIMIT);
         assertThatThrownBy(() -> TlsFiles.identity(settings))
                 .isInstanceOf(TlsFileException.class)
                 .hasMessage(file + ": certificate 1 is not of a certificate authority");

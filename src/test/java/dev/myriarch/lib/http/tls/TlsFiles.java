@@ -69,7 +69,13 @@ public final class TlsFiles {
 
     public TlsSettings settings(TlsVersion version, Duration handshakeLimit) {
         return new TlsSettings(
-                certificateFile(), keyFile(), Optional.empty(), false, version, handshakeLimit);
+                certificateFile(),
+                keyFile(),
+                Optional.empty(),
+                false,
+                version,
+                handshakeLimit,
+                TlsSettings.QUEUE_LIMIT);
     }
 
     public TlsSettings withClients(boolean required) {
@@ -79,7 +85,8 @@ public final class TlsFiles {
                 Optional.of(authorityFile),
                 required,
                 TlsVersion.V1_2,
-                TlsSettings.HANDSHAKE_LIMIT);
+                TlsSettings.HANDSHAKE_LIMIT,
+                TlsSettings.QUEUE_LIMIT);
     }
 
     public TlsIdentity identity() {

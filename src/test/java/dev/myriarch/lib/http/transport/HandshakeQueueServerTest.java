@@ -10,6 +10,8 @@ import dev.myriarch.lib.http.protocol.HttpLimits;
 import dev.myriarch.lib.http.server.ServerExchange;
 import dev.myriarch.lib.http.server.TestServer;
 import dev.myriarch.lib.http.tls.TlsFiles;
+import dev.myriarch.lib.http.tls.TlsSettings;
+import dev.myriarch.lib.http.tls.TlsVersion;
 import dev.myriarch.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -36,9 +40,11 @@ final class HandshakeQueueServerTest implements AdmissionCapacity {
 
     @TempDir private Path folder;
     private final List<Socket> sockets = new ArrayList<>();
+    private final List<Boolean> waitedForAdmission = new CopyOnWriteArrayList<>();
     private volatile int capacity;
     private TestServer server;
     private TlsFiles files;
+    private TlsSettings settings;
 
     @Override
     public int total() {
@@ -53,6 +59,7 @@ final class HandshakeQueueServerTest implements AdmissionCapacity {
     @BeforeEach
     void startWithFewSlots() throws IOException {
         files = TlsFiles.in(folder);
+        settings = files.settings();
         server = start(FEW_SLOTS, true);
     }
 
@@ -65,13 +72,11 @@ final class HandshakeQueueServerTest implements AdmissionCapacity {
         TestServer started =
                 TestServer.start(
                         limits,
-                        files.identity(),
+                        TlsFiles.identity(settings),
                         exchange -> {
-                            Duration delay =
-                                    ServerExchange.of(exchange)
-                                            .flatMap(ServerExchange::handshakeTurn)
-                                            .map(HandshakeQueue.Turn::delay)
-                                            .orElse(Duration.ZERO);
+                            ServerExchange own = ServerExchange.of(exchange).orElseThrow();
+                            waitedForAdmission.add(own.waitedForAdmission());
+                            Duration delay = own.handshakeDelay();
                             exchange.sendResponseHeaders(delay.isZero() ? 204 : 202, -1);
                         });
         if (servesAgents) {
@@ -157,6 +162,8 @@ final class HandshakeQueueServerTest implements AdmissionCapacity {
 
         capacity = 1;
         assertThat(first.get()).as("the handler sees the delay").isEqualTo(202);
+        assertThat(get(agent)).isEqualTo(204);
+        assertThat(waitedForAdmission).containsExactly(false, true, false);
     }
 
     @Test
@@ -193,6 +200,30 @@ final class HandshakeQueueServerTest implements AdmissionCapacity {
         assertThat(agent.getInputStream().read()).isEqualTo(-1);
         assertThat(server.http().stats().refused()).isEqualTo(1);
         assertThatAUserIsServed();
+    }
+
+    @Test
+    void anAgentIsClosedWithoutAHandshakeWhenItHasWaitedTooLong() throws IOException {
+        assertThat(settings.queueLimit()).as("below a supervisor's 45 s").hasSeconds(40);
+        Duration limit = Duration.ofMillis(500);
+        settings =
+                new TlsSettings(
+                        files.certificateFile(),
+                        files.keyFile(),
+                        Optional.empty(),
+                        false,
+                        TlsVersion.V1_2,
+                        Duration.ofHours(1),
+                        limit);
+        restart(FEW_SLOTS, true);
+        long begin = System.nanoTime();
+
+        assertThat(supervisor("127.0.0.1").getInputStream().read()).isEqualTo(-1);
+
+        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(limit);
+        Await.until("it is counted", WAIT, () -> server.http().stats().refused() == 1);
+        assertThat(server.http().stats().failedHandshakes()).isZero();
+        awaitWaiting(0);
     }
 
     @Test

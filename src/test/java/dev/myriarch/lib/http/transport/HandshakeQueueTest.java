@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -217,6 +218,23 @@ final class HandshakeQueueTest implements AdmissionCapacity {
         hasSlot.set(true);
         compute();
         assertThat(started).containsExactly(other, full);
+    }
+
+    @Test
+    void retriesAskTheClientsWithoutASlotInTurns() {
+        queue.release();
+        List<Integer> asked = new ArrayList<>();
+        IntStream.range(0, 2 * HandshakeQueue.MAX_RETRIED)
+                .forEach(site ->
+                        queue.join(
+                                new Client("site" + site, 443), PRIORITY, () -> !asked.add(site)));
+        asked.clear();
+
+        computeUntilNextRetry();
+        assertThat(asked).hasSize(HandshakeQueue.MAX_RETRIED);
+
+        computeUntilNextRetry();
+        assertThat(asked).hasSize(2 * HandshakeQueue.MAX_RETRIED).doesNotHaveDuplicates();
     }
 
     @Test
