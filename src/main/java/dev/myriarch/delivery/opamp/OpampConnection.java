@@ -6,7 +6,6 @@ import dev.myriarch.delivery.opamp.session.Presence;
 import dev.myriarch.delivery.opamp.session.PushChannel;
 import dev.myriarch.delivery.opamp.session.SessionManager;
 import dev.myriarch.delivery.opamp.spi.OpampMetrics;
-import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.delivery.opamp.wire.AgentMessage;
 import dev.myriarch.delivery.opamp.wire.HeartbeatParser;
 import dev.myriarch.delivery.opamp.wire.MessageCodec;
@@ -113,36 +112,27 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
     public void burst(List<byte[]> messages) {
         awaitsThread(false);
         Queue<byte[]> open = new ArrayDeque<>(messages);
-        while (!open.isEmpty()) {
+        while (!open.isEmpty() && !closing) {
             int bytes = open.stream().mapToInt(message -> message.length).sum();
             Runnable reply =
-                    conversation.messageLimiter().run(bytes, () -> replyInTurn(open, bytes));
+                    conversation
+                            .messageLimiter()
+                            .run(memory, bytes, () -> reply(open))
+                            .orElse(() ->
+                                    close(
+                                            CLOSE_TRY_AGAIN,
+                                            "too many large messages are worked on"));
             // Sending may wait for the agent, and others wait for their turn.
             reply.run();
         }
     }
 
-    /** Takes at least one of the open messages. */
-    private Runnable replyInTurn(Queue<byte[]> open, int bytes) {
-        // While the messages waited, their credential may have ended or the server begun to stop.
-        if (closing) {
-            open.clear();
-            return () -> {};
-        }
-        if (memory.waiting(PeerMemory.Kind.AGENTS) > 0) {
-            MessageConcurrencyLimiter.releasePermit();
-        }
-        Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes);
-        if (turn.isEmpty()) {
-            return () -> close(CLOSE_TRY_AGAIN, "too many large messages are worked on");
-        }
-        try (PeerMemory.Turn _ = turn.get()) {
-            return reply(open);
-        }
-    }
-
     /** Takes the first message, and those that are stored with it; what it gives sends answers. */
     private Runnable reply(Queue<byte[]> open) {
+        // While the messages waited, their credential may have ended or the server begun to stop.
+        if (closing) {
+            return () -> {};
+        }
         return switch (MessageCodec.readFramed(open.remove())) {
             case MessageCodec.Decoded.Malformed(String reason) -> {
                 metrics.malformed(OpampTransport.WEBSOCKET);

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.myriarch.delivery.opamp.spi.OpampMetrics;
 import dev.myriarch.delivery.opamp.spi.OpampPorts;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.delivery.opamp.wire.MessageCodec;
 import dev.myriarch.delivery.opamp.wire.MessageMapper;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The OpAMP path: a POST of protobuf is a poll, everything else has to be a WebSocket handshake.
@@ -32,6 +34,9 @@ import java.util.Optional;
  */
 final class OpampEndpoint implements HttpHandler {
     private static final String PROTOBUF = "application/x-protobuf";
+
+    /** More than a UID, a sequence number and capabilities take. */
+    private static final int MAX_HEARTBEAT_BYTES = 64;
 
     private final Admission admission;
     private final PollAdmission polls;
@@ -63,10 +68,9 @@ final class OpampEndpoint implements HttpHandler {
         /** To be closed when the poll is over. */
         CredentialWatch.Poll watch(Peer peer);
 
-        /**
-         * @param isHeartbeat of an agent that has a session, which needs no database
-         */
-        ServerToAgent poll(CredentialWatch.Poll poll, AgentToServer message, boolean isHeartbeat);
+        MessageConcurrencyLimiter messageLimiter();
+
+        ServerToAgent poll(CredentialWatch.Poll poll, AgentToServer message);
 
         ServerToAgent dryRun(Peer peer, AgentToServer message);
     }
@@ -155,77 +159,71 @@ final class OpampEndpoint implements HttpHandler {
         switch (PlainHttp.read(exchange, maxMessageBytes)) {
             case PlainHttp.Body.Refused refused -> refuse(exchange, refused);
             case PlainHttp.Body.Content(byte[] bytes) -> {
-                Optional<PeerMemory.Turn> turn = memory.turn(bytes.length);
-                if (turn.isEmpty()) {
-                    refuse(exchange, PlainHttp.BUSY);
-                    return;
-                }
-                Outcome outcome;
-                try (PeerMemory.Turn _ = turn.get()) {
-                    outcome = serve(client, poll, bytes, isDryRun(exchange));
-                }
-                switch (outcome) {
-                    case Outcome.Delayed(Admission.Verdict.Refused refused) ->
-                            refuse(exchange, refused);
-                    case Outcome.Answer(int status, byte[] body) when memory.hold(body.length) -> {
-                        ServerExchange.of(exchange).ifPresent(ServerExchange::keepAliveForPolls);
-                        PlainHttp.answer(exchange, status, PROTOBUF, body);
-                    }
-                    case Outcome.Answer _ -> refuse(exchange, PlainHttp.BUSY);
+                Optional<AgentId> agent = MessageMapper.id(MessageCodec.instanceUid(bytes));
+                Optional<Admission.Verdict.Refused> refusal =
+                        polls.admit(client, poll.peer().credential(), agent);
+                if (refusal.isPresent()) {
+                    refuse(exchange, refusal.get());
+                } else {
+                    answer(exchange, poll, agent, bytes);
                 }
             }
         }
     }
 
-    private sealed interface Outcome {
-        record Answer(int status, byte[] body) implements Outcome {}
+    private record Answer(int status, byte[] body) {}
 
-        record Delayed(Admission.Verdict.Refused refused) implements Outcome {}
+    private void answer(
+            HttpExchange exchange, CredentialWatch.Poll poll, Optional<AgentId> agent, byte[] bytes)
+            throws IOException {
+        ExchangeMemory memory = ExchangeMemory.of(exchange);
+        String credential = poll.peer().credential().credential();
+        boolean needsNoDatabase =
+                isHeartbeat(bytes)
+                        && agent.filter(id -> polls.hasSession(id, credential)).isPresent();
+        Supplier<Answer> work = () -> serve(poll, bytes, isDryRun(exchange));
+        Optional<Answer> answer =
+                needsNoDatabase
+                        ? Optional.of(work.get())
+                        : conversations.messageLimiter().run(memory.shared(), bytes.length, work);
+        if (answer.isPresent() && memory.hold(answer.get().body().length)) {
+            ServerExchange.of(exchange).ifPresent(ServerExchange::keepAliveForPolls);
+            PlainHttp.answer(exchange, answer.get().status(), PROTOBUF, answer.get().body());
+        } else {
+            refuse(exchange, PlainHttp.BUSY);
+        }
     }
 
-    private Outcome serve(
-            InetAddress client, CredentialWatch.Poll poll, byte[] bytes, boolean isDryRun) {
-        MessageCodec.Decoded decoded = MessageCodec.readPlain(bytes);
-        Optional<AgentId> agent =
-                decoded instanceof MessageCodec.Decoded.Message(AgentToServer message)
-                        ? MessageMapper.id(message.getInstanceUid())
-                        : Optional.empty();
-        AgentAuthentication.Accepted accepted = poll.peer().credential();
-        Optional<Admission.Verdict.Refused> refusal = polls.admit(client, accepted, agent);
-        if (refusal.isPresent()) {
-            return new Outcome.Delayed(refusal.get());
-        }
-        return switch (decoded) {
+    private Answer serve(CredentialWatch.Poll poll, byte[] bytes, boolean isDryRun) {
+        return switch (MessageCodec.readPlain(bytes)) {
             case MessageCodec.Decoded.Malformed(String reason) -> {
                 metrics.malformed(OpampTransport.HTTP);
-                yield new Outcome.Answer(
+                yield new Answer(
                         400, ServerMessages.badRequest(ByteString.EMPTY, reason).toByteArray());
             }
             case MessageCodec.Decoded.Message(AgentToServer message) when isDryRun ->
-                    new Outcome.Answer(
-                            200, conversations.dryRun(poll.peer(), message).toByteArray());
+                    new Answer(200, conversations.dryRun(poll.peer(), message).toByteArray());
             case MessageCodec.Decoded.Message(AgentToServer message) -> {
                 long since = System.nanoTime();
-                boolean isHeartbeat =
-                        isHeartbeat(message)
-                                && agent.filter(id -> polls.hasSession(id, accepted.credential()))
-                                        .isPresent();
-                byte[] body = conversations.poll(poll, message, isHeartbeat).toByteArray();
+                byte[] body = conversations.poll(poll, message).toByteArray();
                 metrics.received(OpampTransport.HTTP, since);
                 metrics.sent();
-                yield new Outcome.Answer(200, body);
+                yield new Answer(200, body);
             }
         };
     }
 
-    private static boolean isHeartbeat(AgentToServer message) {
-        return message.toBuilder()
-                        .clearInstanceUid()
-                        .clearSequenceNum()
-                        .clearCapabilities()
-                        .build()
-                        .getSerializedSize()
-                == 0;
+    private static boolean isHeartbeat(byte[] bytes) {
+        return bytes.length <= MAX_HEARTBEAT_BYTES
+                && MessageCodec.readPlain(bytes)
+                        instanceof MessageCodec.Decoded.Message(AgentToServer message)
+                && message.toBuilder()
+                                .clearInstanceUid()
+                                .clearSequenceNum()
+                                .clearCapabilities()
+                                .build()
+                                .getSerializedSize()
+                        == 0;
     }
 
     private static void refuse(HttpExchange exchange, PlainHttp.Body.Refused refused)

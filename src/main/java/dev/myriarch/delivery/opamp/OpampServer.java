@@ -11,6 +11,7 @@ import dev.myriarch.delivery.opamp.session.SessionRefresh;
 import dev.myriarch.delivery.opamp.spi.OpampMetrics;
 import dev.myriarch.delivery.opamp.spi.OpampPorts;
 import dev.myriarch.delivery.opamp.spi.OpampSettings;
+import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.delivery.opamp.wire.MessageMapper;
 import dev.myriarch.delivery.opamp.wire.Peer;
 import dev.myriarch.delivery.opamp.wire.ServerMessages;
@@ -342,12 +343,8 @@ public final class OpampServer implements AutoCloseable {
         }
 
         @Override
-        public ServerToAgent poll(
-                CredentialWatch.Poll poll, AgentToServer wire, boolean isHeartbeat) {
-            return isHeartbeat
-                    ? answer(poll, wire)
-                    : manager.messageLimiter()
-                            .run(wire.getSerializedSize(), () -> answer(poll, wire));
+        public MessageConcurrencyLimiter messageLimiter() {
+            return manager.messageLimiter();
         }
 
         @Override
@@ -355,7 +352,8 @@ public final class OpampServer implements AutoCloseable {
             return new DryRun(mapper, ports.inventory().fleets()).answer(peer, message);
         }
 
-        private ServerToAgent answer(CredentialWatch.Poll poll, AgentToServer wire) {
+        @Override
+        public ServerToAgent poll(CredentialWatch.Poll poll, AgentToServer wire) {
             if (poll.hasEnded()) {
                 return ServerMessages.badRequest(wire.getInstanceUid(), CredentialWatch.ENDED);
             }

@@ -1,6 +1,8 @@
 package dev.myriarch.delivery.opamp.throttle;
 
+import dev.myriarch.lib.http.net.PeerMemory;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -77,12 +79,25 @@ public final class MessageConcurrencyLimiter {
         }
     }
 
-    /** Processes a message of this size once it has a permit. */
-    public <T> T run(int bytes, Supplier<T> work) {
+    /**
+     * Processes a message of this size once it has a permit and the memory for parsing it. In this
+     * order, because messages that wait for a permit would use up that memory.
+     *
+     * @return empty when there is no memory in time
+     */
+    public <T> Optional<T> run(PeerMemory memory, int bytes, Supplier<T> work) {
         begin(bytes);
         Permit permit = new Permit();
         try {
-            return ScopedValue.where(HELD, permit).call(work::get);
+            if (memory.waiting(PeerMemory.Kind.AGENTS) > 0) {
+                permit.release();
+            }
+            Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes);
+            try {
+                return turn.map(_ -> ScopedValue.where(HELD, permit).call(work::get));
+            } finally {
+                turn.ifPresent(PeerMemory.Turn::close);
+            }
         } finally {
             permit.release();
             end(bytes);

@@ -1,8 +1,10 @@
 package dev.myriarch.delivery.opamp.wire;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.WireFormat;
 import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.lib.proto.ServerToAgent;
 import java.io.IOException;
@@ -18,6 +20,9 @@ public final class MessageCodec {
     private static final int MAX_NESTING = 64;
 
     private static final int MAX_VARINT_BYTES = 10;
+
+    private static final int UID_TAG =
+            (AgentToServer.INSTANCE_UID_FIELD_NUMBER << 3) | WireFormat.WIRETYPE_LENGTH_DELIMITED;
 
     private MessageCodec() {}
 
@@ -49,6 +54,25 @@ public final class MessageCodec {
     /** Reads the body of a plain HTTP request. */
     public static Decoded readPlain(byte[] bytes) {
         return parse(bytes, 0);
+    }
+
+    /** The instance UID that {@link #readPlain} would find, without the memory for parsing. */
+    public static ByteString instanceUid(byte[] bytes) {
+        CodedInputStream in = CodedInputStream.newInstance(bytes);
+        in.setRecursionLimit(MAX_NESTING);
+        ByteString last = ByteString.EMPTY;
+        try {
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                if (tag == UID_TAG) {
+                    last = in.readBytes();
+                } else if (!in.skipField(tag)) {
+                    return ByteString.EMPTY;
+                }
+            }
+            return last;
+        } catch (IOException malformed) {
+            return ByteString.EMPTY;
+        }
     }
 
     public static byte[] writeFramed(ServerToAgent message) {

@@ -2,9 +2,11 @@ package dev.myriarch.delivery.opamp.throttle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.lib.http.net.PeerMemory;
 import dev.myriarch.testing.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -13,10 +15,12 @@ class MessageConcurrencyLimiterTest {
 
     private final MessageConcurrencyLimiter limiter =
             new MessageConcurrencyLimiter(1, Duration.ofHours(1));
+    private final PeerMemory memory = PeerMemory.ofShares(1 << 20);
     private final List<String> done = new CopyOnWriteArrayList<>();
 
     private Thread waiting(String name) {
-        Thread thread = Thread.ofVirtual().start(() -> limiter.run(0, () -> done.add(name)));
+        Thread thread =
+                Thread.ofVirtual().start(() -> limiter.run(memory, 0, () -> done.add(name)));
         Await.until(name + " waits", LONG, () -> thread.getState() == Thread.State.TIMED_WAITING);
         return thread;
     }
@@ -25,13 +29,15 @@ class MessageConcurrencyLimiterTest {
     void messagesWaitInTheOrderInWhichTheyCame() throws InterruptedException {
         Thread last =
                 limiter.run(
-                        0,
-                        () -> {
-                            Thread _ = waiting("second");
-                            Thread third = waiting("third");
-                            done.add("first");
-                            return third;
-                        });
+                                memory,
+                                0,
+                                () -> {
+                                    Thread _ = waiting("second");
+                                    Thread third = waiting("third");
+                                    done.add("first");
+                                    return third;
+                                })
+                        .orElseThrow();
 
         assertThat(last.join(LONG)).isTrue();
         assertThat(done).containsExactly("first", "second", "third");
@@ -40,8 +46,9 @@ class MessageConcurrencyLimiterTest {
 
     @Test
     void aMessageThatStepsAsideFreesItsPlaceOnce() throws InterruptedException {
-        boolean _ =
+        Optional<Boolean> _ =
                 limiter.run(
+                        memory,
                         0,
                         () -> {
                             Thread _ = waiting("next");
@@ -50,13 +57,38 @@ class MessageConcurrencyLimiterTest {
                             return true;
                         });
 
-        assertThat(limiter.run(0, () -> waiting("later")).join(LONG)).isTrue();
+        assertThat(limiter.run(memory, 0, () -> waiting("later")).orElseThrow().join(LONG))
+                .isTrue();
+    }
+
+    @Test
+    void aMessageThatWaitsForItsPermitHoldsNoMemoryForParsing() throws InterruptedException {
+        int large = 1 << 20;
+        Thread next =
+                Thread.ofVirtual()
+                        .unstarted(() -> limiter.run(memory, large, () -> done.add("large")));
+
+        Optional<Boolean> _ =
+                limiter.run(
+                        memory,
+                        0,
+                        () -> {
+                            next.start();
+                            Await.until("it waits", LONG, () -> limiter.waiting() == 1);
+                            memory.turn(PeerMemory.Kind.AGENTS, large).orElseThrow().close();
+                            return true;
+                        });
+
+        assertThat(next.join(LONG)).isTrue();
+        assertThat(done).containsExactly("large");
     }
 
     @Test
     void aMessageGoesOnWithoutAPlaceInTheEnd() {
-        assertThat(new MessageConcurrencyLimiter(0, Duration.ofMillis(1)).run(0, () -> "heard"))
-                .isEqualTo("heard");
+        assertThat(
+                        new MessageConcurrencyLimiter(0, Duration.ofMillis(1))
+                                .run(memory, 0, () -> "heard"))
+                .contains("heard");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.opamp.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.myriarch.testing.FuzzCorpus;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -23,6 +24,10 @@ public class MessageCodecFuzzTest {
         byte[] framed = new byte[input.length + 1];
         System.arraycopy(input, 0, framed, 1, input.length);
         assertThat(MessageCodec.readFramed(framed)).isEqualTo(plain);
+        ByteString uid = MessageCodec.instanceUid(input);
+        if (plain instanceof MessageCodec.Decoded.Message(var message)) {
+            assertThat(uid).isEqualTo(message.getInstanceUid());
+        }
         check(plain);
         return check(MessageCodec.readFramed(input));
     }

@@ -11,6 +11,7 @@ import dev.myriarch.testing.Recording;
 import dev.myriarch.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,31 @@ class MessageCodecTest {
         out.writeBytes(header);
         out.writeBytes(MESSAGE.toByteArray());
         return out.toByteArray();
+    }
+
+    @Test
+    void theUidOfAPollIsItsLastOneAsForTheParser() {
+        ByteString last = ByteString.copyFromUtf8("last");
+        ByteString first =
+                AgentToServer.newBuilder()
+                        .setInstanceUid(ByteString.copyFromUtf8("first"))
+                        .setSequenceNum(1)
+                        .build()
+                        .toByteString();
+        byte[] both =
+                first.concat(AgentToServer.newBuilder().setInstanceUid(last).build().toByteString())
+                        .toByteArray();
+
+        assertThat(MessageCodec.instanceUid(both)).isEqualTo(last);
+        assertThat(MessageCodec.instanceUid(Arrays.copyOf(both, both.length - 1))).isEmpty();
+    }
+
+    @Test
+    void groupsThatNestWithoutEndHaveNoUid() {
+        byte[] groups = new byte[1 << 20];
+        Arrays.fill(groups, (byte) 0x7B);
+
+        assertThat(MessageCodec.instanceUid(groups)).isEmpty();
     }
 
     @Test
