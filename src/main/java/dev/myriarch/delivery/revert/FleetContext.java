@@ -5,11 +5,14 @@ import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionCache;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.EventBus;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -42,6 +45,11 @@ public record FleetContext(
         boolean written = revisions.store().update(expected, next, records, clock.instant());
         announce(expected.fleet());
         return written;
+    }
+
+    AuditEvent unpinned(Pin pin, String by, String reason) {
+        var details = Value.ofTexts(Map.of("revision", pin.revision(), "reason", reason));
+        return AuditAction.UNPIN_FLEET.event(clock.instant(), by, pin.fleet(), true, details);
     }
 
     /** In any state but released, and not older than the call. */

@@ -39,7 +39,7 @@ public final class FleetReverts {
      */
     public RevertPlan plan(Snapshot active, Fleet fleet, String to, BooleanSupplier isOver) {
         String name = fleet.name();
-        FleetRevisions own = withPin(context.revisions().store().read().of(name));
+        FleetRevisions own = context.revisions().store().read().of(name);
         Optional<Pin> pin = own.pin().filter(Pin::holds);
         AssignmentHistory history = context.revisions().before(active);
         RevertTargets targets =
@@ -89,11 +89,6 @@ public final class FleetReverts {
                 context.rollouts().findLive(name, RolloutKind.CONFIG).map(Rollout::id));
     }
 
-    /** A further revert also keeps withholding the change of a suspended pin. */
-    private FleetRevisions withPin(FleetRevisions fleet) {
-        return fleet.withPin(context.storedPin(fleet.fleet()).filter(Pin::stands));
-    }
-
     private static Optional<String> refusal(String revision, RevertDiff diff, Optional<Pin> pin) {
         String name = ShortRevision.of(revision);
         if (diff.agents() > 0 && diff.errors() == diff.agents()) {
@@ -130,7 +125,7 @@ public final class FleetReverts {
         RevisionStore.State read = store.read();
         String to = plan.to().orElseThrow();
         String from = active.revisionOf(fleet);
-        FleetRevisions own = withPin(read.of(fleet));
+        FleetRevisions own = read.of(fleet);
         Pin pin =
                 new Pin(
                         id,
@@ -151,14 +146,17 @@ public final class FleetReverts {
                                 Value.of(request.expedited()),
                                 "reason",
                                 Value.of(request.reason())));
-        FleetRevisions before = own.revertingFix(from, request.at());
-        FleetRevisions next = before.reverted(id, to, request.at()).withPin(Optional.of(pin));
+        FleetRevisions next = own.reverted(id, to, request.at()).withPin(Optional.of(pin));
+        if (own.pin().filter(Pin::isSuspended).isPresent()) {
+            // The new pin withholds both the original change and its fix.
+            next = next.withholding(from, fleet, request.at());
+        }
         AuditEvent record =
                 AuditAction.REVERT_FLEET.event(request.at(), request.by(), fleet, true, details);
         if (!read.revision().equals(active.revision())
                 || from.isEmpty()
                 || !store.keptRevisions().contains(to)
-                || !store.write(read, List.of(next), List.of(record))) {
+                || !store.write(read, List.of(next), List.of(record), request.at())) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
                     "the revisions of the fleet have changed meanwhile; check the diff and try again");
@@ -182,22 +180,12 @@ public final class FleetReverts {
                                     new MyriarchException(
                                             ErrorCode.PRECONDITION_FAILED,
                                             "fleet %s is not pinned".formatted(fleet)));
-            if (release(context, pin, by, reason)) {
+            AuditEvent record = context.unpinned(pin, by, reason);
+            if (context.update(pin, pin.with(Pin.State.RELEASING), List.of(record))) {
                 return pin;
             }
         }
         throw new MyriarchException(
                 ErrorCode.CONFLICT, "the pin of fleet %s has changed meanwhile".formatted(fleet));
-    }
-
-    static boolean release(FleetContext context, Pin pin, String by, String reason) {
-        AuditEvent record =
-                AuditAction.UNPIN_FLEET.event(
-                        context.clock().instant(),
-                        by,
-                        pin.fleet(),
-                        true,
-                        Value.ofTexts(Map.of("revision", pin.revision(), "reason", reason)));
-        return context.update(pin, pin.with(Pin.State.RELEASING), List.of(record));
     }
 }

@@ -2,11 +2,10 @@ package dev.myriarch.delivery.revert;
 
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
-import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.FleetRenderer.Verdict;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionStore;
-import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.base.Value;
@@ -18,13 +17,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -61,102 +59,100 @@ public final class RevisionReconciler {
     public boolean record(Snapshot active) {
         RevisionStore store = context.revisions().store();
         RevisionStore.State read = store.read();
-        Map<String, Pin> pins = context.revisions().reloadPins();
         if (!read.revision().equals(active.revision())) {
             return false;
         }
         Set<String> kept = store.keptRevisions();
-        Map<String, FleetRevisions> next = new HashMap<>(read.fleets());
+        Map<String, FleetRevisions> next = new TreeMap<>(read.fleets());
         active.fleets()
                 .forEach(each ->
                         next.put(each.name(), withFiles(read.of(each.name()), kept, active)));
-        Map<Pin, String> moved = passPinsOn(active, pins, next);
+        // A replica of the previous release stores only the pin.
+        next.replaceAll((_, own) ->
+                own.pin()
+                        .filter(Pin::holds)
+                        .map(pin -> own.reverted(pin.id(), pin.revision(), pin.request().at()))
+                        .orElse(own));
+        List<AuditEvent> records = passPinsOn(active, next);
         passRevisionsOn(active, next);
-        settle(active, pins, next);
+        settle(active, next);
         List<FleetRevisions> changed =
                 next.values().stream().filter(each -> !each.equals(read.of(each.fleet()))).toList();
         boolean isStored =
                 (changed.isEmpty() && kept.contains(active.revision()))
-                        || store.write(read, changed, List.of());
-        // The plan must know of every stopped rollout, also if its event was lost.
+                        || store.write(read, changed, records, context.clock().instant());
+        // The plan must know of every stopped rollout and every pin, also if an event was lost.
         context.revisions().invalidate();
-        return isStored
-                && moved.entrySet().stream()
-                        .allMatch(each -> release(active, each.getKey(), each.getValue()));
+        context.revisions().reloadPins();
+        return isStored;
     }
 
-    /** Returns the holding pins whose fleet is gone, with the reason to release each. */
-    private Map<Pin, String> passPinsOn(
-            Snapshot active, Map<String, Pin> pins, Map<String, FleetRevisions> fleets) {
-        Map<Pin, String> moved = new HashMap<>();
-        Map<Pin, List<FleetRevisions.Entry>> inherited = new LinkedHashMap<>();
+    /** Returns the audit entries of the pins that it releases because their fleet is gone. */
+    private List<AuditEvent> passPinsOn(Snapshot active, Map<String, FleetRevisions> fleets) {
+        List<AuditEvent> records = new ArrayList<>();
+        Map<String, List<FleetRevisions>> heirs = new TreeMap<>();
         // A pin that holds comes last, so that it replaces a suspended one.
-        for (Pin pin :
-                pins.values().stream()
-                        .filter(Pin::stands)
-                        .sorted(Comparator.comparing(Pin::holds).thenComparing(Pin::fleet))
-                        .toList()) {
-            FleetRevisions stored =
-                    fleets.getOrDefault(pin.fleet(), FleetRevisions.none(pin.fleet()));
-            // A replica of the previous release stores only the pin.
-            FleetRevisions own =
-                    pin.holds()
-                            ? stored.reverted(pin.id(), pin.revision(), pin.request().at())
-                            : stored;
+        List<Pin> pins =
+                fleets.values().stream()
+                        .flatMap(each -> each.pin().filter(Pin::stands).stream())
+                        .sorted(Comparator.comparing(Pin::holds))
+                        .toList();
+        for (Pin pin : pins) {
+            FleetRevisions own = Objects.requireNonNull(fleets.get(pin.fleet()));
             List<String> successors = context.renderer().successors(pin, active);
             for (String name : successors) {
-                Pin next = pin.requestedAgain(name, newId());
-                inherited.put(next, own.withheldBy(pin));
-                // Of merged fleets, a pin that would end must not replace one that stays.
-                boolean isTaken =
-                        Objects.requireNonNull(fleets.get(name))
-                                .pin()
-                                .filter(other -> stays(active, other) && !stays(active, next))
-                                .isPresent();
-                if (!isTaken && (!pins.containsKey(name) || pins.get(name).isSuspended())) {
-                    fleets.put(name, own.renamed(name).withPin(Optional.of(next)));
-                }
+                var heir =
+                        new FleetRevisions(
+                                name, own.entries(), Optional.of(requestedAgain(pin, name)));
+                heirs.computeIfAbsent(name, _ -> new ArrayList<>()).add(heir);
             }
-            boolean moves = !successors.isEmpty() && active.fleet(pin.fleet()).isEmpty();
-            // Without its revisions, a released pin is not suspended.
-            fleets.put(pin.fleet(), moves ? FleetRevisions.none(pin.fleet()) : own);
-            if (moves && pin.holds()) {
-                moved.put(pin, "moves the pin to fleet " + String.join(", ", successors));
+            if (!successors.isEmpty() && active.fleet(pin.fleet()).isEmpty()) {
+                // Without its revisions, a released pin is not suspended.
+                Optional<Pin> released =
+                        Optional.of(released(active, pin)).filter(_ -> pin.holds());
+                fleets.put(pin.fleet(), FleetRevisions.none(pin.fleet()).withPin(released));
+                String why = "moves the pin to fleet " + String.join(", ", successors);
+                released.ifPresent(_ -> records.add(unpinned(active, pin, why)));
             }
         }
-        inherited.forEach((pin, withheld) ->
-                fleets.computeIfPresent(
-                        pin.fleet(), (_, fleet) -> merged(active, fleet, pin, withheld)));
-        return moved;
+        fleets.replaceAll((name, own) ->
+                heirs.containsKey(name) && own.pin().stream().allMatch(Pin::isSuspended)
+                        ? merged(active, heirs.get(name))
+                        : own);
+        return records;
     }
 
     /**
-     * A fleet has one pin, which also withholds the changes of the pins that it replaces.
-     *
-     * @param withheld by the inherited pin besides its own change
+     * A fleet has one pin: the last one that stays, which also withholds the changes of the others.
      */
-    private FleetRevisions merged(
-            Snapshot active,
-            FleetRevisions fleet,
-            Pin inherited,
-            List<FleetRevisions.Entry> withheld) {
-        if (fleet.pin().filter(kept -> !kept.equals(inherited)).isEmpty()) {
-            return fleet;
-        }
+    private FleetRevisions merged(Snapshot active, List<FleetRevisions> heirs) {
+        Predicate<FleetRevisions> stays =
+                each ->
+                        context.renderer().judge(each.pin().orElseThrow(), active, each.fleet())
+                                instanceof Verdict.Stays;
+        FleetRevisions next =
+                heirs.stream()
+                        .reduce((one, other) -> stays.test(one) && !stays.test(other) ? one : other)
+                        .orElseThrow();
         Instant now = context.clock().instant();
-        FleetRevisions next = fleet;
-        for (FleetRevisions.Entry each : withheld) {
-            next = next.withholding(each.revision(), each.declaredAs(), now);
+        for (FleetRevisions other : heirs) {
+            Pin pin = other.pin().orElseThrow();
+            if (other.pin().equals(next.pin())) {
+                continue;
+            }
+            for (FleetRevisions.Entry fix : other.fixesOf(pin)) {
+                next =
+                        fix.rollout().isEmpty()
+                                ? next.withholding(fix.revision(), fix.declaredAs(), now)
+                                : next;
+            }
+            if (stays.test(other)) {
+                next =
+                        next.withholding(
+                                pin.reverted().revision(), pin.reverted().declaredAs(), now);
+            }
         }
-        Pin.Reverted change = inherited.reverted();
-        return stays(active, inherited)
-                ? next.withholding(change.revision(), change.declaredAs(), now)
-                : next;
-    }
-
-    private boolean stays(Snapshot active, Pin pin) {
-        return context.renderer().judge(pin, active, pin.fleet())
-                instanceof FleetRenderer.Verdict.Stays;
+        return next;
     }
 
     /** After the pins, which take the revisions along. */
@@ -166,16 +162,16 @@ public final class RevisionReconciler {
                         .filter(each ->
                                 active.fleet(each.fleet()).isEmpty() && !each.entries().isEmpty())
                         .toList();
-        for (Fleet fleet : active.fleets()) {
-            FleetRevisions own = Objects.requireNonNull(fleets.get(fleet.name()));
-            context.renderer()
-                    .predecessor(active, fleet, own, deleted)
-                    .ifPresent(each -> fleets.put(fleet.name(), each.renamed(fleet.name())));
-        }
+        fleets.replaceAll((name, own) ->
+                active.fleet(name)
+                        .flatMap(fleet ->
+                                context.renderer().predecessor(active, fleet, own, deleted))
+                        .map(each -> new FleetRevisions(name, each.entries(), own.pin()))
+                        .orElse(own));
     }
 
-    private UUID newId() {
-        return UuidV7.create(context.clock().instant());
+    private Pin requestedAgain(Pin pin, String fleet) {
+        return pin.requestedAgain(fleet, UuidV7.create(context.clock().instant()));
     }
 
     /**
@@ -192,15 +188,11 @@ public final class RevisionReconciler {
                 .orElse(fleet);
     }
 
-    private void settle(
-            Snapshot active, Map<String, Pin> pins, Map<String, FleetRevisions> fleets) {
+    private void settle(Snapshot active, Map<String, FleetRevisions> fleets) {
         RevisionStore store = context.revisions().store();
         Predicate<FleetRevisions> exists = each -> active.fleet(each.fleet()).isPresent();
         Predicate<FleetRevisions> isPinned =
-                each ->
-                        each.pin().isPresent()
-                                || (pins.containsKey(each.fleet())
-                                        && !pins.get(each.fleet()).releases(active.revision()));
+                each -> each.pin().filter(pin -> !pin.releases(active.revision())).isPresent();
         List<FleetRevisions> behind =
                 fleets.values().stream()
                         .filter(exists.and(isPinned.negate()))
@@ -249,14 +241,21 @@ public final class RevisionReconciler {
 
     /** Returns whether it stored another state. */
     private boolean step(Snapshot active, Pin pin) {
-        return switch (pin.state()) {
-            case REQUESTED, ACTIVE ->
-                    pin.reverted().checked().equals(active.revision())
-                            ? pin.state() == Pin.State.REQUESTED && start(active, pin)
-                            : check(active, pin);
-            case RELEASING -> finish(active, pin);
-            case RELEASED -> checkSuspended(active, pin);
-        };
+        if (pin.state() == Pin.State.RELEASING) {
+            evaluate(active, pin)
+                    .filter(_ -> context.store().endsWithStoppedRevert(pin.fleet()))
+                    .ifPresent(context.requested()::followGit);
+            return context.update(pin, pin.with(Pin.State.RELEASED), List.of());
+        }
+        Optional<FleetRevisions.Entry> failedFix =
+                context.revisions().before(active).of(pin.fleet()).fixesOf(pin).reversed().stream()
+                        .findFirst()
+                        .filter(fix -> pin.isSuspended() && !fix.equals(judged.get(pin.id())))
+                        .filter(context.renderer()::isRolledBack);
+        if (failedFix.isPresent() || !pin.reverted().checked().equals(active.revision())) {
+            return check(active, pin, failedFix);
+        }
+        return pin.state() == Pin.State.REQUESTED && start(active, pin);
     }
 
     private boolean start(Snapshot active, Pin pin) {
@@ -267,75 +266,46 @@ public final class RevisionReconciler {
         return context.update(pin, pin.with(Pin.State.ACTIVE), List.of());
     }
 
-    private boolean check(Snapshot active, Pin pin) {
-        if (context.renderer().judge(pin, active, pin.fleet())
-                instanceof FleetRenderer.Verdict.Stays(List<String> remaining)) {
-            return context.update(pin, pin.checked(active.revision(), remaining), List.of());
-        }
-        boolean exists = active.fleet(pin.fleet()).isPresent();
-        return release(
-                active, pin, exists ? "no longer has the reverted change" : "deletes the fleet");
-    }
-
     /** After each commit, and after the rollback of a fix. */
-    private boolean checkSuspended(Snapshot active, Pin pin) {
-        List<FleetRevisions.Entry> fixes =
-                context.revisions().before(active).of(pin.fleet()).fixesOf(pin);
-        Optional<FleetRevisions.Entry> failed =
-                fixes.reversed().stream()
-                        .findFirst()
-                        .filter(fix -> !fix.equals(judged.get(pin.id())))
-                        .filter(context.renderer()::isRolledBack);
-        if (pin.releases(active.revision()) && failed.isEmpty()) {
-            return false;
-        }
+    private boolean check(Snapshot active, Pin pin, Optional<FleetRevisions.Entry> failedFix) {
         if (context.renderer().judge(pin, active, pin.fleet())
-                instanceof FleetRenderer.Verdict.Stays(List<String> remaining)) {
-            return restore(
-                    active,
-                    pin.checked(active.revision(), remaining),
-                    failed.isPresent()
-                            ? "the rollout of the fix was rolled back"
-                            : "revision %s may have the reverted change again"
-                                    .formatted(ShortRevision.of(active.revision())));
+                instanceof Verdict.Stays(List<String> remaining)) {
+            Pin checked = pin.checked(active.revision(), remaining);
+            return pin.holds()
+                    ? context.update(pin, checked, List.of())
+                    : context.update(
+                            pin,
+                            requestedAgain(checked, pin.fleet()),
+                            List.of(restored(active, pin, failedFix.isPresent())));
         }
-        failed.ifPresent(fix -> judged.put(pin.id(), fix));
-        return context.update(pin, pin.checked(active.revision(), List.of()), List.of());
+        failedFix.ifPresent(fix -> judged.put(pin.id(), fix));
+        boolean exists = active.fleet(pin.fleet()).isPresent();
+        String why = exists ? "no longer has the reverted change" : "deletes the fleet";
+        return pin.holds()
+                ? context.update(pin, released(active, pin), List.of(unpinned(active, pin, why)))
+                : context.update(pin, pin.checked(active.revision(), List.of()), List.of());
     }
 
-    private boolean restore(Snapshot active, Pin pin, String reason) {
-        RevisionStore store = context.revisions().store();
-        RevisionStore.State read = store.read();
-        FleetRevisions next =
-                read.of(pin.fleet()).withPin(Optional.of(pin.requestedAgain(pin.fleet(), newId())));
+    private static Pin released(Snapshot active, Pin pin) {
+        return pin.checked(active.revision(), List.of()).with(Pin.State.RELEASING);
+    }
+
+    private AuditEvent unpinned(Snapshot active, Pin pin, String why) {
+        String reason = "revision %s %s".formatted(ShortRevision.of(active.revision()), why);
+        return context.unpinned(pin, "gitops", reason);
+    }
+
+    private AuditEvent restored(Snapshot active, Pin pin, boolean hasFixFailed) {
+        String reason =
+                hasFixFailed
+                        ? "the rollout of the fix was rolled back"
+                        : "revision %s may have the reverted change again"
+                                .formatted(ShortRevision.of(active.revision()));
         var details =
                 Value.ofTexts(
                         Map.of("to", pin.revision(), "from", active.revision(), "reason", reason));
-        AuditEvent record =
-                AuditAction.REVERT_FLEET.event(
-                        context.clock().instant(), "gitops", pin.fleet(), true, details);
-        // An operator's revert since the check has precedence.
-        boolean isStored =
-                read.revision().equals(active.revision())
-                        && context.storedPin(pin.fleet()).filter(Pin::isSuspended).isPresent()
-                        && store.write(read, List.of(next), List.of(record));
-        context.announce(pin.fleet());
-        return isStored;
-    }
-
-    private boolean release(Snapshot active, Pin pin, String why) {
-        return FleetReverts.release(
-                context,
-                pin.checked(active.revision(), List.of()),
-                "gitops",
-                "revision %s %s".formatted(ShortRevision.of(active.revision()), why));
-    }
-
-    private boolean finish(Snapshot active, Pin pin) {
-        evaluate(active, pin)
-                .filter(_ -> context.store().endsWithStoppedRevert(pin.fleet()))
-                .ifPresent(context.requested()::followGit);
-        return context.update(pin, pin.with(Pin.State.RELEASED), List.of());
+        return AuditAction.REVERT_FLEET.event(
+                context.clock().instant(), "gitops", pin.fleet(), true, details);
     }
 
     /** Empty when Git no longer has the fleet. */

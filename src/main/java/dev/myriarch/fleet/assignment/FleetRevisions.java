@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * transition changes nothing.
  *
  * @param entries oldest first; a revision occurs once for each time that it reached the fleet
- * @param pin present while it holds
+ * @param pin the store has it until it has ended; {@link AssignmentHistory} only while it holds
  */
 public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pin) {
     private static final int MAX_ROLLOUTS = 10;
@@ -31,12 +31,9 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
          * Its rollout has paused on a failure, was replaced after one, or has only failed targets.
          */
         FAILING,
-        /**
-         * Its rollout was rolled back or aborted, or has failed; or see {@link #revertingFix} and
-         * {@link #withholding}.
-         */
+        /** Its rollout was rolled back or aborted, or has failed; or see {@link #withholding}. */
         STOPPED,
-        /** It was good until an operator reverted it. */
+        /** An operator reverted it; it stays bad until a rollout of it completes. */
         REVERTED
     }
 
@@ -58,6 +55,10 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
 
         boolean wasGood() {
             return state == State.GOOD || state == State.REVERTED;
+        }
+
+        boolean ran(String other) {
+            return wasGood() && revision.equals(other);
         }
     }
 
@@ -135,16 +136,9 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
         return entries.stream().filter(isFix).toList();
     }
 
-    /** The reverted fixes and the changes of merged fleets that this pin withholds too. */
-    public List<Entry> withheldBy(Pin standing) {
-        return fixesOf(standing).stream().filter(each -> each.rollout().isEmpty()).toList();
-    }
-
     /** The fleet's name in a revision that it has run. */
     public String nameIn(String revision) {
-        return last(each -> each.wasGood() && each.revision().equals(revision))
-                .map(Entry::declaredAs)
-                .orElse(fleet);
+        return last(each -> each.ran(revision)).map(Entry::declaredAs).orElse(fleet);
     }
 
     /** What the fleet can be reverted to, the latest first. */
@@ -244,20 +238,14 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
      * not store since when, so the revision does not count as later than a stopped change.
      */
     public FleetRevisions imported(String revision, Instant at) {
-        return last(each -> each.wasGood() && each.revision().equals(revision)).isPresent()
+        return last(each -> each.ran(revision)).isPresent()
                 ? this
                 : settled(revision, stopped().map(Entry::at).orElse(at));
     }
 
-    /** Before a revert that replaces a suspended pin: what Git has now is withheld too. */
-    public FleetRevisions revertingFix(String active, Instant at) {
-        Entry fix = new Entry(active, fleet, State.STOPPED, Optional.empty(), false, at);
-        return pin.filter(Pin::isSuspended).isPresent() ? plus(entries, fix) : this;
-    }
-
     /**
-     * After a merge of pinned fleets: the pin withholds another fleet's change as it does a
-     * reverted fix. The entry goes before the revert, which thus replaces it.
+     * The pin withholds a further change: a fix that an operator reverts, or the change of a merged
+     * fleet. The entry goes before the revert, which thus replaces it.
      */
     public FleetRevisions withholding(String revision, String declaredAs, Instant at) {
         List<Entry> next = new ArrayList<>(entries);
@@ -273,9 +261,7 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
             return this;
         }
         List<Entry> next = new ArrayList<>(entries);
-        next.subList(
-                        lastIndex(each -> each.wasGood() && each.revision().equals(to)) + 1,
-                        next.size())
+        next.subList(lastIndex(each -> each.ran(to)) + 1, next.size())
                 .replaceAll(each -> each.wasGood() ? each.with(State.REVERTED) : each);
         return plus(next, new Entry(to, nameIn(to), State.GOOD, Optional.of(id), true, at));
     }
@@ -288,7 +274,8 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
     public Pin.Reverted undoneBy(String to, String active, String gitRange, Instant at) {
         boolean isGood =
                 last(each -> each.state() == State.GOOD && each.revision().equals(to)).isPresent();
-        Optional<Pin.Reverted> first = pin.filter(_ -> isGood).map(Pin::reverted);
+        Optional<Pin.Reverted> first =
+                pin.filter(each -> isGood && each.stands()).map(Pin::reverted);
         String revision = first.map(Pin.Reverted::revision).orElse(active);
         return new Pin.Reverted(
                 revision,
@@ -299,14 +286,8 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
                 List.of());
     }
 
-    /** An empty pin ends it. Reverted revisions stay bad until a rollout of theirs completes. */
     public FleetRevisions withPin(Optional<Pin> next) {
         return new FleetRevisions(fleet, entries, next);
-    }
-
-    /** The record of a fleet that replaces this one, without the pin. */
-    public FleetRevisions renamed(String name) {
-        return new FleetRevisions(name, entries, Optional.empty());
     }
 
     /** With another revision that stands for the stopped change. */

@@ -2,7 +2,6 @@ package dev.myriarch.fleet.assignment;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 
 /**
@@ -30,15 +29,7 @@ public record Pin(
         /** The agents of the fleet are not evaluated with the active revision yet. */
         RELEASING,
         /** See {@link Pin#isSuspended}: the store returns no other released pin. */
-        RELEASED;
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-
-        public static State of(String text) {
-            return valueOf(text.toUpperCase(Locale.ROOT));
-        }
+        RELEASED
     }
 
     /**

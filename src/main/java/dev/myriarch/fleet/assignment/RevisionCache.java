@@ -3,21 +3,23 @@ package dev.myriarch.fleet.assignment;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.lib.base.Coalesced;
+import dev.myriarch.lib.base.CoalescedByKey;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.EventBus;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The {@link RevisionStore} in the memory of a replica, so that agents that enroll together share
@@ -32,9 +34,9 @@ public final class RevisionCache {
 
     private final RevisionStore store;
     private final InstantSource clock;
-    private final ReentrantLock loading = new ReentrantLock();
     private final AtomicLong changes = new AtomicLong();
     private final Coalesced<Map<String, Pin>> loadingPins = new Coalesced<>(this::loadPins);
+    private final Function<String, Cached> loadingState = new CoalescedByKey<>(this::load);
     private final Map<String, Optional<Snapshot>> parsed = new ConcurrentHashMap<>();
     private final Map<UUID, Map<ConfigHash, ConfigHash>> replaced = new ConcurrentHashMap<>();
     private volatile Optional<Map<String, Pin>> pins = Optional.empty();
@@ -104,16 +106,12 @@ public final class RevisionCache {
 
     private AssignmentHistory history(
             Snapshot evaluated, Supplier<RevisionStore.State> state, Map<String, Pin> known) {
+        Predicate<String> stays = revision -> isInUse(revision, evaluated);
         return new AssignmentHistory(
                 evaluated,
                 known,
                 state,
-                revision ->
-                        once(
-                                parsed,
-                                revision,
-                                _ -> parse(revision, evaluated),
-                                each -> isPinned(each) || isPromoted(each, evaluated)),
+                revision -> once(parsed, revision, _ -> parse(revision, evaluated), stays),
                 rollout -> once(replaced, rollout, store::replaced, _ -> false));
     }
 
@@ -124,16 +122,12 @@ public final class RevisionCache {
     }
 
     private RevisionStore.State state(String revision) {
-        // Changes after this moment do not concern a caller that is already waiting.
-        long known = changes.get();
-        Instant oldest = clock.instant().minus(MAX_AGE);
-        Predicate<Cached> isFresh =
-                each ->
-                        each.changes() >= known
-                                && each.at().isAfter(oldest)
-                                && (each.askedFor().equals(revision)
-                                        || each.state().revision().equals(revision));
-        return orLoad(() -> cached.filter(isFresh), () -> load(revision)).state();
+        return cached.filter(each -> each.changes() == changes.get())
+                .filter(each -> each.at().isAfter(clock.instant().minus(MAX_AGE)))
+                .filter(each ->
+                        List.of(each.askedFor(), each.state().revision()).contains(revision))
+                .orElseGet(() -> loadingState.apply(revision))
+                .state();
     }
 
     private Cached load(String revision) {
@@ -146,40 +140,27 @@ public final class RevisionCache {
         return read;
     }
 
-    private <K, V> V once(Map<K, V> cache, K key, Function<K, V> source, Predicate<K> stays) {
-        return orLoad(
-                () -> Optional.ofNullable(cache.get(key)),
-                () -> {
-                    cache.keySet().stream()
-                            .filter(stays.negate())
-                            .skip(MAX_CACHED - 1)
-                            .toList()
-                            .forEach(cache::remove);
-                    return cache.computeIfAbsent(key, source);
-                });
+    private static <K, V> V once(
+            Map<K, V> cache, K key, Function<K, V> source, Predicate<K> stays) {
+        V known = cache.get(key);
+        if (known != null) {
+            return known;
+        }
+        cache.keySet().stream()
+                .filter(each -> !each.equals(key) && !stays.test(each))
+                .skip(MAX_CACHED - 1)
+                .forEach(cache::remove);
+        return cache.computeIfAbsent(key, source);
     }
 
-    private static boolean isPromoted(String revision, Snapshot evaluated) {
-        return evaluated.fleets().stream()
-                .anyMatch(fleet -> evaluated.revisionOf(fleet.name()).equals(revision));
-    }
-
-    private boolean isPinned(String revision) {
-        return pins().values().stream()
-                .anyMatch(pin ->
-                        revision.equals(pin.revision())
-                                || revision.equals(pin.reverted().revision()));
-    }
-
-    private <V> V orLoad(Supplier<Optional<V>> lookup, Supplier<V> load) {
-        return lookup.get()
-                .orElseGet(() -> {
-                    loading.lock();
-                    try {
-                        return lookup.get().orElseGet(load);
-                    } finally {
-                        loading.unlock();
-                    }
-                });
+    /** Every evaluation of a member needs the pinned or promoted revision of its fleet. */
+    private boolean isInUse(String revision, Snapshot evaluated) {
+        return Stream.concat(
+                        evaluated.fleets().stream()
+                                .map(fleet -> evaluated.revisionOf(fleet.name())),
+                        pins().values().stream()
+                                .flatMap(pin ->
+                                        Stream.of(pin.revision(), pin.reverted().revision())))
+                .anyMatch(revision::equals);
     }
 }

@@ -15,7 +15,8 @@ import java.util.UUID;
 public interface RevisionStore {
     /**
      * @param revision the applied one; empty before the first
-     * @param fleets without their pins; a deleted fleet stays while another may take its place
+     * @param fleets with their {@link #pins}; a deleted fleet stays while another may take its
+     *     place
      */
     record State(String revision, Instant appliedAt, Map<String, FleetRevisions> fleets) {
         public FleetRevisions of(String fleet) {
@@ -32,19 +33,21 @@ public interface RevisionStore {
     boolean isRolledBack(UUID rollout);
 
     /**
-     * Stores the entries of these fleets and the pins that they have, keeps the files of the
-     * applied revision, and deletes unused files.
+     * Stores these fleets, keeps the files of the applied revision, and deletes unused files. A pin
+     * ends by its state, not by its absence.
      *
-     * @return false when the applied revision or the entries of one of the fleets are not as {@code
-     *     read}
+     * @param records their actor has released the pins that no longer hold
+     * @return false when the applied revision or one of the fleets is not as {@code read}
      */
-    boolean write(State read, List<FleetRevisions> changed, List<AuditEvent> records);
+    boolean write(State read, List<FleetRevisions> changed, List<AuditEvent> records, Instant now);
 
-    /**
-     * @param release the audit entry of an update that ends the pin; otherwise none
-     * @return false when the fleet's pin is no longer {@code expected}
-     */
-    boolean update(Pin expected, Pin next, List<AuditEvent> release, Instant now);
+    /** Writes only a pin; false when it is no longer {@code expected}. */
+    default boolean update(Pin expected, Pin next, List<AuditEvent> records, Instant now) {
+        State read = read();
+        FleetRevisions own = read.of(expected.fleet());
+        return own.pin().equals(Optional.of(expected))
+                && write(read, List.of(own.withPin(Optional.of(next))), records, now);
+    }
 
     /**
      * Those of the fleets for which the applied revision is good without a rollout: no rollout is

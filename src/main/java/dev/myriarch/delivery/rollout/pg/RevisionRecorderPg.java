@@ -73,7 +73,8 @@ public final class RevisionRecorderPg {
             return;
         }
         Map<String, FleetRevisions> fleets =
-                FleetRevisionsPg.lock(transaction, all.stream().map(Unrecorded::fleet).toList());
+                FleetRevisionsPg.lock(
+                        transaction, all.stream().map(Unrecorded::fleet).toList(), Map.of());
         Set<FleetRevisions> stored = Set.copyOf(fleets.values());
         for (Unrecorded each : all) {
             fleets.computeIfPresent(each.fleet(), (_, fleet) -> after(transaction, fleet, each));

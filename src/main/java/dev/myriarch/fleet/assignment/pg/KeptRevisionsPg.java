@@ -38,7 +38,7 @@ final class KeptRevisionsPg {
               AND revision NOT IN (SELECT unnest(kept) FROM fleet_promotions)
               AND NOT EXISTS (SELECT FROM fleet_pins p WHERE k.revision IN (p.revision, p.reverted_revision, p.checked_revision) AND %s)
             """
-                    .formatted(PinsPg.IS_OPEN);
+                    .formatted(FleetRevisionsPg.IS_OPEN);
 
     private static final String DELETE_FILES =
             """

@@ -6,13 +6,11 @@ import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
-import dev.myriarch.lib.db.Row;
 import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.audit.AuditLog;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Revisions, pins and kept files, and what agents and targets show of them. Thread-safe. */
 public final class RevisionStorePg implements RevisionStore {
@@ -78,9 +77,6 @@ public final class RevisionStorePg implements RevisionStore {
             WHERE earlier.fleet IN (r.fleet, later.fleet)
             """;
 
-    /** The lock under which a revision is applied; it also keeps two writers apart. */
-    private static final String LOCK = "SELECT applied_revision FROM gitops_status FOR UPDATE";
-
     private static final String ROLLED_BACK =
             "SELECT id FROM rollouts WHERE id = ? AND status = 'rolled_back'";
 
@@ -106,18 +102,21 @@ public final class RevisionStorePg implements RevisionStore {
         this.recorder = recorder;
     }
 
-    private record Status(String revision, Instant appliedAt, boolean unrecorded) {
-        Status(Row row) {
-            this(
-                    row.optionalText("applied_revision").orElse(""),
-                    row.optionalInstant("applied_at").orElse(Instant.EPOCH),
-                    row.bool("unrecorded"));
-        }
+    private record Status(String revision, Instant appliedAt, boolean unrecorded) {}
+
+    private static Status status(Jdbc jdbc, String locking) {
+        Jdbc.RowMapper<Status> mapper =
+                row ->
+                        new Status(
+                                row.optionalText("applied_revision").orElse(""),
+                                row.optionalInstant("applied_at").orElse(Instant.EPOCH),
+                                row.bool("unrecorded"));
+        return jdbc.one(STATUS + locking, Jdbc.Binder.NONE, mapper).orElseThrow();
     }
 
     @Override
     public State read() {
-        Status status = database.one(STATUS, Jdbc.Binder.NONE, Status::new).orElseThrow();
+        Status status = status(database, "");
         if (status.unrecorded()) {
             boolean _ =
                     database.inTransaction(transaction -> {
@@ -130,7 +129,7 @@ public final class RevisionStorePg implements RevisionStore {
 
     @Override
     public Map<String, Pin> pins() {
-        return PinsPg.read(database);
+        return FleetRevisionsPg.pins(database, "");
     }
 
     @Override
@@ -140,33 +139,28 @@ public final class RevisionStorePg implements RevisionStore {
     }
 
     @Override
-    public boolean write(State read, List<FleetRevisions> changed, List<AuditEvent> records) {
+    public boolean write(
+            State read, List<FleetRevisions> changed, List<AuditEvent> records, Instant now) {
         List<String> names = changed.stream().map(FleetRevisions::fleet).toList();
+        String actor = records.isEmpty() ? "" : records.getFirst().actor();
         return database.inTransaction(transaction -> {
-            var applied =
-                    transaction.list(
-                            LOCK, Jdbc.Binder.NONE, row -> row.optionalText("applied_revision"));
-            if (!applied.contains(Optional.of(read.revision()))
-                    || !FleetRevisionsPg.lock(transaction, names).values().stream()
-                            .allMatch(stored -> stored.equals(read.of(stored.fleet())))) {
+            // The lock under which a revision is applied; it also keeps two writers apart.
+            Status status = status(transaction, "FOR UPDATE");
+            // The previous release changes pins without that lock.
+            Map<String, Pin> pins = FleetRevisionsPg.pins(transaction, "FOR UPDATE");
+            Map<String, FleetRevisions> stored = FleetRevisionsPg.lock(transaction, names, pins);
+            if (!status.revision().equals(read.revision())
+                    || !names.stream().allMatch(name -> read.of(name).equals(stored.get(name)))) {
                 return false;
             }
             FleetRevisionsPg.write(transaction, changed);
-            changed.forEach(each -> each.pin().ifPresent(pin -> PinsPg.create(transaction, pin)));
+            changed.stream()
+                    .flatMap(each -> each.pin().stream())
+                    .filter(pin -> !pin.equals(pins.get(pin.fleet())))
+                    .forEach(pin -> FleetRevisionsPg.write(transaction, pin, actor, now));
             KeptRevisionsPg.keepApplied(transaction, read.revision());
             records.forEach(audit.apply(transaction)::record);
             return true;
-        });
-    }
-
-    @Override
-    public boolean update(Pin expected, Pin next, List<AuditEvent> release, Instant now) {
-        return database.inTransaction(transaction -> {
-            boolean hit = PinsPg.update(transaction, expected, next, release, now);
-            if (hit) {
-                release.forEach(audit.apply(transaction)::record);
-            }
-            return hit;
         });
     }
 
@@ -225,13 +219,12 @@ public final class RevisionStorePg implements RevisionStore {
 
     @Override
     public Map<ConfigHash, ConfigHash> replaced(UUID rollout) {
-        Map<ConfigHash, ConfigHash> pairs = new HashMap<>();
-        database.list(
-                        REPLACED,
-                        parameters -> parameters.uuid(rollout),
-                        row -> Map.entry(row.text("to_ref"), row.text("from_ref")))
-                .forEach(each ->
-                        pairs.put(new ConfigHash(each.getKey()), new ConfigHash(each.getValue())));
-        return pairs;
+        Jdbc.RowMapper<Map.Entry<ConfigHash, ConfigHash>> pair =
+                row ->
+                        Map.entry(
+                                new ConfigHash(row.text("to_ref")),
+                                new ConfigHash(row.text("from_ref")));
+        return database.list(REPLACED, parameters -> parameters.uuid(rollout), pair).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

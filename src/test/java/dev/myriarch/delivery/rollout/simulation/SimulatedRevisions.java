@@ -114,8 +114,9 @@ final class SimulatedRevisions implements RevisionStore {
 
     @Override
     public State read() {
-        return new State(
-                world.git().head().revision(), world.git().head().at(), new TreeMap<>(fleets));
+        Map<String, FleetRevisions> all = new TreeMap<>(fleets);
+        pins().forEach((fleet, pin) -> all.put(fleet, of(fleet).withPin(Optional.of(pin))));
+        return new State(world.git().head().revision(), world.git().head().at(), all);
     }
 
     @Override
@@ -142,15 +143,24 @@ final class SimulatedRevisions implements RevisionStore {
     }
 
     @Override
-    public boolean write(State read, List<FleetRevisions> changed, List<AuditEvent> records) {
+    public boolean write(
+            State read, List<FleetRevisions> changed, List<AuditEvent> records, Instant now) {
         if (!read.equals(read())) {
             return false;
         }
         for (FleetRevisions each : changed) {
             FleetRevisions next = world.mind().revisions(each, of(each.fleet()));
-            Optional<Pin> pin = next.pin().map(this::withSeededId);
+            Optional<Pin> before = read.of(each.fleet()).pin();
             put(next.withPin(Optional.empty()));
-            pin.ifPresent(this::create);
+            next.pin()
+                    .filter(_ -> !next.pin().equals(before))
+                    .ifPresent(pin -> {
+                        if (before.map(Pin::id).equals(Optional.of(pin.id()))) {
+                            change(pin, records, now);
+                        } else {
+                            create(withSeededId(pin), now);
+                        }
+                    });
         }
         kept.add(read.revision());
         return true;
@@ -177,23 +187,14 @@ final class SimulatedRevisions implements RevisionStore {
                 pin.request());
     }
 
-    private void create(Pin pin) {
-        Instant at = pin.request().at();
-        Instant since =
-                row(pin.fleet())
-                        .filter(row -> row.pin().state() != Pin.State.RELEASED)
-                        .map(PinRow::since)
-                        .orElse(pin.reverted().at());
+    private void create(Pin pin, Instant now) {
         world.tell(pin::toString);
-        pins.put(pin.fleet(), new PinRow(pin, since, at, ""));
+        pins.put(pin.fleet(), new PinRow(pin, pin.reverted().at(), now, ""));
     }
 
-    @Override
-    public boolean update(Pin expected, Pin decided, List<AuditEvent> release, Instant now) {
-        PinRow row = row(expected.fleet()).orElseThrow();
-        if (!row.pin().id().equals(expected.id()) || row.pin().state() != expected.state()) {
-            return false;
-        }
+    private void change(Pin decided, List<AuditEvent> release, Instant now) {
+        PinRow row = row(decided.fleet()).orElseThrow();
+        Pin expected = row.pin();
         Pin next = world.mind().pin(decided, expected, world.git());
         String by = release.isEmpty() ? row.releasedBy() : release.getFirst().actor();
         world.tell(() -> next + " " + by);
@@ -201,7 +202,6 @@ final class SimulatedRevisions implements RevisionStore {
         pins.put(
                 next.fleet(),
                 new PinRow(next, row.since(), expected.isSuspended() ? row.updatedAt() : now, by));
-        return true;
     }
 
     @Override
