@@ -70,6 +70,9 @@ final class DryRunResults implements AssignmentDryRun.Listener {
         /** Agents that are to get something else than now, or than the active revision has. */
         private final Map<AgentId, AssignmentChange> touched = new LinkedHashMap<>();
 
+        /** Those of them that are in this fleet already. */
+        private final List<AgentId> staying = new ArrayList<>();
+
         /** Agents that restart for another version only, by the configuration that they keep. */
         private final Map<ConfigHash, List<AgentId>> updated = new HashMap<>();
 
@@ -121,6 +124,9 @@ final class DryRunResults implements AssignmentDryRun.Listener {
         boolean isKnown = change.assigned().equals(before.assigned());
         if (change.error().isEmpty() && (!isOffered || !isKnown)) {
             members.touched.put(agent.id(), change);
+            if (before.fleet().equals(change.fleet())) {
+                members.staying.add(agent.id());
+            }
         }
         if (!isOffered) {
             decision.renderings().forEach(rendering -> keep(rendering.hash(), rendering.body()));
@@ -134,6 +140,12 @@ final class DryRunResults implements AssignmentDryRun.Listener {
                                     .computeIfAbsent(hash, _ -> new ArrayList<>())
                                     .add(agent.id()));
         }
+    }
+
+    /** A requested revert changes the fleet's agents with or without the revision. */
+    void leaveToRevert(String fleet) {
+        Optional.ofNullable(fleets.get(fleet))
+                .ifPresent(members -> members.staying.forEach(members.touched::remove));
     }
 
     private void countVersion(

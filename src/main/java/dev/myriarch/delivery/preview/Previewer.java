@@ -110,6 +110,9 @@ public final class Previewer {
                                                     fleet,
                                                     AssignmentDryRun.context(candidate, agent)));
                         });
+        pins.stream()
+                .filter(AssignmentDryRun.PinOutcome::awaitsRevert)
+                .forEach(each -> results.leaveToRevert(each.pin().fleet()));
         List<FleetChange> fleets = new ArrayList<>();
         results.fleets()
                 .forEach((name, members) ->

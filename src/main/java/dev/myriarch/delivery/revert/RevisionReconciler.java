@@ -43,6 +43,11 @@ public final class RevisionReconciler {
     private final Map<UUID, FleetRevisions.Entry> judged = new ConcurrentHashMap<>();
 
     /**
+     * By fleet, the revision that was last compared with its stopped change; it only saves work.
+     */
+    private final Map<String, String> compared = new ConcurrentHashMap<>();
+
+    /**
      * @param reassign evaluates agents with the current pins
      */
     public RevisionReconciler(FleetContext context, Consumer<List<AgentId>> reassign) {
@@ -201,10 +206,15 @@ public final class RevisionReconciler {
                         // An unfinished change does not become good because its agents have left.
                         .filter(each -> !each.endsUnfinished() || store.hasMembers(each.fleet()))
                         .toList();
-        for (String name : store.settled(behind)) {
-            fleets.computeIfPresent(
-                    name,
-                    (_, each) -> each.settled(active.revisionOf(name), context.clock().instant()));
+        compared.keySet().retainAll(fleets.keySet());
+        Set<String> settled = Set.copyOf(store.settled(behind));
+        for (FleetRevisions own : behind) {
+            String revision = active.revisionOf(own.fleet());
+            if (settled.contains(own.fleet())) {
+                fleets.put(own.fleet(), own.settled(revision, context.clock().instant()));
+            } else if (isTakenBack(active, own, revision)) {
+                fleets.put(own.fleet(), own.takenBack(context.clock().instant()));
+            }
         }
         // The authors and agents of a deleted fleet matter until its successors have a good
         // revision.
@@ -214,6 +224,18 @@ public final class RevisionReconciler {
             fleets.replaceAll((name, each) ->
                     exists.or(isPinned).test(each) ? each : FleetRevisions.none(name));
         }
+    }
+
+    /** After a revert, only a good revision of Git may follow the pinned one. */
+    private boolean isTakenBack(Snapshot active, FleetRevisions own, String revision) {
+        if (own.withheld().isEmpty()
+                || own.isReverted()
+                || revision.equals(compared.get(own.fleet()))) {
+            return false;
+        }
+        boolean isTakenBack = context.renderer().isTakenBack(active, own);
+        compared.put(own.fleet(), isTakenBack ? "" : revision);
+        return isTakenBack;
     }
 
     /**

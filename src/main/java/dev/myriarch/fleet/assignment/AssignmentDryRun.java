@@ -51,7 +51,13 @@ public final class AssignmentDryRun {
     }
 
     /** What a revision would mean for a pin. */
-    public record PinOutcome(Pin pin, FleetRenderer.Verdict verdict) {}
+    public record PinOutcome(Pin pin, FleetRenderer.Verdict verdict) {
+        /** Whether the pin stays, and the leader has yet to start its revert. */
+        public boolean awaitsRevert() {
+            return pin.state() == Pin.State.REQUESTED
+                    && verdict instanceof FleetRenderer.Verdict.Stays;
+        }
+    }
 
     /** Returns the outcome for each fleet that is pinned or would be again, by name. */
     public List<PinOutcome> run(Snapshot candidate, Listener listener) {

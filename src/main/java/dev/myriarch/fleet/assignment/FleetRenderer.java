@@ -111,6 +111,30 @@ public final class FleetRenderer {
                 members(pin.fleet()), load(revisions.store().formerMembers(pin.fleet())));
     }
 
+    /**
+     * Whether Git has taken the fleet's stopped change back: no agent is assigned it, and one is
+     * assigned the last good revision in its place. An attempt at a fix is not enough, because its
+     * {@code git revert} would release the change.
+     */
+    public boolean isTakenBack(Snapshot active, FleetRevisions own) {
+        AssignmentHistory history = revisions.before(active);
+        Optional<Predicate<Agent>> stopped =
+                own.withheld().flatMap(history::source).map(this::isAssigned);
+        Optional<Predicate<Agent>> good = own.good().flatMap(history::source).map(this::isAssigned);
+        return stopped.isPresent()
+                && good.isPresent()
+                && members(own.fleet()).noneMatch(stopped.get().and(good.get().negate()))
+                && members(own.fleet()).anyMatch(good.get().and(stopped.get().negate()));
+    }
+
+    private Predicate<Agent> isAssigned(FleetSource source) {
+        return agent ->
+                agent.assignment()
+                        .assigned()
+                        .filter(hash -> source.renders(hash, agent, components.of(agent)))
+                        .isPresent();
+    }
+
     /** What a commit means for a pin. */
     public sealed interface Verdict {
         /** No agent would get a reverted setting back. */

@@ -104,7 +104,7 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
      * The stopped change while Git may still have it. Once a later revision is good, a commit with
      * the same change asks for a new rollout.
      */
-    Optional<Entry> withheld() {
+    public Optional<Entry> withheld() {
         return stopped()
                 .filter(stop -> good().filter(each -> each.at().isAfter(stop.at())).isEmpty());
     }
@@ -125,7 +125,7 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
         return !sinceGood().isEmpty() && entries.getLast().state() != State.STOPPED;
     }
 
-    List<Entry> sinceGood() {
+    public List<Entry> sinceGood() {
         return entries.subList(lastIndex(each -> each.state() == State.GOOD) + 1, entries.size());
     }
 
@@ -222,6 +222,22 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
         return plus(
                 entries.subList(0, kept),
                 new Entry(revision, fleet, State.GOOD, Optional.empty(), false, at));
+    }
+
+    /** After Git has taken the stopped change back: the last good revision is later than it. */
+    public FleetRevisions takenBack(Instant at) {
+        Entry good = good().orElseThrow();
+        List<Entry> next = new ArrayList<>(entries);
+        next.add(
+                lastIndex(each -> each.equals(good) || each.state() == State.STOPPED) + 1,
+                new Entry(
+                        good.revision(),
+                        good.declaredAs(),
+                        State.GOOD,
+                        Optional.empty(),
+                        false,
+                        at));
+        return new FleetRevisions(fleet, next, pin);
     }
 
     public boolean isSettled(String revision) {

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.revert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.preview.Preview;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
@@ -178,17 +179,25 @@ final class RevertLab implements AutoCloseable {
     }
 
     Pin revert(String to, boolean expedited) {
-        Instant now = fleet.clock().instant();
-        Pin pin =
-                new FleetReverts(fleet.fleetContext())
-                        .revert(
-                                UuidV7.create(now),
-                                active(),
-                                name,
-                                plan(to),
-                                new Pin.Request("user:1", "drops logs", expedited, now));
+        Pin pin = requestRevert(to, expedited);
         run();
         return pin;
+    }
+
+    /** The leader has not seen it yet. */
+    Pin requestRevert(String to, boolean expedited) {
+        Instant now = fleet.clock().instant();
+        return new FleetReverts(fleet.fleetContext())
+                .revert(
+                        UuidV7.create(now),
+                        active(),
+                        name,
+                        plan(to),
+                        new Pin.Request("user:1", "drops logs", expedited, now));
+    }
+
+    Preview preview(String mark) {
+        return fleet.previewer().of(repository(mark, "").snapshot("next"), _ -> Optional.empty());
     }
 
     Optional<Pin> pin() {

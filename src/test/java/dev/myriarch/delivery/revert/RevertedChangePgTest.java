@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.myriarch.delivery.preview.Preview;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRenderer;
@@ -149,6 +150,75 @@ class RevertedChangePgTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stoppedChangeThatIsCommittedAgainDuringTheRolloutOfItsGitRevertRollsOut(
+            boolean isAborted) {
+        lab.start(RevertLab.APPROVAL);
+        lab.commit("r2", "new");
+        lab.apply();
+        lab.act(isAborted ? OperatorAction.ABORT : OperatorAction.ROLLBACK, "user:1");
+        lab.commit("r3", "good");
+        assertThat(fleet.rollouts().live()).hasSize(1);
+
+        lab.commit("r4", "new");
+        lab.apply();
+
+        assertThat(fleet.rollout().change().to()).isEqualTo("r4");
+        assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
+        assertThat(lab.offers()).containsOnlyOnce("new");
+        lab.finish();
+        assertThat(lab.offers()).containsOnly("new");
+    }
+
+    @Test
+    void gitRevertOfAnUnfinishedFixDoesNotRollOutTheStoppedChangeBeforeIt() {
+        lab.start(RevertLab.APPROVAL);
+        lab.commit("r2", "bad");
+        lab.apply();
+        lab.act(OperatorAction.ROLLBACK, "user:1");
+        lab.run();
+        lab.apply();
+        lab.commit("r3", "other");
+
+        lab.commit("r4", "bad");
+        lab.apply();
+
+        assertThat(lab.offers()).doesNotContain("bad");
+    }
+
+    @Test
+    void rollbackNamesTheReplacedChangeThatItsCanaryKeepsAndARevertRemovesIt() {
+        lab.start(RevertLab.APPROVAL);
+        lab.commit("r2", "first");
+        lab.apply();
+        lab.commit("r3", "second");
+        RolloutId id = fleet.rollout().id();
+
+        lab.act(OperatorAction.ROLLBACK, "user:1");
+        lab.run();
+        lab.apply();
+
+        assertThat(lab.offers()).containsExactlyInAnyOrder("first", "good", "good");
+        assertThat(fleet.rollouts().find(id).orElseThrow().state().reason())
+                .contains("keep revision r2", "myrctl fleet revert f");
+        lab.revert("", true);
+        lab.apply();
+        assertThat(lab.offers()).containsOnly("good");
+    }
+
+    @Test
+    void planDoesNotTakeARevertThatTheLeaderHasYetToStartForTheCommitsChange() {
+        lab.finishBad(RevertLab.APPROVAL);
+
+        lab.requestRevert("", false);
+
+        assertThat(lab.preview("bad").fleets()).isEmpty();
+        assertThat(lab.preview("fixed").fleets()).hasSize(1);
+        lab.run();
+        assertThat(lab.preview("bad").fleets()).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"f", "g"})
     void rollbackIncludesACanaryOfTheReplacedRolloutThatItHasNotStarted(String name) {
         lab.start("waves: [{name: canary, count: 2}, {name: all, percent: 100}]\n");
@@ -158,6 +228,7 @@ class RevertedChangePgTest {
         lab.rename(name);
         lab.commit("r3", "second");
         assertThat(lab.offers()).containsOnlyOnce("second").contains("first");
+        RolloutId id = fleet.rollout().id();
 
         lab.act(OperatorAction.ROLLBACK, "user:1");
         lab.run();
@@ -165,6 +236,8 @@ class RevertedChangePgTest {
 
         assertThat(lab.offers()).containsOnly("good");
         assertThat(fleet.rollouts().live()).isEmpty();
+        assertThat(fleet.rollouts().find(id).orElseThrow().state().reason())
+                .isEqualTo("all agents were rolled back");
     }
 
     @ParameterizedTest

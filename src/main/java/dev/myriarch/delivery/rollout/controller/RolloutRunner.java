@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.controller;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.EphemeralNote;
+import dev.myriarch.delivery.rollout.KeptChangeNote;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -12,6 +13,7 @@ import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
@@ -355,6 +357,8 @@ public final class RolloutRunner {
     private FleetView.Goal goalOfGit(Snapshot current, Fleet fleet) {
         String revision = current.revisionOf(fleet.name());
         Value.Mapping authors = annotations(fleet.name(), RolloutKind.CONFIG, revision);
+        Value.Mapping notes =
+                withKeptChange(EphemeralNote.annotate(authors, fleet), current, fleet);
         return new FleetView.Goal(
                 "",
                 revision,
@@ -365,9 +369,24 @@ public final class RolloutRunner {
                         : "",
                 policy(current, fleet.updates().configPolicy(), RolloutKind.CONFIG),
                 RolloutPurpose.annotate(
-                        withDataFlow(EphemeralNote.annotate(authors, fleet), current, fleet),
+                        withDataFlow(notes, current, fleet),
                         previous(current, fleet, revision),
                         false));
+    }
+
+    private Value.Mapping withKeptChange(Value.Mapping annotations, Snapshot current, Fleet fleet) {
+        return stores.revisions().before(current).of(fleet.name()).sinceGood().reversed().stream()
+                .filter(entry -> !entry.revision().equals(current.revisionOf(fleet.name())))
+                .flatMap(entry ->
+                        entry
+                                .rollout()
+                                .map(RolloutId::new)
+                                .flatMap(stores.rollouts()::find)
+                                .stream())
+                .filter(earlier -> earlier.counts().of(TargetStatus.SUCCEEDED) > 0)
+                .findFirst()
+                .map(earlier -> KeptChangeNote.annotate(annotations, earlier.change().to()))
+                .orElse(annotations);
     }
 
     /** Who wrote the commits that the rollout follows from. */

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.engine;
 
+import dev.myriarch.delivery.rollout.KeptChangeNote;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -110,7 +111,7 @@ public final class RollbackPass {
 
     private static void end(RolloutDraft draft, int lost) {
         if (lost == 0) {
-            String text = "all agents were rolled back";
+            String text = KeptChangeNote.afterRollback(draft.context().rollout());
             draft.set(RolloutStatus.ROLLED_BACK, "rolled_back", "info", text);
             draft.notify("rollout.rolled_back", text);
         } else {

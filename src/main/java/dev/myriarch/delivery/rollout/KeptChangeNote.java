@@ -1,0 +1,31 @@
+package dev.myriarch.delivery.rollout;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Names an earlier revision whose rollout succeeded on some agents and never completed. A rollback
+ * leaves them on it: they may be most of the fleet, and would all restart at once because another
+ * change failed.
+ */
+public final class KeptChangeNote {
+    private static final String KEY = "keptRevision";
+
+    private KeptChangeNote() {}
+
+    public static Value.Mapping annotate(Value.Mapping others, String revision) {
+        Map<String, Value> entries = new LinkedHashMap<>(others.entries());
+        entries.put(KEY, Value.of(revision));
+        return new Value.Mapping(entries);
+    }
+
+    /** The result of a rollback in which no target failed. */
+    public static String afterRollback(Rollout rollout) {
+        return rollout.annotations().entries().get(KEY) instanceof Value.Text(String revision)
+                ? "this change was rolled back, but agents that succeeded in an earlier, unfinished rollout keep revision %s; to remove that too, run myrctl fleet revert %s"
+                        .formatted(ShortRevision.of(revision), rollout.change().fleet())
+                : "all agents were rolled back";
+    }
+}
