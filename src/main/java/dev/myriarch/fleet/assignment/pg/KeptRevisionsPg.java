@@ -61,12 +61,15 @@ final class KeptRevisionsPg {
                 .filter(files -> !files.isEmpty());
     }
 
-    /** Also deletes what is no longer needed. The caller holds the lock of the applied revision. */
+    /** The caller holds the lock of the applied revision. */
     static void keepApplied(Jdbc transaction, String revision) {
         if (transaction.update(ADD_REVISION, parameters -> parameters.text(revision)) == 1) {
             transaction.update(ADD_FILES, Jdbc.Binder.NONE);
         }
-        if (transaction.update(DELETE_REVISIONS, parameters -> parameters.text(revision)) > 0) {
+    }
+
+    static void deleteUnused(Jdbc transaction, String applied) {
+        if (transaction.update(DELETE_REVISIONS, parameters -> parameters.text(applied)) > 0) {
             transaction.update(DELETE_FILES, Jdbc.Binder.NONE);
         }
     }

@@ -154,11 +154,17 @@ public final class RevisionStorePg implements RevisionStore {
                 return false;
             }
             FleetRevisionsPg.write(transaction, changed);
-            changed.stream()
-                    .flatMap(each -> each.pin().stream())
-                    .filter(pin -> !pin.equals(pins.get(pin.fleet())))
-                    .forEach(pin -> FleetRevisionsPg.write(transaction, pin, actor, now));
+            List<Pin> changedPins =
+                    changed.stream()
+                            .flatMap(each -> each.pin().stream())
+                            .filter(pin -> !pin.equals(pins.get(pin.fleet())))
+                            .toList();
+            changedPins.forEach(pin -> FleetRevisionsPg.write(transaction, pin, actor, now));
             KeptRevisionsPg.keepApplied(transaction, read.revision());
+            // A pin can change while the leader still plans the revision before the applied one.
+            if (changedPins.isEmpty()) {
+                KeptRevisionsPg.deleteUnused(transaction, read.revision());
+            }
             records.forEach(audit.apply(transaction)::record);
             return true;
         });
