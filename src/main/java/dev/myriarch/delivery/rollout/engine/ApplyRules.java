@@ -67,18 +67,20 @@ final class ApplyRules {
      */
     private static Instant toldAt(DecisionContext context, AgentView agent, Instant since) {
         return context.kind().isVersioned()
-                ? context.now()
+                ? bakeStart(context, agent.history().processChangedAt(), context.now())
                 : bakeStart(
                         context, agent.running().config().map(Reported.RemoteConfig::at), since);
     }
 
     /**
-     * The time of a report since the offer, or else now. The clock of the replica that stored it
-     * may be ahead: with an earlier start, the rest of that report would count as a later event.
+     * The time of a report that is not before {@code earliest}, or else now. The clock of the
+     * replica that stored it may be ahead: with an earlier start, the rest of that report would
+     * count as a later event.
      */
-    static Instant bakeStart(DecisionContext context, Optional<Instant> reported, Instant offered) {
+    static Instant bakeStart(
+            DecisionContext context, Optional<Instant> reported, Instant earliest) {
         Instant limit = context.now().plus(MAX_CLOCK_SKEW);
-        return reported.filter(at -> !at.isBefore(offered) && !at.isAfter(limit))
+        return reported.filter(at -> !at.isBefore(earliest) && !at.isAfter(limit))
                 .orElse(context.now());
     }
 

@@ -100,6 +100,15 @@ public class VersionRolloutTest {
         assertThat(lab.status()).isEqualTo(RolloutStatus.COMPLETED);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {-20, 20})
+    void theProcessOfTheNewVersionIsNoRestartDespiteClockSkew(int skewMillis) {
+        started().after(Duration.ofSeconds(1));
+        lab.agent(0, agent -> agent.version(NEW).restarted(lab.now.plusMillis(skewMillis))).tick();
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.VERIFYING);
+        assertThat(lab.target(0).observations().relapses()).isZero();
+    }
+
     @Test
     void whileACallRunsNothingElseIsAskedFor() {
         lab.tick();
