@@ -199,6 +199,11 @@ final class HealthCheck {
             return "opamp ok: %s was refused with 401 (no token given, as expected)"
                     .formatted(what);
         }
+        if (status == 429) {
+            // A restart of a replica that limits its rate would make the storm worse.
+            return "opamp ok, busy: %s was refused with 429 (%s)"
+                    .formatted(what, token.isPresent() ? "token not confirmed" : "no token given");
+        }
         if (status == 421) {
             String reason = "this listener serves no agents (421); set --url to opamp.publicUrl";
             // The image's own health check has no token, and asks the main listener.

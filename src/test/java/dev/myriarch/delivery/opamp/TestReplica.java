@@ -128,6 +128,12 @@ public final class TestReplica implements AutoCloseable {
                                 clock),
                         settings);
         http.createContext("/v1/opamp", server.handler());
+        http.createContext(
+                "/readyz",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, -1);
+                    exchange.close();
+                });
         http.start();
     }
 
