@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -17,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Batches the requests of many threads into one database call. Requests that arrive during a call
  * are queued, and the next call serves them together. One of the waiting threads makes the call, so
- * there is no background thread and a lone request does not wait. After a call that several
- * requests shared, the next one waits while more keep arriving (ADR 0013). Thread-safe; the queue
- * is limited.
+ * there is no background thread. After a call that several requests shared, the next one waits
+ * briefly for more, unless that delays a thread that makes request after request (ADR 0013).
+ * Thread-safe; the queue is limited.
  *
  * @param <Q> a request
  * @param <A> its result
@@ -27,6 +29,15 @@ import org.jspecify.annotations.Nullable;
 public final class RequestBatcher<Q, A> {
     /** A batch of this size starts without waiting for more requests. */
     static final int ENOUGH = 64;
+
+    /**
+     * A thread with more requests in a row works through a backlog, such as a gateway's, where the
+     * waits would add up. One agent's reports need fewer.
+     */
+    static final int SERIAL = 16;
+
+    /** Requests of a thread are in a row if they are at most this many intervals apart. */
+    private static final int ROW_INTERVALS = 20;
 
     private static final Pace PACE = new Pace(Duration.ofMillis(10), Duration.ofMillis(50));
 
@@ -43,6 +54,11 @@ public final class RequestBatcher<Q, A> {
     // In nano time. The first is used only by the thread that makes the next call.
     private long gathersUntil = System.nanoTime();
     private long lastArrival;
+    private long periodStart = System.nanoTime();
+
+    // Requests in a row, of the threads that asked in this period and in the one before.
+    private Map<Thread, Integer> inARow = new HashMap<>();
+    private Map<Thread, Integer> inARowBefore = Map.of();
 
     /**
      * How long a call waits for more requests.
@@ -83,6 +99,7 @@ public final class RequestBatcher<Q, A> {
         /** Only the first in the queue sets a timer: the time of the others is over later. */
         volatile boolean watchesClock;
 
+        boolean isSerial;
         @Nullable Outcome<A> outcome;
 
         Waiting(Q request) {
@@ -159,7 +176,8 @@ public final class RequestBatcher<Q, A> {
             own.watchesClock = queue.isEmpty();
             queue.addLast(own);
             lastArrival = System.nanoTime();
-            if (gatherer != null && hasEnough()) {
+            own.isSerial = countInARow(own.thread, lastArrival) > SERIAL;
+            if (gatherer != null && isReady()) {
                 LockSupport.unpark(gatherer);
             }
             boolean first = !busy;
@@ -168,6 +186,17 @@ public final class RequestBatcher<Q, A> {
         } finally {
             lock.unlock();
         }
+    }
+
+    private int countInARow(Thread thread, long now) {
+        if (now - periodStart > ROW_INTERVALS * pace.interval().toNanos()) {
+            periodStart = now;
+            inARowBefore = inARow;
+            inARow = new HashMap<>();
+        }
+        int before = inARow.getOrDefault(thread, inARowBefore.getOrDefault(thread, 0));
+        inARow.put(thread, Math.min(before, SERIAL) + 1);
+        return before + 1;
     }
 
     private void follow(Waiting<Q, A> own) {
@@ -234,7 +263,7 @@ public final class RequestBatcher<Q, A> {
             try {
                 long now = System.nanoTime();
                 left = Math.min(gathersUntil - now, lastArrival + pace.lull().toNanos() - now);
-                if (left <= 0 || hasEnough()) {
+                if (left <= 0 || isReady()) {
                     gatherer = null;
                     return;
                 }
@@ -246,8 +275,9 @@ public final class RequestBatcher<Q, A> {
         }
     }
 
-    private boolean hasEnough() {
-        return queue.size() >= Math.min(ENOUGH, limits.together());
+    private boolean isReady() {
+        return queue.size() >= Math.min(ENOUGH, limits.together())
+                || queue.stream().anyMatch(one -> one.isSerial);
     }
 
     /** Makes one call, in which the own request is the first, and hands on. */

@@ -8,6 +8,7 @@ import dev.myriarch.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -249,6 +250,27 @@ final class RequestBatcherTest {
         }
 
         assertThat(calls).hasSize(3);
+    }
+
+    @Test
+    void aSerialCallerEndsTheWaitOfOthersAndNeverWaitsItself() throws Exception {
+        RequestBatcher<String, String> batcher = gathering(LONG, LONG);
+        Callable<String> gateway =
+                () -> {
+                    for (int request = 0; request < RequestBatcher.SERIAL; request++) {
+                        batcher.ask("gateway");
+                    }
+                    shareACall(batcher);
+                    for (int request = 0; request < 100; request++) {
+                        Future<String> _ = threads.submit(() -> batcher.ask("agent"));
+                        Await.until("an agent waits", LONG, () -> batcher.waiting() == 1);
+                        batcher.ask("gateway");
+                    }
+                    return batcher.ask("last");
+                };
+
+        assertThat(threads.submit(gateway).get(1, TimeUnit.MINUTES)).isEqualTo("last!");
+        assertThat(calls).hasSize(101).containsOnly(List.of("agent", "gateway"), List.of("last"));
     }
 
     @ParameterizedTest
