@@ -189,9 +189,8 @@ final class Admission implements AdmissionCapacity {
         }
         String key = ClientKey.of(client);
         boolean isPoll = transport == OpampTransport.HTTP;
-        if (!isPoll && wasQueued) {
-            perClient.acquire(key);
-        } else if (!isPoll && !perClient.tryAcquire(key)) {
+        boolean exceedsRate = !isPoll && !perClient.tryAcquire(key);
+        if (exceedsRate && !wasQueued) {
             return refused(429, AFTER_RATE, "rate_limited");
         }
         Ticket ticket = new Ticket();
@@ -216,6 +215,9 @@ final class Admission implements AdmissionCapacity {
             if (isPoll && !perClient.tryAcquire(key)) {
                 return refused(429, AFTER_RATE, "rate_limited");
             }
+        } else if (exceedsRate) {
+            // Only now, so that bad credentials leave no debt to the agents of their address.
+            perClient.acquire(key);
         }
         return verdict;
     }

@@ -37,17 +37,17 @@ public final class TokenBucket {
         return true;
     }
 
-    /** Takes one even if there is none; the next ones come that much later. */
+    /** Takes one even if there is none; the next ones come later, by one burst at most. */
     public void take(Instant now) {
         fill(now);
-        level -= 1;
+        level = Math.max(-burst, level - 1);
     }
 
     /** The new rate also applies to the time since the last use. */
     public void resize(double newPerSecond, double newBurst) {
         perSecond = newPerSecond;
         burst = newBurst;
-        level = Math.min(level, burst);
+        level = Math.clamp(level, -burst, burst);
     }
 
     /** Returns a token that was taken and not used. */

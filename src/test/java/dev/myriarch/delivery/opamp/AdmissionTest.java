@@ -193,11 +193,11 @@ class AdmissionTest {
     @Test
     void aQueuedAgentIsNotRefusedAfterItsHandshakeAndTheNextOnesWaitForIt() {
         Admission admission = admission(100, 1, 1, 0);
-        for (int agent = 0; agent < 5; agent++) {
+        for (int agent = 0; agent < 4; agent++) {
             assertThat(askQueued(admission)).isInstanceOf(Verdict.Admitted.class);
         }
 
-        clock.advance(Duration.ofSeconds(3));
+        clock.advance(Duration.ofSeconds(2));
         assertThat(admission.total()).isZero();
         assertThat(admission.forClient("192.0.2.1")).isZero();
         clock.advance(Duration.ofSeconds(1));
@@ -207,6 +207,19 @@ class AdmissionTest {
         answer = new AgentAuthentication.Refused();
         assertThat(askQueued(admission)).isEqualTo(refused(401, 0, "unauthorized"));
         assertThat(admission.total()).isOne();
+    }
+
+    @Test
+    void queuedConnectionsWithBadCredentialsUseTheRateOfTheirAddressButLeaveNoDebt() {
+        Admission admission = admission(100, 100, 1, 0);
+        answer = new AgentAuthentication.Refused();
+        for (int attempt = 0; attempt < 5; attempt++) {
+            assertThat(askQueued(admission)).isEqualTo(refused(401, 0, "unauthorized"));
+        }
+
+        assertThat(admission.forClient("192.0.2.1")).isZero();
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(admission.forClient("192.0.2.1")).isOne();
     }
 
     private static Verdict askQueued(Admission admission) {

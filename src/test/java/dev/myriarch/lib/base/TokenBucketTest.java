@@ -21,6 +21,19 @@ class TokenBucketTest {
     }
 
     @Test
+    void theDebtIsAtMostOneBurstAlsoAfterTheRateHasFallen() {
+        TokenBucket bucket = new TokenBucket(200, 400, START);
+        for (int taken = 0; taken < 600; taken++) {
+            bucket.take(START);
+        }
+
+        bucket.resize(4, 8);
+        assertThat(bucket.untilNext(START)).isEqualTo(Duration.ofMillis(2250));
+        bucket.take(START);
+        assertThat(bucket.untilNext(START)).isEqualTo(Duration.ofMillis(2250));
+    }
+
+    @Test
     void whatComesBackIsBoundedByTheBurst() {
         TokenBucket bucket = new TokenBucket(2, 2, START);
         bucket.tryTake(START);
