@@ -89,10 +89,8 @@ public final class MessageConcurrencyLimiter {
         begin(bytes);
         Permit permit = new Permit();
         try {
-            if (memory.waiting(PeerMemory.Kind.AGENTS) > 0) {
-                permit.release();
-            }
-            Optional<PeerMemory.Turn> turn = memory.turn(PeerMemory.Kind.AGENTS, bytes);
+            Optional<PeerMemory.Turn> turn =
+                    memory.turn(PeerMemory.Kind.AGENTS, bytes, permit::release);
             try {
                 return turn.map(_ -> ScopedValue.where(HELD, permit).call(work::get));
             } finally {

@@ -155,6 +155,13 @@ public final class PeerMemory {
      * @return empty when the work before this takes too long
      */
     public Optional<Turn> turn(Kind kind, long bytes) {
+        return turn(kind, bytes, () -> {});
+    }
+
+    /**
+     * @param beforeWaiting runs only if the turn is not free at once
+     */
+    public Optional<Turn> turn(Kind kind, long bytes, Runnable beforeWaiting) {
         if (bytes <= kind.free) {
             return Optional.of(new Turn(new Semaphore(0), 0));
         }
@@ -163,6 +170,11 @@ public final class PeerMemory {
         long most = Math.max(1, share.turns / 4L * 3);
         int wanted = (int) Math.clamp(bytes / KIB * WORK_FACTOR, 1, most);
         try {
+            // With a timeout, because the method without one overtakes those who wait.
+            if (share.work.tryAcquire(wanted, 0, TimeUnit.SECONDS)) {
+                return Optional.of(new Turn(share.work, wanted));
+            }
+            beforeWaiting.run();
             if (share.work.tryAcquire(wanted, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 return Optional.of(new Turn(share.work, wanted));
             }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class MessageConcurrencyLimiterTest {
@@ -81,6 +82,31 @@ class MessageConcurrencyLimiterTest {
 
         assertThat(next.join(LONG)).isTrue();
         assertThat(done).containsExactly("large");
+    }
+
+    @Test
+    void onlyAMessageThatWaitsForMemoryReleasesItsPermit() throws InterruptedException {
+        int large = 1 << 20;
+        MessageConcurrencyLimiter two = new MessageConcurrencyLimiter(2, Duration.ofHours(1));
+        Thread blocked =
+                Thread.ofVirtual().unstarted(() -> two.run(memory, large, () -> done.add("large")));
+        Thread third =
+                Thread.ofVirtual().unstarted(() -> two.run(memory, 0, () -> done.add("third")));
+        Supplier<Boolean> withBothPermits =
+                () -> {
+                    third.start();
+                    Await.until("it asks", LONG, () -> two.waiting() == 1 || !done.isEmpty());
+                    return done.add("second");
+                };
+
+        try (PeerMemory.Turn _ = memory.turn(PeerMemory.Kind.AGENTS, large).orElseThrow()) {
+            blocked.start();
+            Await.until("it waits", LONG, () -> memory.waiting(PeerMemory.Kind.AGENTS) == 1);
+            assertThat(two.run(memory, 0, () -> two.run(memory, 0, withBothPermits))).isPresent();
+        }
+
+        assertThat(third.join(LONG) && blocked.join(LONG)).isTrue();
+        assertThat(done).containsSubsequence("second", "third");
     }
 
     @Test
