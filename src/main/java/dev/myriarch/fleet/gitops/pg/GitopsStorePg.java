@@ -13,15 +13,12 @@ import dev.myriarch.fleet.gitops.sync.SyncResult;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
-import dev.myriarch.lib.db.RequestBatcher;
 import dev.myriarch.lib.db.Row;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,14 +88,7 @@ public final class GitopsStorePg implements GitopsStore {
             """;
     private static final String FORGET_CONFIRMATION = "DELETE FROM kv WHERE key = ?";
 
-    /** Agents that register ask for it, each after its assignment was stored. */
-    private static final RequestBatcher.Limits LIMITS =
-            new RequestBatcher.Limits(20_000, 1000, Duration.ofSeconds(30));
-
     private final Database database;
-
-    private final RequestBatcher<Object, Optional<String>> revision =
-            new RequestBatcher<>(LIMITS, question -> question, this::answerAll);
 
     public GitopsStorePg(Database database) {
         this.database = database;
@@ -145,15 +135,6 @@ public final class GitopsStorePg implements GitopsStore {
 
     @Override
     public Optional<String> appliedRevision() {
-        return database.isExclusive() ? readRevision() : revision.ask(new Object());
-    }
-
-    private List<RequestBatcher.Outcome<Optional<String>>> answerAll(List<Object> questions) {
-        return Collections.nCopies(
-                questions.size(), new RequestBatcher.Outcome.Answered<>(readRevision()));
-    }
-
-    private Optional<String> readRevision() {
         return database.one(
                         APPLIED_REVISION,
                         Jdbc.Binder.NONE,
