@@ -31,14 +31,11 @@ final class ExportQueue {
         this.itemBytes = itemBytes;
     }
 
-    /** Items that do not fit are refused. */
+    /** Requests that do not fit are refused. */
     void offer(double count, double seconds, boolean isOneBatch) {
         double added = Math.min(count, isOneBatch ? 1 : Math.ceil(seconds * REQUESTS_PER_SECOND));
         double fitting = Math.min(added, Math.max(0, MAX_REQUESTS - requests));
-        double taken =
-                itemBytes > 0
-                        ? Math.min(count, Math.floor(MAX_BYTES / itemBytes - items))
-                        : added == 0 ? 0 : Math.rint(count * fitting / added);
+        double taken = itemBytes > 0 ? count : added == 0 ? 0 : Math.rint(count * fitting / added);
         requests += fitting;
         items += taken;
         refused += count - taken;
@@ -46,6 +43,8 @@ final class ExportQueue {
     }
 
     /**
+     * An exporter sends while items arrive, so only the bytes that the backend leaves need room.
+     *
      * @param limit the most items that the backend takes
      * @param lostShare of those
      */
@@ -58,6 +57,11 @@ final class ExportQueue {
             items -= count;
             sent += count - lost;
             failed += lost;
+        }
+        if (itemBytes > 0) {
+            double overflow = Math.max(0, items - Math.floor(MAX_BYTES / itemBytes));
+            items -= overflow;
+            refused += overflow;
         }
     }
 
