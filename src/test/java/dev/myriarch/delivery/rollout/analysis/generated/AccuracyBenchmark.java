@@ -50,6 +50,16 @@ final class AccuracyBenchmark {
         print(
                 "With regressions: %s faults stopped or reported",
                 share(stopped + all.reported().count(), all.faults().count()));
+        Scores later = all.faults().where(Result::isAfterCompletion);
+        print(
+                "Of the faults that began after completion: %s reported",
+                share(later.reported().count(), later.count()));
+        Scores completed =
+                all.faults()
+                        .where(each -> !each.isAfterCompletion())
+                        .where(each -> each.end() == End.COMPLETED || each.end() == End.REPORTED);
+        printCompleted("at once", completed.where(each -> !each.scenario().change().isLate()));
+        printCompleted("late", completed.where(each -> each.scenario().change().isLate()));
         Scores missed = all.faults().where(each -> each.end() == End.COMPLETED);
         print(
                 "Missed: %s completed with unproven parts",
@@ -58,6 +68,14 @@ final class AccuracyBenchmark {
         print(
                 "False alarms: %s harmless changes paused",
                 share(all.harmless().paused().count(), all.harmless().count()));
+    }
+
+    private static void printCompleted(String onset, Scores faults) {
+        int named = faults.where(Result::namesFaultyPart).count();
+        int passed = faults.where(each -> each.unproven().isEmpty()).count();
+        print(
+                "Completed with a fault that began %s: %d; faulty part unproven %d, only other parts %d, passed %d",
+                onset, faults.count(), named, faults.count() - named - passed, passed);
     }
 
     private static String size(Scenario scenario) {

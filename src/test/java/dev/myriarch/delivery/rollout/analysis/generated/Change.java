@@ -99,6 +99,14 @@ record Change(
         return Stream.concat(all.stream(), Stream.of(last)).toList();
     }
 
+    /** Whether the text is about the affected source, or its pipeline to the affected exporter. */
+    boolean isOnPath(String unproven) {
+        String signal = after.routeOf(source).signal().text();
+        return unproven.startsWith("%s from %s:".formatted(signal, source.id()))
+                || unproven.startsWith(
+                        "pipeline %s/p%d to %s:".formatted(signal, source.route(), exporter));
+    }
+
     boolean isLate() {
         return delay > 0;
     }

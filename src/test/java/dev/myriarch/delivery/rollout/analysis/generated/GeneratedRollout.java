@@ -64,6 +64,11 @@ final class GeneratedRollout {
             return finding.filter(each -> isAboutFault(scenario.change(), each, seconds))
                     .isPresent();
         }
+
+        /** Whether a part that the fault's items go through is named as unproven. */
+        boolean namesFaultyPart() {
+            return unproven.stream().anyMatch(scenario.change()::isOnPath);
+        }
     }
 
     /**
