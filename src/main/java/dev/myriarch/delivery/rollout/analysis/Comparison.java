@@ -29,6 +29,9 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
     /** A report below this share of the mean is one between two scrapes or jobs. */
     private static final double IDLE = 0.05;
 
+    /** Next to such reports, one below this share has only the start or the end of a job. */
+    private static final double LULL = 0.5;
+
     /** Two levels that differ by less than this factor are alike. */
     static final double ALIKE = 1.5;
 
@@ -67,8 +70,18 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
     Optional<Deviation> compare(Series before, Series after, double scale) {
         Series recent = recent(before);
         double expected = recent.mean() * scale;
-        long cycle = part(before, recent.mean() * IDLE);
-        Series latest = after.last(cycle);
+        // A series without idle times shows the start of a fall and the end of a burst in one
+        // report.
+        boolean isGapless = before.longestAtMost(recent.mean() * IDLE) == 0;
+        long cycle = isGapless ? PART * interval : part(before, recent.mean() * LULL);
+        boolean hasJustFallen =
+                isGapless
+                        && isBeyondLimit(
+                                after.last(interval).mean(),
+                                before.range(interval).low() * scale,
+                                true)
+                        && !isBeyondLimit(after.last(cycle).mean(), expected, true);
+        Series latest = after.last(hasJustFallen ? interval : cycle);
         if (expected <= 0 || latest.isEmpty()) {
             return Optional.empty();
         }
@@ -81,11 +94,11 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
         long part = isFall ? Math.max(cycle, part(before, ALIKE * latest.mean() / scale)) : cycle;
         long length = Math.max(part + interval, (isFall ? FALL : RISE) * interval);
         Series period = after.last(length);
+
         Series.Range parts = period.range(part);
         boolean hasBurstEnded =
-                !isFall
-                        && before.longestAtMost(recent.mean() * IDLE) == 0
-                        && isAlike(after.last(interval).mean(), expected);
+                !isFall && isGapless && isAlike(after.last(interval).mean(), expected);
+
         boolean hasLasted =
                 period.covers(length)
                         && !hasBurstEnded

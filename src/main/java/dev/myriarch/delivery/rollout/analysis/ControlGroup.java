@@ -3,7 +3,6 @@ package dev.myriarch.delivery.rollout.analysis;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -162,32 +162,65 @@ final class ControlGroup {
     }
 
     /**
-     * The same for agents that got the change at least two intervals earlier or later.
+     * The same for agents that got the change at least two intervals later, or else earlier. Those
+     * may have the fault already, so only the time of the agent's step counts.
      *
      * @param normal when the agent last had its expected level
      */
     Optional<Double> staggeredFactor(
             Observation seen, SeriesKey metric, Series.Period normal, Comparison.Deviation own) {
-        long changedAt = seen.history().getFirst().processStart().toEpochMilli() / grain;
+        long changedAt = changedAt(seen.history());
         return remembered(
                 List.of(
                         "staggered",
                         metric,
                         changedAt,
+                        key(own.before()),
                         key(normal),
                         key(own.after()),
                         own.isFall()),
-                () -> factor(changedApart(changedAt), metric, normal, own));
+                () -> {
+                    Map<Boolean, List<AgentSeries>> isLater =
+                            changedApart(changedAt).stream()
+                                    .collect(
+                                            Collectors.partitioningBy(
+                                                    peer ->
+                                                            changedAt(peer.stable().samples())
+                                                                    > changedAt,
+                                                    Collectors.mapping(
+                                                            Peer::all, Collectors.toList())));
+                    return factor(isLater.getOrDefault(true, List.of()), metric, own.before(), own)
+                            .or(() ->
+                                    factor(
+                                            isLater.getOrDefault(false, List.of()),
+                                            metric,
+                                            normal,
+                                            own));
+                });
     }
 
-    private List<AgentSeries> changedApart(long changedAt) {
+    /**
+     * Whether at least half of the comparable agents that were changed at another time have a
+     * problem too.
+     */
+    boolean isSharedApart(
+            Observation seen, List<?> question, Function<Peer, Optional<Boolean>> has) {
+        long changedAt = changedAt(seen.history());
+        return remembered(
+                        List.of("apart", changedAt, question),
+                        () -> share(changedApart(changedAt), has))
+                .filter(share -> share >= 0.5)
+                .isPresent();
+    }
+
+    private long changedAt(List<FlowSample> withChange) {
+        return withChange.getFirst().processStart().toEpochMilli() / grain;
+    }
+
+    private List<Peer> changedApart(long changedAt) {
         return changed().stream()
                 .filter(peer -> !peer.stable().isEmpty())
-                .filter(peer -> {
-                    Instant start = peer.stable().samples().getFirst().processStart();
-                    return Math.abs(start.toEpochMilli() / grain - changedAt) >= APART;
-                })
-                .map(Peer::all)
+                .filter(peer -> Math.abs(changedAt(peer.stable().samples()) - changedAt) >= APART)
                 .toList();
     }
 

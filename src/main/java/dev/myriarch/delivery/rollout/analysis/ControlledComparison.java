@@ -98,17 +98,26 @@ record ControlledComparison(RoundInput round, ControlGroup control) {
                 .isPresent();
     }
 
-    /** The latest part of the series that had its expected level. */
+    /**
+     * The part of the series before its step: the most time at the expected level lies before it,
+     * and the least after it. A later burst that reaches that level again is not the step.
+     */
     private Series lastNormal(Observation seen, SeriesKey metric, Deviation own) {
         Series baseline = seen.before().series(metric).over(own.before());
         List<Series.Point> points = seen.after().series(metric).points();
-        for (int end = points.size(); end > 0; end--) {
+        Series normal = baseline;
+        long lead = 0;
+        long most = 0;
+        for (int end = 1; end <= points.size(); end++) {
             Series part = new Series(points.subList(0, end)).last(round.millis(Comparison.FALL));
-            if (part.covers(round.millis(Comparison.FALL))
-                    && Comparison.isAlike(part.mean(), baseline.mean())) {
-                return part;
+            boolean isAlike = Comparison.isAlike(part.mean(), baseline.mean());
+            boolean deviates = !isAlike && (part.mean() < baseline.mean()) == own.isFall();
+            lead += (deviates ? -1 : 1) * points.get(end - 1).span();
+            if (isAlike && part.covers(round.millis(Comparison.FALL)) && lead >= most) {
+                normal = part;
+                most = lead;
             }
         }
-        return baseline;
+        return normal;
     }
 }

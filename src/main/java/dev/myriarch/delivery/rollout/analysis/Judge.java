@@ -56,15 +56,16 @@ record Judge(RoundInput round, ControlGroup control) {
             doubt.ifPresent(each -> doubts.put(part.name(), each));
             if (doubt.isEmpty() && seen.scope().isShown(part, seen.after())) {
                 shown.add(part.name());
-            } else if (seen.scope().canShow(part, seen.before())) {
+            } else if (seen.scope().canShow(part, seen.before()) || hasNewInput(seen, part)) {
                 missed.add(part.name());
             } else {
                 awaitsTraffic |=
                         seen.baseline().isPresent() && seen.scope().isAdded(part.receivers());
             }
         }
-        Instant deadline = deadline(seen);
-        boolean isLate = !round.now().isBefore(deadline.plus(round.intervals(SUSPICION)));
+        Instant deadline = deadline(seen, EVIDENCE - 1);
+        boolean isLate =
+                !round.now().isBefore(deadline(seen, EVIDENCE).plus(round.intervals(SUSPICION)));
         boolean isYoung = !isLate && silence.isEmpty() && !seen.covers(round.millis(EVIDENCE));
         boolean lacksEvidence =
                 awaitsTraffic
@@ -90,6 +91,12 @@ record Judge(RoundInput round, ControlGroup control) {
                 doubts,
                 isYoung,
                 summary(seen, result, symptoms, doubts.values()));
+    }
+
+    /** A rare source may have had no items in the baseline, and has some now. */
+    private static boolean hasNewInput(Observation seen, Part part) {
+        return seen.after().hasTraffic(part.receivers())
+                && !seen.before().hasTraffic(part.receivers());
     }
 
     private List<Symptom> ofReports(Observation seen) {
@@ -127,7 +134,7 @@ record Judge(RoundInput round, ControlGroup control) {
             }
         }
         for (Symptom each : symptoms) {
-            if (each.isUndecided()
+            if ((each.isUndecided() || mayBeMultiplied(seen, each))
                     && each.chart().filter(chart -> isInDoubt(seen, chart)).isPresent()
                     && (each.isAbout(keys) || each.isAbout(part.receivers()))) {
                 return Optional.of(group(seen, FlowFinding.NO_TRAFFIC, each.text()));
@@ -147,6 +154,24 @@ record Judge(RoundInput round, ControlGroup control) {
                                 FlowFinding.NO_REPORTS,
                                 "there are no reports from before the change to compare with"))
                 : Optional.empty();
+    }
+
+    /**
+     * A rise at what the change alters, which has the size of a burst and has not ended like one.
+     */
+    private boolean mayBeMultiplied(Observation seen, Symptom symptom) {
+        FindingCode code = symptom.subject().code();
+        return symptom.grade() == Grade.UNCLEAR
+                && symptom.chart()
+                        .filter(chart ->
+                                code == FindingCode.OUTPUT_ROSE
+                                        || (code == FindingCode.VOLUME_ROSE
+                                                && seen.scope().changes(chart.metric().keys())
+                                                && seen.after().series(chart.metric()).mean()
+                                                        > chart.before()
+                                                                * round.rules()
+                                                                        .maxIncreaseFactor()))
+                        .isPresent();
     }
 
     /** Between two jobs a series has no items; it is in doubt if no run has had enough either. */
@@ -176,8 +201,10 @@ record Judge(RoundInput round, ControlGroup control) {
 
     /**
      * Until when missing evidence is awaited. An outage of the server does not use that time up.
+     *
+     * @param reports that it has at least when the bake time counts as over
      */
-    private Instant deadline(Observation seen) {
+    private Instant deadline(Observation seen, int reports) {
         Instant verified = seen.target().verifiedAt();
         Duration delay =
                 seen.scope().endpoints().stream()
@@ -189,7 +216,7 @@ record Judge(RoundInput round, ControlGroup control) {
         return Collections.max(
                         List.of(
                                 verified.plus(round.settings().bakeTime()),
-                                verified.plus(delay).plus(round.intervals(EVIDENCE - 1)),
+                                verified.plus(delay).plus(round.intervals(reports - 1)),
                                 round.observedSince()))
                 .plus(round.intervals(PATIENCE))
                 .plus(Observation.STORE_DELAY);

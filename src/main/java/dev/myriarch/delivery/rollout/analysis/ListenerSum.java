@@ -15,10 +15,18 @@ import java.util.List;
  * @param deviating the part of that change on changed agents that deviate in the same direction
  * @param noise the largest change that the sum had without a cause
  * @param scatter the change that the other agents could add up to by chance
+ * @param isFleetWide most agents are changed and deviate, and the sum is unlike every level that it
+ *     had before
  */
-record ListenerSum(int agents, double change, double deviating, double noise, double scatter) {
+record ListenerSum(
+        int agents,
+        double change,
+        double deviating,
+        double noise,
+        double scatter,
+        boolean isFleetWide) {
     /** Standard deviations of the sum of the other agents' changes. */
-    private static final double DEVIATIONS = 2;
+    private static final double DEVIATIONS = 3;
 
     /** Periods before the change from which the noise is estimated. */
     private static final int PERIODS = 6;
@@ -48,6 +56,8 @@ record ListenerSum(int agents, double change, double deviating, double noise, do
         double[] earlier = new double[PERIODS];
         int agents = 0;
         double change = 0;
+        double level = 0;
+        double majority = 0;
         double deviating = 0;
         double variance = 0;
         for (ControlGroup.Sample sample : fleet) {
@@ -65,11 +75,14 @@ record ListenerSum(int agents, double change, double deviating, double noise, do
                 agents++;
                 double difference = sample.weight() * (after.mean() - before.mean());
                 change += difference;
+                level += sample.weight() * after.mean();
                 if (peer.isChanged()
                         && (difference < 0) == own.isFall()
                         && !Comparison.isAlike(before.mean(), after.mean())) {
                     deviating += difference;
+                    majority += sample.weight();
                 } else {
+                    majority -= before.mean() > 0 ? sample.weight() : 0;
                     variance += difference * difference;
                 }
                 for (int index = 0; index < PERIODS; index++) {
@@ -80,12 +93,17 @@ record ListenerSum(int agents, double change, double deviating, double noise, do
         }
         DoubleSummaryStatistics range = Arrays.stream(earlier).summaryStatistics();
         double counting = Math.sqrt(range.getAverage() * 1000 / (double) length);
+        boolean isBeyondRange =
+                own.isFall()
+                        ? (level + counting) * Comparison.ALIKE < range.getMin()
+                        : level > (range.getMax() + counting) * Comparison.ALIKE;
         return new ListenerSum(
                 agents,
                 change,
                 Math.abs(deviating),
                 MARGIN * (range.getMax() - range.getMin() + counting),
-                DEVIATIONS * Math.sqrt(variance));
+                DEVIATIONS * Math.sqrt(variance),
+                majority > 0 && isBeyondRange);
     }
 
     Movement movement(Observation seen, SeriesKey metric, Deviation own) {
@@ -97,6 +115,7 @@ record ListenerSum(int agents, double change, double deviating, double noise, do
         double missing = Math.max(size, deviating);
         // A sum that changes by more than the deviating agents do has another cause.
         if (agents < 2
+                || isFleetWide
                 || (along > missing / 2 && Math.min(along, missing) > Math.max(noise, scatter))) {
             return Movement.NONE;
         }

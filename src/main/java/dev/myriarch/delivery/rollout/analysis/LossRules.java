@@ -130,10 +130,12 @@ record LossRules(RoundInput round, ControlGroup control) {
                 : fault.graded(Grade.SUSPECTED, "");
     }
 
-    /** Whether a problem is longer than a short outage, and goes on. */
+    /** Whether a problem is longer than a short outage, and has not begun to end. */
     private boolean lasts(Observation seen, ComponentSignal key, DroppingRule.Problem problem) {
+        FlowSample latest = seen.after().samplesWithTraffic(key).getLast();
         return period(problem).covers(round.millis(SHORT_OUTAGE))
-                && !seen.after().samplesWithTraffic(key).getLast().to().isAfter(problem.until());
+                && !latest.to().isAfter(problem.until())
+                && DroppingRule.heldShare(latest.figures().of(key)) > problem.share() / 2;
     }
 
     /**

@@ -45,6 +45,13 @@ record ProcessRules(RoundInput round, ControlGroup control) {
         boolean isLoop = recent.size() >= MIN_RESTARTS;
         List<Instant> restarts =
                 isLoop ? recent : restarts(seen.history(), round.now().minus(SLOW_LOOP));
+        if (restarts.size() == 1 && followsChange(seen, restarts.getFirst())) {
+            return Optional.of(
+                    crash(
+                                    "the collector has restarted as long after the change as on other hosts",
+                                    restarts.getFirst())
+                            .graded(Grade.PAUSE, ""));
+        }
         if (restarts.size() < MIN_RESTARTS) {
             return recent.stream()
                     .filter(each -> mayRepeat(seen, each))
@@ -76,6 +83,26 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                                                 .map(samples ->
                                                         restarts(samples, from).size()
                                                                 >= MIN_RESTARTS))));
+    }
+
+    /** A reboot has nothing to do with the time of a host's change, and a slow crash has. */
+    private boolean followsChange(Observation seen, Instant restart) {
+        Duration lifetime = Duration.between(seen.history().getFirst().processStart(), restart);
+        return control.isSharedApart(
+                seen,
+                List.of("lifetime", lifetime.dividedBy(round.intervals(1))),
+                peer -> restartsAfter(peer.stable().samples(), lifetime));
+    }
+
+    /** Empty if the agent has not run the change for that long. */
+    private Optional<Boolean> restartsAfter(List<FlowSample> history, Duration lifetime) {
+        Instant expected = history.getFirst().processStart().plus(lifetime);
+        Instant latest = expected.plus(round.intervals(1));
+        return history.getLast().to().isBefore(expected)
+                ? Optional.empty()
+                : Optional.of(
+                        restarts(history, expected.minus(round.intervals(1))).stream()
+                                .anyMatch(latest::isAfter));
     }
 
     /** Whether a next process could not have reported yet if the first crash repeats. */

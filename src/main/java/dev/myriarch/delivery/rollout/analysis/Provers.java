@@ -47,6 +47,9 @@ record Provers(
     /** Keeps the stored analysis small when every host has components with names of its own. */
     static final int MAX_PROVEN = 2_000;
 
+    /** Intervals in which the first host of a change is enough for a finding. */
+    private static final int AHEAD = 20;
+
     private static final int PAGE = 200;
     private static final int MAX_UNPROVEN = 20;
 
@@ -59,9 +62,11 @@ record Provers(
 
     /**
      * A proof releases further hosts only while an agent still runs the change and reports, or once
-     * the rollout has completed with it.
+     * the rollout has completed with it. One good moment of one agent proves no part that most
+     * agents contradict.
      */
     void withdrawUnbacked(List<AnalyzedTarget> targets) {
+        proven.removeIf(tally::isContradicted);
         Set<String> completed =
                 targets.stream()
                         .filter(AnalyzedTarget::isEarlier)
@@ -73,6 +78,31 @@ record Provers(
                 .distinct()
                 .filter(change -> !tally.isReporting(change) && !completed.contains(change))
                 .forEach(change -> proven.removeIf(each -> each.startsWith(key(change, TRIED))));
+    }
+
+    /**
+     * Of each change, the host that had it for some intervals before any other, while that is
+     * recent. A longer wave leaves the others time to show the same.
+     */
+    static Set<AgentId> ahead(
+            RoundInput round, DistinctChanges changes, List<AnalyzedTarget> targets) {
+        return targets.stream()
+                .filter(each -> each.state().startedAt().isPresent())
+                .sorted(Comparator.comparing(AnalyzedTarget::startedAt))
+                .collect(Collectors.groupingBy(each -> changes.of(each.configs()).key()))
+                .values()
+                .stream()
+                .filter(hosts ->
+                        hosts.size() == 1
+                                || hosts.getFirst()
+                                        .startedAt()
+                                        .plus(round.intervals(Judge.EVIDENCE - 1))
+                                        .isBefore(hosts.get(1).startedAt()))
+                .map(List::getFirst)
+                .filter(first ->
+                        round.now().isBefore(first.startedAt().plus(round.intervals(AHEAD))))
+                .map(AnalyzedTarget::agent)
+                .collect(Collectors.toSet());
     }
 
     StartPermit release(List<AnalyzedTarget> targets) {

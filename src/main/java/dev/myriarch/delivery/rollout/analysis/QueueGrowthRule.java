@@ -39,7 +39,7 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
         SeriesKey metric = SeriesKey.of(SeriesKey.Field.QUEUE, keys);
         Series queue = seen.after().series(metric);
         Series run = risingRun(queue);
-        if (run.points().size() < GROWTH_STEPS) {
+        if (run.points().size() < 2) {
             return Optional.empty();
         }
         Series before = seen.before().series(metric);
@@ -71,7 +71,11 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
                         Optional.of(new Symptom.Chart(metric, before.last(1).mean(), size, 1)));
         if (!isBacklog(run, hasSameUnit ? inFlight : Double.POSITIVE_INFINITY)
                 || size < 2 * usual) {
-            return Optional.of(fault.graded(Grade.SUSPECTED, ""));
+            // Requests in flight come and go, so two of them after an empty queue mean nothing.
+            boolean keepsRising = run.points().size() >= GROWTH_STEPS + (first > 0 ? 0 : 1);
+            boolean hasJumped = hasSameUnit && grown(run) > inFlight && size >= 2 * usual;
+            return Optional.of(fault.graded(Grade.SUSPECTED, ""))
+                    .filter(_ -> keepsRising || hasJumped);
         }
         if (isBacklog(risingRun(before), seen.before().inFlight(keys))) {
             return Optional.of(fault.graded(Grade.BEFORE, "it did so before the change"));
@@ -104,6 +108,40 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
                 run.points().size() >= GROWTH_STEPS
                         && grown(run) >= Math.max(MIN_PEER_GROWTH, size(run) / 2)
                         && size(run) >= 2 * usual);
+    }
+
+    /**
+     * An exporter whose output has fallen while its queue filled has a slow backend, and no filter.
+     * The fall is the evidence, so the queue may still be small.
+     */
+    Symptom explaining(Observation seen, ChangeScope.Endpoint exporter, Symptom fall) {
+        SeriesKey metric = SeriesKey.of(SeriesKey.Field.QUEUE, exporter.keys());
+        Series queue =
+                seen.after()
+                        .series(metric)
+                        .over(new Series.Period(fall.since().toEpochMilli(), Long.MAX_VALUE));
+        List<Double> sizes = queue.points().stream().map(each -> Math.rint(each.value())).toList();
+        boolean fills =
+                fall.subject().code() == FindingCode.OUTPUT_FELL
+                        && fall.isCertain()
+                        && sizes.getFirst() > 0
+                        && sizes.equals(sizes.stream().sorted().toList())
+                        && sizes.getLast()
+                                > Math.max(sizes.getFirst(), highest(seen.before().series(metric)));
+        return fills
+                ? new Symptom(
+                        Subject.of(FindingCode.QUEUE_GROWING, exporter.name()),
+                        fall.grade(),
+                        "%s, and its queue grew %s"
+                                .formatted(
+                                        fall.text(),
+                                        Figures.change(
+                                                Measurement.Unit.QUEUE_SIZE,
+                                                sizes.getFirst(),
+                                                sizes.getLast())),
+                        fall.since(),
+                        fall.chart())
+                : fall;
     }
 
     private double highest(Series queue) {
@@ -154,7 +192,17 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
                 points.size() > 2 * GROWTH_STEPS
                         && points.getLast().value() > MIN_GROWTH_FACTOR * points.get(1).value();
         return points.size() > GROWTH_STEPS
-                && grown(run) >= (isLong ? AgentSeries.REQUESTS_IN_FLIGHT : inFlight);
+                && steadyGrowth(run) >= (isLong ? AgentSeries.REQUESTS_IN_FLIGHT : inFlight);
+    }
+
+    /** The largest step counts as the mean of the others: one jump is the start of an outage. */
+    private static double steadyGrowth(Series run) {
+        List<Series.Point> points = run.points();
+        double largest = 0;
+        for (int index = 1; index < points.size(); index++) {
+            largest = Math.max(largest, points.get(index).value() - points.get(index - 1).value());
+        }
+        return (grown(run) - largest) * (points.size() - 1) / (points.size() - 2);
     }
 
     private static double grown(Series run) {

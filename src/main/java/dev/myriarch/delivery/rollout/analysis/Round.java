@@ -43,6 +43,7 @@ final class Round {
     private final DistinctChanges changes;
     private final List<AnalyzedTarget> targets;
     private final List<AnalyzedTarget> changed;
+    private final Set<AgentId> ahead;
     private final int firstWave;
     private final Tally tally = new Tally();
     private final Recovery recovery;
@@ -78,6 +79,7 @@ final class Round {
                         .filter(each -> each.runsChange() && each.presence().isOnline())
                         .toList();
         firstWave = targets.stream().mapToInt(AnalyzedTarget::wave).min().orElse(0);
+        ahead = Provers.ahead(input, changes, targets);
         proven = new HashSet<>(input.previous().proven());
         targetResults = new TargetResults(input, firstWave, proven, undecided);
         lateProofs = new LateProofs(input, source, changes);
@@ -238,7 +240,10 @@ final class Round {
                         && target.status() == TargetStatus.SUCCEEDED;
         Tally sum = isSettled ? settled.add(target, changes.of(target.configs())) : tally;
         // After completion, one host with a problem of its own says little about the change.
-        Tally.Cohort cohort = new Tally.Cohort(input.isWatch() ? firstWave : target.wave(), change);
+        Tally.Cohort cohort =
+                input.isWatch()
+                        ? new Tally.Cohort(firstWave, change, false)
+                        : new Tally.Cohort(target.wave(), change, ahead.contains(target.agent()));
         sum.add(cohort, seen, judgement, input);
         recovery.add(seen, judgement);
         if (input.isWatch() && certain.isEmpty()) {

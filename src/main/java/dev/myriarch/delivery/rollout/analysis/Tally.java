@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.flow.FlowFinding;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import java.util.HashMap;
@@ -35,12 +36,20 @@ final class Tally {
     private final Map<Integer, FlowSummary.Sum> summaries = new HashMap<>();
     private final Map<String, Integer> misses = new HashMap<>();
     private final Map<String, String> reasons = new HashMap<>();
+
+    /** By {@link Provers#key}: the agents that deviate in a part, less those that show it. */
+    private final Map<String, Integer> objections = new HashMap<>();
+
     private int judged;
     private int young;
     private int suspected;
 
-    /** The agents of one wave with one distinct change. */
-    record Cohort(int wave, String change) {}
+    /**
+     * The agents of one wave with one distinct change.
+     *
+     * @param isAhead the one that went first. A late fault shows on it while the others are healthy
+     */
+    record Cohort(int wave, String change, boolean isAhead) {}
 
     private record Key(Cohort cohort, Subject subject) {}
 
@@ -70,6 +79,17 @@ final class Tally {
                     members.withTraffic.merge(endpoint.name(), 1, Integer::sum);
                 }
             }
+            judgement
+                    .shown()
+                    .forEach(part ->
+                            objections.merge(Provers.key(cohort.change(), part), -1, Integer::sum));
+            judgement
+                    .doubts()
+                    .forEach((part, doubt) ->
+                            objections.merge(
+                                    Provers.key(cohort.change(), part),
+                                    doubt.finding() == FlowFinding.NO_TRAFFIC ? 1 : 0,
+                                    Integer::sum));
         }
         if (!isPending) {
             judgement
@@ -108,6 +128,7 @@ final class Tally {
         reporting.addAll(other.reporting);
         other.summaries.forEach((wave, sum) -> addSummary(wave, sum.summary()));
         other.misses.forEach((part, agents) -> misses.merge(part, agents, Integer::sum));
+        other.objections.forEach((part, agents) -> objections.merge(part, agents, Integer::sum));
         other.reasons.forEach(reasons::putIfAbsent);
         judged += other.judged;
         young += other.young;
@@ -167,6 +188,11 @@ final class Tally {
     /** Agents that had traffic for a part, by {@link Provers#key}, and have not shown it. */
     int misses(String part) {
         return misses.getOrDefault(part, 0);
+    }
+
+    /** Whether more agents deviate in a part, by {@link Provers#key}, than show that it works. */
+    boolean isContradicted(String part) {
+        return objections.getOrDefault(part, 0) > 0;
     }
 
     /** Why an agent has not proven a part, by {@link Provers#key}, other than a lack of traffic. */

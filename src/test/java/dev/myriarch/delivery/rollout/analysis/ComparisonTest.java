@@ -98,6 +98,24 @@ final class ComparisonTest {
     }
 
     @Test
+    void aJobThatEndsJustAfterAReportRisesInEveryRun() {
+        assertThat(
+                        isCertain(
+                                rates(35, 55, 10, 0, 35, 55, 10, 0, 35, 55, 10, 0),
+                                rates(210, 330, 60, 0, 210, 330, 60, 0)))
+                .isTrue();
+    }
+
+    @Test
+    void oneReportFarBelowAllEarlierOnesIsSuspected() {
+        assertThat(
+                        DEFAULT.compare(rates(100, 100, 100, 100), rates(100, 100, 30), 1)
+                                .map(Comparison.Deviation::certainty))
+                .contains(Certainty.TOO_SHORT);
+        assertThat(DEFAULT.compare(rates(170, 30, 170, 30), rates(30, 170, 30), 1)).isEmpty();
+    }
+
+    @Test
     void limitsOfZeroAllowEverything() {
         Comparison unlimited = new Comparison(INTERVAL, 0, 0, 0);
         forEachSeed(random ->

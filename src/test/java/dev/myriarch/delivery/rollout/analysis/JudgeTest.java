@@ -462,6 +462,95 @@ final class JudgeTest {
         assertThat(certain(judgement)).containsExactly("PAUSE output_fell:exporter:otlp_http:logs");
     }
 
+    @Test
+    void oneJumpOfAQueueIsSuspectedAndTwoRequestsInFlightAreNot() {
+        double[] bytes = {0, 0, 0, 0, 0, 330_000, 410_000, 20_000_000};
+        IntFunction<FlowFigures> outage = report -> queuedBytes(100, bytes[Math.max(0, report)]);
+
+        assertThat(judge(7, outage).result()).isEqualTo(CheckResult.PASSED);
+        assertThat(judge(8, outage).result()).isEqualTo(CheckResult.PENDING);
+        assertThat(judge(6, report -> queuedBytes(100, report < 5 ? 0 : 2e7)).result())
+                .isEqualTo(CheckResult.PENDING);
+    }
+
+    @Test
+    void anOutputThatFallsWhileASmallQueueFillsIsReportedAsThatQueue() {
+        Judgement judgement =
+                judge(
+                        3,
+                        report ->
+                                report < 0
+                                        ? queuedBytes(100, 0)
+                                        : queuedBytes(40, 12_000 * (report + 1)));
+
+        assertThat(certain(judgement))
+                .containsExactly("PAUSE queue_growing:exporter:otlp_http:logs");
+        assertThat(judgement.symptoms().getFirst().text())
+                .contains("fell by 60 %")
+                .endsWith("its queue grew from 12000 to 36000");
+    }
+
+    @Test
+    void withoutAControlGroupAnOutageThatIsEndingPausesNothing() {
+        status = TargetStatus.SUCCEEDED;
+        int[] lost = {0, 0, 0, 0, 0, 0, 67, 100, 100, 33};
+
+        assertThat(
+                        certain(
+                                judge(
+                                        10,
+                                        report ->
+                                                flow(
+                                                        100,
+                                                        100 - lost[Math.max(0, report)],
+                                                        lost[Math.max(0, report)]))))
+                .isEmpty();
+    }
+
+    @Test
+    void missingTrafficIsAwaitedForFourReports() {
+        IntFunction<FlowFigures> job = report -> steady(report == -9 ? 100 : 0);
+
+        assertThat(judge(3, job).result()).isEqualTo(CheckResult.PENDING);
+        assertThat(judge(4, job).result()).isEqualTo(CheckResult.INCONCLUSIVE);
+    }
+
+    @Test
+    void aVersionMissesAPipelineWhoseFirstItemsAreNeverExported() {
+        next = PLAIN;
+
+        assertThat(judge(6, report -> flow(report == 2 ? 100 : 0, 0, 0)).missed())
+                .containsExactly("pipeline logs to otlp_http");
+    }
+
+    @Test
+    void aChangedReceiverThatStaysAtTheLevelOfItsBurstsProvesNothing() {
+        IntFunction<FlowFigures> high =
+                report -> steady(report < -10 ? 1_500 : report < 0 ? 100 : 700);
+        assertThat(judge(8, high).shown()).isNotEmpty();
+
+        next = PLAIN.replace("file_log: {}", "file_log: {include: ['*']}");
+
+        assertThat(certain(judge(8, high))).isEmpty();
+        assertThat(judge(8, high).shown()).isEmpty();
+    }
+
+    @Test
+    void aChangedListenerThatStillGetsItemsIsUnprovenIfTheFleetsSumCannotTell() {
+        previous = PLAIN.replace("file_log", "kafka");
+        next = previous.replace("kafka: {}", "kafka: {include_metadata: true}");
+        unchanged = List.of(peer(6, report -> listening(report < 0 ? 5_000 : 5_500)));
+        IntFunction<FlowFigures> fall = report -> listening(report < 0 ? 100 : 30);
+        AgentSeries all = new AgentSeries(oldProcess(6, fall));
+        AgentSeries withChange = new AgentSeries(all.samples().subList(BASELINE, BASELINE + 6));
+        changed = List.of(new ControlGroup.Peer(all, withChange, false, List.of()));
+
+        assertThat(certain(judge(6, fall))).isEmpty();
+        assertThat(judge(6, fall).shown()).isEmpty();
+        assertThat(certain(judge(6, report -> listening(report < 0 ? 100 : 0))))
+                .containsExactly("PAUSE vanished:receiver:kafka:logs");
+    }
+
     private static FlowFigures queuedBytes(double sent, double bytes) {
         return figures(
                 Map.of(

@@ -251,11 +251,95 @@ final class RoundTest {
                 .isEqualTo(nCopies(pauses, "PAUSE volume_fell:receiver:otlp:logs"));
     }
 
+    @Test
+    void aListenerThatFallsOnMostHostsCountsAlthoughBurstsHaveMovedItsSumMore() {
+        String listener =
+                PLAIN.replace("file_log: {}", "otlp: {protocols: {grpc: {}}}")
+                        .replace("file_log", "otlp");
+        Configs change = new Configs(listener, listener.replace("5s", "9s"));
+        IntFunction<FlowFigures> throttled =
+                report -> {
+                    int rate = report < -10 ? 900 : report < 0 ? 100 : 20;
+                    return flow(Map.of("otlp", rate), rate, 0);
+                };
+        IntStream.range(0, 3).forEach(_ -> fleet.add(0, VERIFYING, change, throttled));
+
+        assertThat(findings(fleet.round(3, 0)))
+                .containsExactly("PAUSE volume_fell:receiver:otlp:logs");
+    }
+
+    /** The traffic of both hosts falls in report 6, and only the first has a burst. */
+    @ParameterizedTest
+    @CsvSource({"0, 2", "2, 0"})
+    void aBurstAfterAFleetWideFallIsNotTheLastNormalLevel(int startsAt, int otherStartsAt) {
+        fleet.add(
+                                0,
+                                SUCCEEDED,
+                                CHANGE,
+                                report ->
+                                        fallingFrom(report >= 20 && report < 23 ? 99 : 6)
+                                                .apply(report))
+                        .startsAt =
+                startsAt;
+        fleet.add(1, SUCCEEDED, CHANGE, fallingFrom(6)).startsAt = otherStartsAt;
+
+        assertThat(findings(fleet.round(27, 1))).isEmpty();
+    }
+
+    @Test
+    void aHostThatWasChangedLaterMustHaveKeptItsLevelSinceTheBaseline() {
+        fleet.add(
+                0,
+                SUCCEEDED,
+                CHANGE,
+                report -> receiving(report < 6 ? 100 : report < 12 ? 70 : 35));
+        fleet.add(1, SUCCEEDED, CHANGE, report -> receiving(report < 6 ? 100 : 50)).startsAt = 4;
+
+        assertThat(findings(fleet.round(15, 1))).isEmpty();
+    }
+
+    @Test
+    void theFirstHostOfAWaveIsEnoughForAFindingAboutALateFault() {
+        fleet.add(
+                0,
+                SUCCEEDED,
+                CHANGE,
+                report -> flow(Map.of("file_log", 100), report < 5 ? 100 : 10, 0));
+        IntStream.range(0, 9).forEach(_ -> fleet.add(0, SUCCEEDED, CHANGE, STEADY).startsAt = 4);
+
+        assertThat(findings(fleet.round(8, 0)))
+                .containsExactly("PAUSE output_fell:exporter:otlp_http:logs");
+    }
+
+    /** The first host restarts after ten reports, and the second gets the change in report 4. */
+    @ParameterizedTest
+    @CsvSource({"14, 1", "10, 0", "99, 0"})
+    void singleRestartsPauseIfTheyFollowEachHostsChange(int secondRestarts, int pauses) {
+        fleet.add(0, SUCCEEDED, CHANGE, STEADY).rolledBackAt = 10;
+        WrittenFleet.Host second = fleet.add(1, SUCCEEDED, CHANGE, STEADY);
+        second.startsAt = 4;
+        second.rolledBackAt = secondRestarts;
+
+        assertThat(findings(fleet.round(16, 1))).isEqualTo(nCopies(pauses, "PAUSE crash_loop"));
+    }
+
+    @Test
+    void aProofEndsWhileMostHostsContradictIt() {
+        fleet.add(0, VERIFYING, CHANGE, report -> receiving(report >= 5 && report < 9 ? 10 : 100));
+
+        assertThat(fleet.round(4, 0).result()).isEqualTo(CheckResult.PASSED);
+        assertThat(fleet.round(9, 0).unproven())
+                .containsExactly(
+                        "pipeline logs to otlp_http: file_log: logs fell by 90 %, from 100 to 10 a second");
+        assertThat(fleet.round(13, 0).result()).isEqualTo(CheckResult.PASSED);
+    }
+
+    private static FlowFigures receiving(int rate) {
+        return flow(Map.of("file_log", rate), rate, 0);
+    }
+
     private static IntFunction<FlowFigures> fallingFrom(int first) {
-        return report -> {
-            int rate = report < first ? 100 : 10;
-            return flow(Map.of("file_log", rate), rate, 0);
-        };
+        return report -> receiving(report < first ? 100 : 10);
     }
 
     @Test
