@@ -109,11 +109,18 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
                 || isAlike(before.last(cycle).mean(), measured.mean())) {
             return Optional.empty();
         }
+        // A short baseline with idle times may have only a part of the time between two jobs.
+        boolean isComparable =
+                isGapless
+                        ? !continuesTrend(recent, measured.mean(), isFall)
+                        : !isFall || before.covers(Math.min(2 * cycle, WINDOW * interval));
         boolean isUnusual =
-                Stream.of(measured, after.last(WINDOW * interval))
-                        .anyMatch(each ->
-                                isBeyondLimit(each.mean(), expected, isFall)
-                                        && isOutsideRange(before, each, expected, scale, length));
+                isComparable
+                        && Stream.of(measured, after.last(WINDOW * interval))
+                                .anyMatch(each ->
+                                        isBeyondLimit(each.mean(), expected, isFall)
+                                                && isOutsideRange(
+                                                        before, each, expected, scale, length));
         Certainty certainty =
                 !isUnusual
                         ? Certainty.WITHIN_VARIATION
@@ -121,6 +128,15 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
         return Optional.of(
                 new Deviation(
                         measured.mean() / expected, certainty, recent.period(), measured.period()));
+    }
+
+    /** Whether the series was on its way before the change, and the rest is within the limit. */
+    private boolean continuesTrend(Series recent, double mean, boolean isFall) {
+        double last = recent.last(interval).mean();
+        Series.Range range = recent.range(interval);
+        return (isFall ? last <= range.low() : last >= range.high())
+                && !isAlike(last, recent.mean())
+                && !isBeyondLimit(mean, last, isFall);
     }
 
     static boolean isAlike(double one, double other) {

@@ -21,6 +21,9 @@ record FilterRule(RoundInput round) {
     /** Close to the limit, two findings for one cause are better than none. */
     private static final double MARGIN = 0.8;
 
+    /** The items that a filter has always discarded may vary by this factor. */
+    private static final double DRIFT = 3;
+
     /**
      * @param levels what {@link LevelRules} has found
      */
@@ -47,7 +50,11 @@ record FilterRule(RoundInput round) {
         }
         double expected = before.over(fall.get().before()).mean();
         Series now = after.over(fall.get().after());
-        double discarded = (expected - now.mean()) * now.base() * 1000 / (double) now.span();
+        double discarded = (expected - now.mean()) * input(now);
+        double earlierInput = input(before.over(fall.get().before()));
+        // While a large source pauses, the rest may be what the filter has always discarded.
+        boolean isOtherMix =
+                input(now) < earlierInput * Math.min(1 - maxDrop, DRIFT * (1 - expected));
         // One cause is one finding. This fall is still named, so that an open finding about it
         // stays.
         boolean isLeftToExporter =
@@ -67,7 +74,7 @@ record FilterRule(RoundInput round) {
         return Optional.of(
                 new Symptom(
                         Subject.of(FindingCode.OUTPUT_FELL, filter.name()),
-                        isLeftToExporter
+                        isLeftToExporter || isOtherMix
                                 ? Grade.UNCLEAR
                                 : isCertain ? Grade.PAUSE : Grade.SUSPECTED,
                         "%s passes on %s of the %s of its pipeline, where %s got through before"
@@ -83,6 +90,11 @@ record FilterRule(RoundInput round) {
                                         100 * expected,
                                         100 * now.mean(),
                                         fall.get().factor()))));
+    }
+
+    /** Items a second. */
+    private static double input(Series passed) {
+        return passed.base() * 1000 / (double) passed.span();
     }
 
     /** Whether the exporter had so few items that {@link LevelRules} reports their fall. */

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /**
  * Applies the {@link Comparison} to one agent: to the items of each receiver, the output per input
@@ -231,6 +232,9 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 .filter(each -> !isFromNewSource(seen, endpoint, metric, each.deviation()))
                 .map(each ->
                         itemsFollow(seen, endpoint, each.deviation(), plain)
+                                        && !(hasInput
+                                                && mayBeDelayed(
+                                                        seen, endpoint, each.deviation(), plain))
                                 ? each
                                 : each.unclear())
                 .map(each -> volume(seen, endpoint, each, hasInput))
@@ -261,6 +265,32 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 : chart.after()
                         > chart.before() * Math.min(1, traffic) * Math.sqrt(limits.maxFactor())
                                 + MIN_ITEMS_RISE;
+    }
+
+    /**
+     * A batch or a queue exports a job's items in a later report than the receiver counts them.
+     * Then the totals of the period do not deviate, with its own input or with the earlier one.
+     */
+    private boolean mayBeDelayed(
+            Observation seen, Endpoint endpoint, Deviation own, Comparison limits) {
+        SeriesKey metric =
+                new SeriesKey(SeriesKey.Field.ITEMS, endpoint.keys(), endpoint.related());
+        double expected = seen.before().series(metric).over(own.before()).mean();
+        double output =
+                seen.after().series(SeriesKey.items(endpoint.keys())).over(own.after()).mean();
+        Series input = seen.after().series(SeriesKey.items(endpoint.related()));
+        long delay = endpoint.delay().toMillis();
+        return LongStream.of(0, delay < round.millis(1) ? 0 : delay + round.millis(1))
+                .mapToObj(shift ->
+                        input.over(
+                                new Series.Period(
+                                        own.after().from() - shift, own.after().to() - shift)))
+                .filter(each -> !each.isEmpty())
+                .mapToDouble(each -> each.mean() * expected)
+                .anyMatch(due ->
+                        own.isFall()
+                                ? output >= due * Math.sqrt(limits.minFactor())
+                                : output <= due * Math.sqrt(limits.maxFactor()));
     }
 
     private Symptom volume(Observation seen, Endpoint endpoint, Graded graded, boolean isPerInput) {

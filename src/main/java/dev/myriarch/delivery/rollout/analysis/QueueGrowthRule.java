@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Finds an exporter that sends less than it gets, so that its queue keeps growing. Pure. */
 record QueueGrowthRule(RoundInput round, ControlGroup control) {
@@ -38,7 +39,7 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
         Set<ComponentSignal> keys = seen.scope().keys(key);
         SeriesKey metric = SeriesKey.of(SeriesKey.Field.QUEUE, keys);
         Series queue = seen.after().series(metric);
-        Series run = risingRun(queue);
+        Series run = risingRun(withoutIdleReports(seen.after(), metric));
         if (run.points().size() < 2) {
             return Optional.empty();
         }
@@ -77,7 +78,9 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
             return Optional.of(fault.graded(Grade.SUSPECTED, ""))
                     .filter(_ -> keepsRising || hasJumped);
         }
-        if (isBacklog(risingRun(before), seen.before().inFlight(keys))) {
+        if (isBacklog(
+                risingRun(withoutIdleReports(seen.before(), metric)),
+                seen.before().inFlight(keys))) {
             return Optional.of(fault.graded(Grade.BEFORE, "it did so before the change"));
         }
         Series.Period period = new Series.Period(run.period().from(), queue.period().to());
@@ -102,7 +105,7 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
         if (queue.isEmpty() || !peer.hasTraffic(metric.keys())) {
             return Optional.empty();
         }
-        Series run = risingRun(queue);
+        Series run = risingRun(withoutIdleReports(peer, metric).over(period));
         double usual = highest(all.over(new Series.Period(0, period.from())));
         return Optional.of(
                 run.points().size() >= GROWTH_STEPS
@@ -142,6 +145,24 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
                         fall.since(),
                         fall.chart())
                 : fall;
+    }
+
+    /** Between two jobs, a backlog that is not sent keeps its size; that ends no growth. */
+    private static Series withoutIdleReports(AgentSeries reports, SeriesKey metric) {
+        List<Series.Point> queue = reports.series(metric).points();
+        List<Series.Point> items = reports.series(SeriesKey.items(metric.keys())).points();
+        return new Series(
+                IntStream.range(0, queue.size())
+                        .filter(index ->
+                                index == 0
+                                        || items.get(index).amount() > 0
+                                        || queue.get(index).value() == 0
+                                        || Math.abs(
+                                                        queue.get(index).value()
+                                                                - queue.get(index - 1).value())
+                                                >= 0.5)
+                        .mapToObj(queue::get)
+                        .toList());
     }
 
     private double highest(Series queue) {

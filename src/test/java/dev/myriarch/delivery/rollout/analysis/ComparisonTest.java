@@ -116,6 +116,19 @@ final class ComparisonTest {
     }
 
     @Test
+    void aDeviationThatBeganInTheLastReportBeforeTheChangeMustBeBeyondTheLimitFromThere() {
+        Series falling = rates(100, 100, 100, 100, 100, 100, 100, 100, 100, 50);
+
+        assertThat(isCertain(falling, rates(30, 30, 30))).isFalse();
+        assertThat(isCertain(falling, rates(20, 20, 20))).isTrue();
+    }
+
+    @Test
+    void aShortBaselineWithOneJobDoesNotSayWhenTheNextIsDue() {
+        assertThat(isCertain(rates(0, 0, 30, 90, 10, 0), rates(0, 0, 0, 0, 0))).isFalse();
+    }
+
+    @Test
     void limitsOfZeroAllowEverything() {
         Comparison unlimited = new Comparison(INTERVAL, 0, 0, 0);
         forEachSeed(random ->

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -549,6 +550,66 @@ final class JudgeTest {
         assertThat(judge(6, fall).shown()).isEmpty();
         assertThat(certain(judge(6, report -> listening(report < 0 ? 100 : 0))))
                 .containsExactly("PAUSE vanished:receiver:kafka:logs");
+    }
+
+    @Test
+    void aJobWhoseItemsAreStillInABatchIsNoFallOfTheOutput() {
+        next =
+                PLAIN.replace("[file_log],", "[file_log], processors: [batch],")
+                        + "processors: {batch: {timeout: 45s}}";
+        IntFunction<FlowFigures> held =
+                report -> report == -8 ? steady(900) : report < 6 ? steady(2) : flow(900, 2, 0);
+
+        assertThat(certain(judge(8, held))).isEmpty();
+        assertThat(certain(judge(12, held))).contains("PAUSE output_fell:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void aFilterMayDiscardMostOfASmallSourceWhileALargeOnePauses() {
+        previous = FILTERED;
+        next = FILTERED.replace("filter: {}", "filter: {error_mode: ignore}");
+        BiFunction<Integer, Integer, FlowFigures> passing =
+                (input, output) ->
+                        figures(Map.of(FILTER, new ComponentFigures(input, 0, output, 0, 0, 0)), 0);
+
+        assertThat(
+                        certain(
+                                judge(
+                                        6,
+                                        report ->
+                                                report < 0
+                                                        ? passing.apply(1_010, 1_001)
+                                                        : passing.apply(10, 1))))
+                .isEmpty();
+        assertThat(
+                        certain(
+                                judge(
+                                        6,
+                                        report ->
+                                                report < 0
+                                                        ? passing.apply(1_010, 1_001)
+                                                        : passing.apply(100, 10))))
+                .containsExactly("PAUSE output_fell:processor:filter:logs");
+    }
+
+    @Test
+    void aBacklogThatGrowsWithEveryRunOfAJobFails() {
+        IntFunction<FlowFigures> job =
+                report ->
+                        figures(
+                                Map.of(
+                                        BACKEND,
+                                        new ComponentFigures(
+                                                0,
+                                                0,
+                                                report % 10 == 0 ? 80 : 0,
+                                                0,
+                                                report < 0 ? 0 : 20 + report / 10 * 20,
+                                                1_000)),
+                                0);
+
+        assertThat(certain(judge(31, job)))
+                .containsExactly("FAIL queue_growing:exporter:otlp_http:logs");
     }
 
     private static FlowFigures queuedBytes(double sent, double bytes) {
