@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { startApi } from '../../../test-support/api';
 import { renderPage } from '../../../test-support/render';
 import type { Stats } from '../../shared/api/types';
-import { itemsOf } from './attention';
+import { itemsOf, rolloutItems } from './attention';
 import OverviewPage from './OverviewPage';
 
 describe('the overview', () => {
@@ -125,6 +125,18 @@ describe('what needs attention', () => {
     expect(itemsOf({ ...WELL, regressions: [rollout] })).toMatchObject([
       { text: 'Rollout of web: regression', to: '/rollouts/r1' },
     ]);
+  });
+
+  it('gives the error of a rollout that failures have paused', () => {
+    const rollout = {
+      id: 'r1',
+      fleetName: 'web',
+      status: 'paused',
+      counts: { failed: 1 },
+      waiting: { code: 'operator', text: '1 of 1 agents failed' },
+      failures: { agents: 1, mostCommonError: '401 Unauthorized' },
+    } as Stats['activeRollouts'][number];
+    expect(rolloutItems([rollout])).toMatchObject([{ details: '401 Unauthorized' }]);
   });
 
   it('is nothing when all is well', () => {

@@ -54,13 +54,14 @@ function gitopsItem(gitops: GitopsStatus): Item[] {
 export function rolloutItems(rollouts: readonly RolloutSummary[]): Item[] {
   return rollouts.filter(needsPerson).map((rollout) => {
     const { tone, word } = listedStatus(rollout);
+    const headline = headlineOf(rollout);
     return {
       id: rollout.id,
       tone,
       text: `Rollout of ${rollout.fleetName}: ${word.toLowerCase()}`,
       to: `/rollouts/${rollout.id}`,
       link: rollout.status === 'waiting_approval' ? 'Review' : 'Open',
-      details: headlineOf(rollout).text,
+      details: (headline.tone === 'failed' && headline.error) || headline.text,
     };
   });
 }
