@@ -30,7 +30,7 @@ final class ManualExamplesTest {
 
     /** A part of an object starts with {@code spec}, or with a field that only a spec has. */
     private static final Pattern PART =
-            Pattern.compile("(?:#.*\n)*(spec|collector|fragments|lists|selector|waves):");
+            Pattern.compile("(?:#.*\n)*(spec|collector|fragments|lists|rollout|selector|waves):");
 
     private static final String PROMPT = "$ myrctl ";
     private static final String EXAMPLES = "docs/reference/gitops-examples.md";
