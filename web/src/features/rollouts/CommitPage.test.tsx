@@ -76,6 +76,15 @@ it('stays open and names the fleet whose approval was rejected', async () => {
   );
 });
 
+it('calls a wave rolled back when its agents were, after they had succeeded', async () => {
+  await startApi();
+  const rollout = await get('/rollouts/{id}', { path: { id: WAITING } });
+  Object.assign(rollout.waves[0]?.counts ?? {}, { succeeded: 0, rolledBack: 6 });
+  renderPage(<EarlierWaves rollout={rollout} />, '/');
+  screen.getByText('Rolled back');
+  expect(screen.queryByText('No agent succeeded')).toBeNull();
+});
+
 it('says that no host has run the change when the canary was skipped', async () => {
   await startApi();
   const rollout = await get('/rollouts/{id}', { path: { id: WAITING } });

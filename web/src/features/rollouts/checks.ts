@@ -39,8 +39,11 @@ export function waveWord(wave: RolloutWave, rollout: RolloutSummary['status']): 
   const word = waveStatus(wave.status, rollout);
   const has = (state: WaveCheck['state']) => wave.checks?.some((check) => check.state === state);
   if (has('failed') && wave.status !== 'completed') return { tone: 'failed', word: 'Check failed' };
-  if (wave.status === 'completed' && wave.counts.succeeded === 0)
-    return { tone: 'attention', word: 'No agent succeeded' };
+  if (wave.status === 'completed' && wave.counts.succeeded === 0) {
+    return wave.counts.rolledBack > 0
+      ? { tone: 'offline', word: 'Rolled back' }
+      : { tone: 'attention', word: 'No agent succeeded' };
+  }
   return word.tone === 'progressing' && has('checking') ? { ...word, word: 'Checking' } : word;
 }
 

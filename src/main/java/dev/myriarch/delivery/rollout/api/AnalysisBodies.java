@@ -104,8 +104,15 @@ final class AnalysisBodies {
         boolean goesOn =
                 rollout.state().status() == RolloutStatus.PAUSED
                         ? rollout.counts().inProgress() > 0 || named.wave().isPresent()
-                        : rollout.state().status().isLive();
+                        : rollout.state().status().isLive() && !wasStopped(rollout);
         return goesOn ? CheckResult.PENDING : CheckResult.INCONCLUSIVE;
+    }
+
+    private static boolean wasStopped(Rollout rollout) {
+        return switch (rollout.state().status()) {
+            case ROLLING_BACK, ROLLED_BACK, ABORTED, SUPERSEDED -> true;
+            case PENDING, RUNNING, WAITING_APPROVAL, PAUSED, FAILED, COMPLETED -> false;
+        };
     }
 
     /** The agents for which a wave has failed. No check sees one that cannot run the change. */
@@ -123,7 +130,9 @@ final class AnalysisBodies {
         }
         int failed = stoppingFailures(rollout);
         if (rollout.counts().of(TargetStatus.SUCCEEDED) == 0 || failed + unproven.size() == 0) {
-            return "the checks have no evidence that the change works";
+            return wasStopped(rollout)
+                    ? "the rollout was stopped before the checks had a final result"
+                    : "the checks have no evidence that the change works";
         }
         return "the checks found no fault, but "
                 + (failed > 0

@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
@@ -22,6 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class AnalysisBodiesTest {
     private static final Instant AT = Instant.EPOCH;
@@ -40,8 +43,27 @@ final class AnalysisBodiesTest {
         assertThat(verdict(WaveStatus.COMPLETED).result()).isEqualTo("passed");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"ROLLING_BACK", "ROLLED_BACK"})
+    void aRollbackEndsTheChecksWithoutDenyingTheirEvidence(RolloutStatus status) {
+        RolloutAnalysisDto verdict =
+                verdict(status, WaveStatus.COMPLETED, Map.of(TargetStatus.ROLLED_BACK, 1));
+
+        assertThat(verdict.result()).isEqualTo("inconclusive");
+        assertThat(verdict.text())
+                .isEqualTo("the rollout was stopped before the checks had a final result");
+    }
+
     /** One agent has passed the analysis, and two have failed without a finding. */
     private static RolloutAnalysisDto verdict(WaveStatus status) {
+        return verdict(
+                RolloutStatus.PENDING,
+                status,
+                Map.of(TargetStatus.SUCCEEDED, 1, TargetStatus.FAILED, 2));
+    }
+
+    private static RolloutAnalysisDto verdict(
+            RolloutStatus state, WaveStatus status, Map<TargetStatus, Integer> targets) {
         Rollout.Wave wave =
                 new Rollout.Wave(
                         "all",
@@ -51,8 +73,7 @@ final class AnalysisBodiesTest {
                         0,
                         Optional.of(AT),
                         Optional.of(AT),
-                        new TargetCounts(
-                                Map.of(TargetStatus.SUCCEEDED, 1, TargetStatus.FAILED, 2), 0),
+                        new TargetCounts(targets, 0),
                         List.of(),
                         Optional.empty());
         Analysis passed =
@@ -71,7 +92,14 @@ final class AnalysisBodiesTest {
                                 RolloutPurpose.CHANGE, RolloutOrigin.GITOPS, "gitops", "", AT),
                         Value.emptyMapping(),
                         Value.ofTexts(Map.of("selfTelemetryInterval", "PT30S")),
-                        Rollout.State.created(AT),
+                        new Rollout.State(
+                                state,
+                                "",
+                                0,
+                                Optional.empty(),
+                                Optional.of(AT),
+                                Optional.empty(),
+                                AT),
                         List.of(wave),
                         Optional.of(passed));
         PolicySnapshot policy = PolicySnapshot.builtIn(RolloutKind.CONFIG, "UTC");
