@@ -113,7 +113,7 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
         boolean isComparable =
                 isGapless
                         ? !continuesTrend(recent, measured.mean(), isFall)
-                        : !isFall || before.covers(Math.min(2 * cycle, WINDOW * interval));
+                        : !isFall || before.covers(Math.min(3 * cycle, WINDOW * interval));
         boolean isUnusual =
                 isComparable
                         && Stream.of(measured, after.last(WINDOW * interval))

@@ -174,12 +174,20 @@ record Judge(RoundInput round, ControlGroup control) {
                         .isPresent();
     }
 
-    /** Between two jobs a series has no items; it is in doubt if no run has had enough either. */
+    /**
+     * Between two jobs a series has no items; it is in doubt if no run has had enough either, or
+     * one has had far more than any before.
+     */
     private boolean isInDoubt(Observation seen, Symptom.Chart chart) {
         double most =
                 seen.after().series(chart.metric()).range(round.millis(Comparison.WINDOW)).high();
         double enough = chart.before() * (1 - round.rules().maxVolumeDropPercent() / 100.0);
-        return chart.after() > 0 || (most > 0 && most < enough);
+        double tooMuch =
+                seen.before().series(chart.metric()).range(round.millis(Comparison.WINDOW)).high()
+                        * round.rules().maxIncreaseFactor();
+        return chart.after() > 0
+                || (most > 0 && most < enough)
+                || (tooMuch > 0 && most > tooMuch && seen.scope().changes(chart.metric().keys()));
     }
 
     private static boolean isLoss(Symptom symptom) {

@@ -126,6 +126,7 @@ final class ComparisonTest {
     @Test
     void aShortBaselineWithOneJobDoesNotSayWhenTheNextIsDue() {
         assertThat(isCertain(rates(0, 0, 30, 90, 10, 0), rates(0, 0, 0, 0, 0))).isFalse();
+        assertThat(isCertain(rates(0, 340, 540, 0), rates(0, 0, 0))).isFalse();
     }
 
     @Test

@@ -642,6 +642,16 @@ final class JudgeTest {
     }
 
     @Test
+    void aChangedReceiverWhoseJobHasHadAHugeRunProvesNothing() {
+        next = PLAIN.replace("file_log: {}", "file_log: {include: ['*']}");
+        IntFunction<IntFunction<FlowFigures>> withRunOf =
+                items -> report -> steady(report == -3 ? 100 : report == 1 ? items : 0);
+
+        assertThat(judge(14, withRunOf.apply(1_000)).shown()).isEmpty();
+        assertThat(judge(14, withRunOf.apply(200)).shown()).isNotEmpty();
+    }
+
+    @Test
     void aBurstOfSixReportsIsNoRise() {
         assertThat(certain(judge(8, report -> steady(report < 1 || report > 6 ? 100 : 1_000))))
                 .isEmpty();
