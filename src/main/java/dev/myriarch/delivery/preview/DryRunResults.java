@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /** Collects the result of evaluating all agents, by fleet. Confined to one preview. */
@@ -52,7 +53,13 @@ final class DryRunResults implements AssignmentDryRun.Listener {
 
     private final Optional<Snapshot> active;
 
-    DryRunResults(Optional<Snapshot> active, Snapshot candidate) {
+    private final BiPredicate<Agent, AssignmentChange> isLeftToRevert;
+
+    DryRunResults(
+            Optional<Snapshot> active,
+            Snapshot candidate,
+            BiPredicate<Agent, AssignmentChange> isLeftToRevert) {
+        this.isLeftToRevert = isLeftToRevert;
         this.active = active;
         this.candidate = candidate;
         this.moves = new FleetLosses.Counter(candidate);
@@ -69,9 +76,6 @@ final class DryRunResults implements AssignmentDryRun.Listener {
     static final class Members {
         /** Agents that are to get something else than now, or than the active revision has. */
         private final Map<AgentId, AssignmentChange> touched = new LinkedHashMap<>();
-
-        /** Those of them that are in this fleet already. */
-        private final List<AgentId> staying = new ArrayList<>();
 
         /** Agents that restart for another version only, by the configuration that they keep. */
         private final Map<ConfigHash, List<AgentId>> updated = new HashMap<>();
@@ -122,11 +126,10 @@ final class DryRunResults implements AssignmentDryRun.Listener {
         members.agents++;
         boolean isOffered = change.assigned().equals(before.desired());
         boolean isKnown = change.assigned().equals(before.assigned());
-        if (change.error().isEmpty() && (!isOffered || !isKnown)) {
+        if (change.error().isEmpty()
+                && (!isOffered || !isKnown)
+                && !isLeftToRevert.test(agent, change)) {
             members.touched.put(agent.id(), change);
-            if (before.fleet().equals(change.fleet())) {
-                members.staying.add(agent.id());
-            }
         }
         if (!isOffered) {
             decision.renderings().forEach(rendering -> keep(rendering.hash(), rendering.body()));
@@ -140,12 +143,6 @@ final class DryRunResults implements AssignmentDryRun.Listener {
                                     .computeIfAbsent(hash, _ -> new ArrayList<>())
                                     .add(agent.id()));
         }
-    }
-
-    /** A requested revert changes the fleet's agents with or without the revision. */
-    void leaveToRevert(String fleet) {
-        Optional.ofNullable(fleets.get(fleet))
-                .ifPresent(members -> members.staying.forEach(members.touched::remove));
     }
 
     private void countVersion(

@@ -88,7 +88,13 @@ public final class Previewer {
             Snapshot candidate, Function<Fleet, Optional<BuildComponentCheck.Build>> builds) {
         BuildComponentCheck components = new BuildComponentCheck(candidate, builds);
         Set<Group> checked = new HashSet<>();
-        DryRunResults results = new DryRunResults(active.get(), candidate);
+        Optional<Snapshot> now = active.get();
+        DryRunResults results =
+                new DryRunResults(
+                        now,
+                        candidate,
+                        (agent, change) ->
+                                now.isPresent() && dryRun.isLeftToRevert(now.get(), agent, change));
         InventoryCoverageCheck inventory = InventoryScan.check(candidate);
         List<AssignmentDryRun.PinOutcome> pins =
                 dryRun.run(
@@ -110,9 +116,6 @@ public final class Previewer {
                                                     fleet,
                                                     AssignmentDryRun.context(candidate, agent)));
                         });
-        pins.stream()
-                .filter(AssignmentDryRun.PinOutcome::awaitsRevert)
-                .forEach(each -> results.leaveToRevert(each.pin().fleet()));
         List<FleetChange> fleets = new ArrayList<>();
         results.fleets()
                 .forEach((name, members) ->

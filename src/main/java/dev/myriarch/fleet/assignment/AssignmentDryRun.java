@@ -51,12 +51,18 @@ public final class AssignmentDryRun {
     }
 
     /** What a revision would mean for a pin. */
-    public record PinOutcome(Pin pin, FleetRenderer.Verdict verdict) {
-        /** Whether the pin stays, and the leader has yet to start its revert. */
-        public boolean awaitsRevert() {
-            return pin.state() == Pin.State.REQUESTED
-                    && verdict instanceof FleetRenderer.Verdict.Stays;
-        }
+    public record PinOutcome(Pin pin, FleetRenderer.Verdict verdict) {}
+
+    /** Whether a revert that the leader has yet to start makes this change in the agent's fleet. */
+    public boolean isLeftToRevert(Snapshot active, Agent agent, AssignmentChange change) {
+        AssignmentHistory history = revisions.before(active);
+        return change.fleet()
+                .filter(_ -> change.fleet().equals(agent.assignment().fleet()))
+                .flatMap(history::pin)
+                .filter(pin -> pin.state() == Pin.State.REQUESTED)
+                .flatMap(history::pinned)
+                .filter(pinned -> renderer.hash(pinned, agent).equals(change.assigned()))
+                .isPresent();
     }
 
     /** Returns the outcome for each fleet that is pinned or would be again, by name. */

@@ -112,27 +112,37 @@ public final class FleetRenderer {
     }
 
     /**
-     * Whether Git has taken the fleet's stopped change back: no agent is assigned it, and one is
-     * assigned the last good revision in its place. An attempt at a fix is not enough, because its
-     * {@code git revert} would release the change.
+     * Whether Git has taken the fleet's stopped changes back: every agent that they change is
+     * assigned the last good revision. An attempt at a fix is not enough, even for some agents,
+     * because its {@code git revert} would release the change.
      */
     public boolean isTakenBack(Snapshot active, FleetRevisions own) {
         AssignmentHistory history = revisions.before(active);
-        Optional<Predicate<Agent>> stopped =
-                own.withheld().flatMap(history::source).map(this::isAssigned);
-        Optional<Predicate<Agent>> good = own.good().flatMap(history::source).map(this::isAssigned);
-        return stopped.isPresent()
-                && good.isPresent()
-                && members(own.fleet()).noneMatch(stopped.get().and(good.get().negate()))
-                && members(own.fleet()).anyMatch(good.get().and(stopped.get().negate()));
+        List<FleetSource> stopped =
+                own.withheld().stream().flatMap(each -> history.source(each).stream()).toList();
+        Optional<FleetSource> good = own.good().flatMap(history::source);
+        if (stopped.size() < own.withheld().size() || good.isEmpty()) {
+            return false;
+        }
+        boolean isRestored = false;
+        for (Iterator<Agent> members = members(own.fleet()).iterator(); members.hasNext(); ) {
+            Agent agent = members.next();
+            Optional<ConfigHash> before = hash(good.get(), agent);
+            if (stopped.stream().anyMatch(each -> !before.equals(hash(each, agent)))) {
+                if (!before.equals(agent.assignment().assigned())) {
+                    return false;
+                }
+                // With an error, an agent keeps the assignment of an earlier revision.
+                isRestored |= agent.assignment().error().isEmpty();
+            }
+        }
+        return isRestored;
     }
 
-    private Predicate<Agent> isAssigned(FleetSource source) {
-        return agent ->
-                agent.assignment()
-                        .assigned()
-                        .filter(hash -> source.renders(hash, agent, components.of(agent)))
-                        .isPresent();
+    Optional<ConfigHash> hash(FleetSource source, Agent agent) {
+        return render(source, agent) instanceof RenderResult.Rendered rendered
+                ? Optional.of(rendered.hash())
+                : Optional.empty();
     }
 
     /** What a commit means for a pin. */

@@ -101,12 +101,18 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
     }
 
     /**
-     * The stopped change while Git may still have it. Once a later revision is good, a commit with
-     * the same change asks for a new rollout.
+     * The stopped changes while Git may still have them: the {@code git revert} of a stopped fix
+     * has the one before it. Once a later revision is good, a commit with the same change asks for
+     * a new rollout.
      */
-    public Optional<Entry> withheld() {
+    public List<Entry> withheld() {
         return stopped()
-                .filter(stop -> good().filter(each -> each.at().isAfter(stop.at())).isEmpty());
+                .filter(stop -> good().filter(each -> each.at().isAfter(stop.at())).isEmpty())
+                .stream()
+                .flatMap(stop -> Stream.concat(sinceGood().stream(), Stream.of(stop)))
+                .filter(each -> each.state() == State.STOPPED)
+                .distinct()
+                .toList();
     }
 
     /** Whether the active revision may contain a change that has failed. */
@@ -125,8 +131,22 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
         return !sinceGood().isEmpty() && entries.getLast().state() != State.STOPPED;
     }
 
-    public List<Entry> sinceGood() {
+    List<Entry> sinceGood() {
         return entries.subList(lastIndex(each -> each.state() == State.GOOD) + 1, entries.size());
+    }
+
+    /** As {@link #sinceGood}, but an entry of {@link #takenBack} hides nothing. */
+    public List<Entry> sinceFirstGood() {
+        int index = lastIndex(each -> each.state() == State.GOOD);
+        var earlier = new FleetRevisions(fleet, entries.subList(0, Math.max(0, index)), pin);
+        boolean isRepeated =
+                earlier.good()
+                        .filter(each -> entries.get(index).ran(each.revision()))
+                        .filter(_ -> entries.get(index).rollout().isEmpty())
+                        .isPresent();
+        return isRepeated
+                ? entries.subList(index - earlier.sinceFirstGood().size(), entries.size())
+                : sinceGood();
     }
 
     /** What was rolled out or reverted while this pin was suspended, the oldest first. */

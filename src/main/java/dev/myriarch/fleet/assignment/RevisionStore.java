@@ -33,19 +33,24 @@ public interface RevisionStore {
     boolean isRolledBack(UUID rollout);
 
     /**
-     * Stores these fleets, keeps the files of the applied revision, and deletes unused files. A pin
-     * ends by its state, not by its absence.
+     * Stores these fleets and keeps the files of the applied revision. It deletes unused files
+     * unless a pin changes. A pin ends by its state, not by its absence.
      *
      * @param records their actor has released the pins that no longer hold
      * @return false when the applied revision or one of the fleets is not as {@code read}
      */
     boolean write(State read, List<FleetRevisions> changed, List<AuditEvent> records, Instant now);
 
-    /** Writes only a pin; false when it is no longer {@code expected}. */
+    /**
+     * Writes only a pin; false when it is no longer {@code expected}, or would hold again because
+     * of a revision that is no longer applied.
+     */
     default boolean update(Pin expected, Pin next, List<AuditEvent> records, Instant now) {
         State read = read();
         FleetRevisions own = read.of(expected.fleet());
+        boolean isRestored = expected.isSuspended() && next.holds();
         return own.pin().equals(Optional.of(expected))
+                && (!isRestored || next.reverted().checked().equals(read.revision()))
                 && write(read, List.of(own.withPin(Optional.of(next))), records, now);
     }
 

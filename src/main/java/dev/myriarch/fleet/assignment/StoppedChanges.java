@@ -28,7 +28,9 @@ public final class StoppedChanges {
     private final Map<Question, Boolean> answers = new ConcurrentHashMap<>();
 
     private record Question(
-            FleetRevisions.Entry stopped, Optional<FleetRevisions.Entry> good, ConfigHash hash) {}
+            List<FleetRevisions.Entry> stopped,
+            Optional<FleetRevisions.Entry> good,
+            ConfigHash hash) {}
 
     public StoppedChanges(AgentStore agents, RevisionCache revisions) {
         this.agents = agents;
@@ -45,14 +47,14 @@ public final class StoppedChanges {
 
     Set<AgentId> among(AssignmentHistory history, String fleet, Map<AgentId, ConfigHash> assigned) {
         FleetRevisions own = history.of(fleet);
-        Optional<FleetRevisions.Entry> stopped = own.withheld();
+        List<FleetRevisions.Entry> stopped = own.withheld();
         if (stopped.isEmpty()) {
             return Set.of();
         }
         Set<AgentId> found = new HashSet<>();
         Map<AgentId, Question> open = new HashMap<>();
         assigned.forEach((agent, hash) -> {
-            Question question = new Question(stopped.get(), own.good(), hash);
+            Question question = new Question(stopped, own.good(), hash);
             Boolean known = answers.get(question);
             if (known == null) {
                 open.put(agent, question);
@@ -99,7 +101,8 @@ public final class StoppedChanges {
 
     private boolean isStopped(AssignmentHistory history, Question question, Agent agent) {
         boolean isStopped =
-                renders(history, question.stopped(), question, agent)
+                question.stopped().stream()
+                                .anyMatch(each -> renders(history, each, question, agent))
                         && question.good()
                                 .filter(good -> renders(history, good, question, agent))
                                 .isEmpty();

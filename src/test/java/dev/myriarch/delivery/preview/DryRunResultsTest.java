@@ -22,7 +22,8 @@ class DryRunResultsTest {
     @Test
     void agentsThatAllFailForReasonsOfTheirOwnAreCountedTogether() {
         DryRunResults results =
-                new DryRunResults(Optional.empty(), TestRepository.empty().snapshot());
+                new DryRunResults(
+                        Optional.empty(), TestRepository.empty().snapshot(), (_, _) -> false);
         for (int host = 0; host < 5_000; host++) {
             results.onDecision(agent(host), failed("no port for host " + host));
         }

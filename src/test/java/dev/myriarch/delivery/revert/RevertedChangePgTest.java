@@ -11,8 +11,10 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.RevisionChoice;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.testing.TestRepository;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -184,6 +186,114 @@ class RevertedChangePgTest {
         lab.apply();
 
         assertThat(lab.offers()).doesNotContain("bad");
+    }
+
+    /** A host without a site cannot be rendered, and keeps its assignment. */
+    @ParameterizedTest
+    @CsvSource({
+        "bad bad a, a fix a, false",
+        "bad bad a, a fix a, true",
+        "bad bad, fix fix, false",
+        "bad bad, fix fix, true"
+    })
+    void gitRevertOfAFailedFixThatRestoresOnlySomeAgentsDoesNotRollOutTheStoppedChange(
+            String stopped, String fix, boolean isRolledBack) {
+        lab.commit("r1", inventory("site", "required: true", "a", "a", "a"));
+        IntStream.range(0, 3).forEach(lab::enroll);
+        lab.commit("r2", inventory("site", "required: true", stopped.split(" ")));
+        lab.act(OperatorAction.ROLLBACK, "user:1");
+        lab.apply();
+        lab.commit("r3", inventory("site", "required: true", fix.split(" ")));
+        fleet.refused(lab.offers().indexOf("site-fix"), "invalid");
+        lab.run();
+        if (isRolledBack) {
+            lab.act(OperatorAction.ROLLBACK, "user:1");
+            lab.apply();
+        }
+
+        lab.commit("r4", inventory("site", "required: true", stopped.split(" ")));
+        lab.apply();
+
+        assertThat(lab.offers()).doesNotContain("site-bad");
+    }
+
+    @Test
+    void rollbackOfAGitRevertNamesTheAbortedChangeThatItsCanaryKeeps() {
+        lab.start(RevertLab.APPROVAL);
+        lab.commit("r2", "new");
+        lab.apply();
+        lab.act(OperatorAction.ABORT, "user:1");
+        lab.commit("r3", "good");
+        RolloutId id = fleet.rollout().id();
+
+        lab.act(OperatorAction.ROLLBACK, "user:1");
+        lab.apply();
+
+        assertThat(lab.offers()).containsExactlyInAnyOrder("new", "good", "good");
+        assertThat(fleet.rollouts().find(id).orElseThrow().state().reason())
+                .contains("keep revision r2");
+    }
+
+    @Test
+    void pinIsNotRestoredForARevisionThatIsNoLongerActive() {
+        lab.finishBad(RevertLab.APPROVAL);
+        lab.revert("", false);
+        lab.finish();
+        lab.commit("r3", "fixed");
+        fleet.activate("r4", lab.repository("bad", ""));
+        Snapshot judged = lab.active();
+        fleet.activate("r5", lab.repository("fixed", ""));
+
+        new RevisionReconciler(fleet.fleetContext(), _ -> {}).reconcilePins(judged);
+
+        assertThat(lab.pin()).isEmpty();
+    }
+
+    @Test
+    void unpinKeepsTheFilesOfARevisionThatTheLeaderStillPlans() {
+        lab.finishBad(RevertLab.APPROVAL);
+        lab.revert("", false);
+        fleet.activate("r3", lab.repository("third", ""));
+        assertThat(new RevisionReconciler(fleet.fleetContext(), _ -> {}).record(lab.active()))
+                .isTrue();
+        fleet.activate("r4", lab.repository("fourth", ""));
+
+        new FleetReverts(fleet.fleetContext()).unpin("f", "user:1", "fixed");
+
+        assertThat(fleet.fleetContext().revisions().store().keptRevisions()).contains("r3");
+        lab.run();
+        lab.commit("r5", "fifth");
+        assertThat(fleet.fleetContext().revisions().store().keptRevisions()).doesNotContain("r3");
+    }
+
+    @Test
+    void planShowsAnInventoryChangeWhileTheLeaderHasYetToStartARevert() {
+        lab.commit("r1", inventory("good", "default: none", "a"));
+        lab.enroll(0);
+        lab.commit("r2", inventory("bad", "default: none", "a"));
+        lab.finish();
+        lab.requestRevert("", false);
+        fleet.clock().advance(Duration.ofSeconds(1));
+        lab.enroll(1);
+
+        Snapshot next = inventory("bad", "default: none", "a", "b").snapshot("next");
+
+        assertThat(fleet.previewer().of(next, _ -> Optional.empty()).fleets())
+                .flatExtracting(Preview.FleetChange::changes)
+                .extracting(change -> change.agents())
+                .containsExactly(1);
+    }
+
+    @Test
+    void planCountsTheRestartsOfAVersionChangeWhileTheLeaderHasYetToStartARevert() {
+        lab.finishBad(RevertLab.APPROVAL);
+        lab.requestRevert("", false);
+
+        lab.select("{}\ncollector: {version: 0.164.0}\nupdate: {executor: manual}");
+
+        Preview.FleetChange change = lab.preview("bad").fleets().getFirst();
+        assertThat(change.changes()).isEmpty();
+        assertThat(change.restart().agents()).isEqualTo(3);
     }
 
     @Test

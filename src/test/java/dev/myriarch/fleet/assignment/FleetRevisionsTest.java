@@ -101,7 +101,7 @@ class FleetRevisionsTest {
     void importedGoodRevisionDoesNotReleaseAStoppedChangeUntilItIsCheckedAgain() {
         FleetRevisions upgraded = after("STOPPED").imported("r0", Instant.ofEpochSecond(9));
 
-        assertThat(upgraded.withheld()).isPresent();
+        assertThat(upgraded.withheld()).hasSize(1);
         assertThat(upgraded.settled("r0", Instant.ofEpochSecond(10)).withheld()).isEmpty();
     }
 

@@ -375,7 +375,8 @@ public final class RolloutRunner {
     }
 
     private Value.Mapping withKeptChange(Value.Mapping annotations, Snapshot current, Fleet fleet) {
-        return stores.revisions().before(current).of(fleet.name()).sinceGood().reversed().stream()
+        var entries = stores.revisions().before(current).of(fleet.name()).sinceFirstGood();
+        return entries.reversed().stream()
                 .filter(entry -> !entry.revision().equals(current.revisionOf(fleet.name())))
                 .flatMap(entry ->
                         entry
