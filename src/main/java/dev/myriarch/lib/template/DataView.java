@@ -84,7 +84,8 @@ final class DataView {
                 throw new TemplateException(
                         "there is no key "
                                 + Messages.quote(name)
-                                + ": use index or hasAttr for keys that may be missing",
+                                + ": for a key that may be missing, use attrOr or hasAttr (attributes)"
+                                + " or index (any map)",
                         field.offset());
             }
             value = next;

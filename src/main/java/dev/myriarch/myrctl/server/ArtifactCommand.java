@@ -3,10 +3,13 @@ package dev.myriarch.myrctl.server;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.platform.gen.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,6 +53,30 @@ public final class ArtifactCommand {
         if (platforms != null) {
             body.put("platforms", Value.ofTexts(platforms));
         }
-        return options.post(cli, Operation.PREFETCH_ARTIFACTS, Map.of(), body);
+        return options.run(
+                cli,
+                client ->
+                        client.post(
+                                Operation.PREFETCH_ARTIFACTS, Map.of(), new Value.Mapping(body)),
+                ArtifactCommand::states);
+    }
+
+    /** A line for each file. The server responds before its downloads end. */
+    static String states(Value response) {
+        return ResponseFields.list(response, "items").stream()
+                .map(ArtifactCommand::state)
+                .map(OutputText::plain)
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String state(Value artifact) {
+        String status = ResponseFields.text(artifact, "status");
+        String detail =
+                switch (status) {
+                    case "ready" -> "";
+                    case "failed" -> ": " + ResponseFields.text(artifact, "error");
+                    default -> "; the Artifacts page shows the result";
+                };
+        return ResponseFields.text(artifact, "filename") + ": " + status + detail;
     }
 }

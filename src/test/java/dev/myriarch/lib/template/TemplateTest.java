@@ -108,7 +108,7 @@ class TemplateTest {
 
     @Test
     void aMissingKeyAsAFieldIsAnError() {
-        assertThat(Data.failure("[[ .agent.attributes.no ]]")).contains("no key \"no\"");
+        assertThat(Data.failure("[[ .agent.attributes.no ]]")).contains("no key \"no\"", "attrOr");
         assertThat(Data.failure("[[ .params.no ]]")).contains("no key \"no\"");
         assertThat(Data.failure("[[ .nothing ]]")).contains("no key \"nothing\"");
         assertThat(Data.failure("[[ if .params.no ]]a[[ end ]]")).contains("no key \"no\"");

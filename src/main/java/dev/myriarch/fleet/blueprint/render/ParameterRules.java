@@ -36,7 +36,12 @@ final class ParameterRules {
                     case MAP -> value instanceof Value.Mapping;
                 };
         if (!fits) {
-            String hint = type == BlueprintParameter.Type.STRING ? "; put it in quotes" : "";
+            String hint =
+                    switch (type) {
+                        case STRING -> "; put it in quotes";
+                        case DURATION -> "; write it with a unit, such as 30s";
+                        case INT, NUMBER, BOOL, LIST, MAP -> "";
+                    };
             return Optional.of(
                     "must be of type %s, not %s%s".formatted(type.text(), value.typeName(), hint));
         }

@@ -26,7 +26,7 @@ final class InventoryChecksTest {
                     .object(
                             "Blueprint",
                             "windows",
-                            "parameters: [{name: size, type: string}]\nconfig:\n"
+                            "parameters: [{name: size, type: string}, {name: flush, type: duration}]\nconfig:\n"
                                     + TestRepository.MINIMAL_CONFIG.indent(2))
                     .object(
                             "Fleet",
@@ -69,6 +69,13 @@ final class InventoryChecksTest {
                 "no fleet that this entry can match");
         warns("{match: {os.type: windows}, parameters: {size: 25}}", "must be of type string");
         warns("{match: {os.type: darwin}, parameters: {percent: 250}}", "must be at most 90");
+    }
+
+    @Test
+    void asksForTheUnitOfADurationThatIsANumber() {
+        warns(
+                "{match: {os.type: windows}, parameters: {flush: 2}}",
+                "must be of type duration, not int; write it with a unit, such as 30s");
     }
 
     @Test
