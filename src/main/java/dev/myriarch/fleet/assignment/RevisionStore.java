@@ -58,7 +58,7 @@ public interface RevisionStore {
      * Those of the fleets for which the applied revision is good without a rollout: no rollout is
      * live, no agent waits for the revision, and not all have rejected it. After a stop, one of its
      * targets must be assigned something else, because a fleet whose agents were deleted has no
-     * waiting agent either.
+     * waiting agent either; and none may still be assigned the stopped change for a render error.
      */
     List<String> settled(List<FleetRevisions> fleets);
 

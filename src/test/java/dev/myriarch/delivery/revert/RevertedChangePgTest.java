@@ -218,6 +218,22 @@ class RevertedChangePgTest {
     }
 
     @Test
+    void gitRevertOfAFixThatDoesNotRenderForSomeAgentsDoesNotRollOutTheStoppedChange() {
+        lab.commit("r1", inventory("site", "required: true", "a", "a", "a"));
+        IntStream.range(0, 3).forEach(lab::enroll);
+        lab.commit("r2", inventory("site", "required: true", "bad", "bad", "bad"));
+        lab.act(OperatorAction.ROLLBACK, "user:1");
+        lab.apply();
+        lab.commit("r3", inventory("site", "required: true", "a"));
+        lab.run();
+
+        lab.commit("r4", inventory("site", "required: true", "bad", "bad", "bad"));
+        lab.apply();
+
+        assertThat(lab.offers()).doesNotContain("site-bad");
+    }
+
+    @Test
     void rollbackOfAGitRevertNamesTheAbortedChangeThatItsCanaryKeeps() {
         lab.start(RevertLab.APPROVAL);
         lab.commit("r2", "new");

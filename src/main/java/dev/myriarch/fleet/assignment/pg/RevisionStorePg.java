@@ -49,6 +49,9 @@ public final class RevisionStorePg implements RevisionStore {
               WHEN (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND %s LIMIT 1) THEN false
               WHEN (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND a.config_sync = 'in_sync' LIMIT 1) IS NULL
                 AND (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND a.config_sync = 'failed' LIMIT 1) THEN false
+              WHEN (SELECT true FROM rollout_targets t WHERE t.rollout_id = f.stopped::uuid
+                AND (SELECT a.fleet_name = f.fleet AND a.assigned_config_hash = t.to_ref AND a.assignment_error <> ''
+                  FROM agents a WHERE a.id = t.agent_id) LIMIT 1) THEN false
               ELSE f.stopped IS NULL OR (SELECT true FROM rollout_targets t WHERE t.rollout_id = f.stopped::uuid
                 AND (SELECT a.fleet_name = f.fleet AND a.assigned_config_hash <> t.to_ref
                   FROM agents a WHERE a.id = t.agent_id) LIMIT 1) END
