@@ -89,9 +89,13 @@ record ChangeScope(
      *
      * @param earlier such processors of that pipeline before the change
      * @param exporters that the pipeline reaches, with their old and new names
+     * @param parts the names of that pipeline's parts
      */
     record Filter(
-            ComponentSignal name, Set<ComponentSignal> earlier, Set<ComponentSignal> exporters) {}
+            ComponentSignal name,
+            Set<ComponentSignal> earlier,
+            Set<ComponentSignal> exporters,
+            Set<String> parts) {}
 
     /**
      * With the receivers and exporters that an agent reported before the change and that neither

@@ -103,7 +103,7 @@ final class ChangeScopes {
             List<Part> own = parts(pipeline);
             own.forEach(part -> parts.putIfAbsent(part.name(), part));
             if (!own.isEmpty()) {
-                filters.addAll(filters(pipeline));
+                filters.addAll(filters(pipeline, own));
                 for (ComponentRef member : pipeline.members()) {
                     affected.add(member);
                     affected.addAll(after.extensionsOf(member));
@@ -175,7 +175,7 @@ final class ChangeScopes {
     }
 
     /** None if a source has got another pipeline: the filters may then route its items. */
-    private List<ChangeScope.Filter> filters(Pipeline pipeline) {
+    private List<ChangeScope.Filter> filters(Pipeline pipeline, List<Part> parts) {
         Optional<Pipeline> old = before.pipeline(pipeline.name());
         if (old.isEmpty()
                 || !before.sharingInputs(old.get()).containsAll(after.sharingInputs(pipeline))) {
@@ -186,7 +186,8 @@ final class ChangeScopes {
                         new ChangeScope.Filter(
                                 name,
                                 Set.copyOf(old.get().filters()),
-                                allKeys(after.destinations(pipeline))))
+                                allKeys(after.destinations(pipeline)),
+                                parts.stream().map(Part::name).collect(Collectors.toSet())))
                 .toList();
     }
 
@@ -309,13 +310,17 @@ final class ChangeScopes {
                 .anyMatch(old -> !kept.containsAll(addresses(before.settings(old.component()))));
     }
 
+    /** A protocol without an endpoint listens on its default port, so its name counts too. */
     private static Set<Value> addresses(Value settings) {
-        return Topology.leaves(settings).entrySet().stream()
-                .filter(leaf ->
-                        leaf.getKey().endsWith("::endpoint")
-                                || leaf.getKey().endsWith("::listen_address"))
-                .map(Map.Entry::getValue)
-                .collect(Collectors.toSet());
+        Stream<Value> protocols =
+                settings.at("protocols").entriesOrEmpty().keySet().stream().map(Value::of);
+        Stream<Value> endpoints =
+                Topology.leaves(settings).entrySet().stream()
+                        .filter(leaf ->
+                                leaf.getKey().endsWith("::endpoint")
+                                        || leaf.getKey().endsWith("::listen_address"))
+                        .map(Map.Entry::getValue);
+        return Stream.concat(protocols, endpoints).collect(Collectors.toSet());
     }
 
     /** The paths of a pipeline that the change touches. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds a filter or sampler that has begun to discard most of a pipeline, where the exporters hide
@@ -22,7 +23,7 @@ record FilterRule(RoundInput round) {
     private static final double MARGIN = 0.8;
 
     /** The items that a filter has always discarded may vary by this factor. */
-    private static final double DRIFT = 3;
+    private static final double DRIFT = 1.2;
 
     /**
      * @param levels what {@link LevelRules} has found
@@ -54,7 +55,8 @@ record FilterRule(RoundInput round) {
         double earlierInput = input(before.over(fall.get().before()));
         // While a large source pauses, the rest may be what the filter has always discarded.
         boolean isOtherMix =
-                input(now) < earlierInput * Math.min(1 - maxDrop, DRIFT * (1 - expected));
+                input(now) < earlierInput * (1 - maxDrop)
+                        && input(now) * (1 - now.mean()) <= DRIFT * earlierInput * (1 - expected);
         // One cause is one finding. This fall is still named, so that an open finding about it
         // stays.
         boolean isLeftToExporter =
@@ -90,6 +92,28 @@ record FilterRule(RoundInput round) {
                                         100 * expected,
                                         100 * now.mean(),
                                         fall.get().factor()))));
+    }
+
+    /**
+     * The undecided fall at a filter of a part's pipeline. A finding about the exporter decides it,
+     * or an operator could not accept an intended filter.
+     */
+    static Optional<Symptom> doubt(
+            ChangeScope scope, ChangeScope.Part part, List<Symptom> symptoms) {
+        Set<ComponentSignal> filters =
+                scope.filters().stream()
+                        .filter(filter -> filter.parts().contains(part.name()))
+                        .filter(filter ->
+                                symptoms.stream()
+                                        .noneMatch(each ->
+                                                each.isCertain()
+                                                        && each.subject().code().isVolumeDrop()
+                                                        && each.isAbout(filter.exporters())))
+                        .map(ChangeScope.Filter::name)
+                        .collect(Collectors.toSet());
+        return symptoms.stream()
+                .filter(each -> each.isUndecided() && each.isAbout(filters))
+                .findFirst();
     }
 
     /** Items a second. */

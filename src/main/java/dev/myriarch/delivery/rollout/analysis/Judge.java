@@ -140,6 +140,10 @@ record Judge(RoundInput round, ControlGroup control) {
                 return Optional.of(group(seen, FlowFinding.NO_TRAFFIC, each.text()));
             }
         }
+        Optional<Symptom> atFilter = FilterRule.doubt(seen.scope(), part, symptoms);
+        if (atFilter.isPresent()) {
+            return Optional.of(group(seen, FlowFinding.NO_TRAFFIC, atFilter.get().text()));
+        }
         if (round.hasDiscarded()) {
             return Optional.of(
                     group(

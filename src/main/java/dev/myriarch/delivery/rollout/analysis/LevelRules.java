@@ -177,19 +177,16 @@ record LevelRules(RoundInput round, ControlGroup control) {
     }
 
     /**
-     * Where the fleet's sum cannot tell, only a listener that may be broken is asked about: a fall
-     * with items that still arrive is left to the sum over further changed hosts. A load balancer
-     * also moves senders away from a closed port, so the sum does not excuse that: it would hold
-     * until the last host has the change.
+     * Where the fleet's sum cannot tell, only a listener that may be broken is asked about. A load
+     * balancer also moves senders away from a closed port, so the sum does not excuse that: it
+     * would hold until the last host has the change.
      */
     private Symptom listener(Observation seen, Endpoint endpoint, Graded graded) {
         Symptom symptom = volume(seen, endpoint, graded, false);
         Deviation own = graded.deviation();
         boolean mayBeBroken =
-                endpoint.closesAddress()
-                        || (seen.scope().changes(endpoint.keys())
-                                && (own.factor() == 0
-                                        || (!own.isFall() && endpoint.fate() != Fate.KEPT)));
+                endpoint.fate() != Fate.KEPT
+                        || (seen.scope().kind() == ChangeScope.Kind.PROCESS && own.factor() == 0);
         return switch (control.movement(seen, SeriesKey.items(endpoint.keys()), own)) {
             case NONE -> symptom;
             case UNKNOWN ->

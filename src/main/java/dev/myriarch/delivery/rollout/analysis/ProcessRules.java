@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Finds out whether an agent's collector keeps restarting, or has stopped reporting. Pure. */
 record ProcessRules(RoundInput round, ControlGroup control) {
@@ -45,12 +47,20 @@ record ProcessRules(RoundInput round, ControlGroup control) {
         boolean isLoop = recent.size() >= MIN_RESTARTS;
         List<Instant> restarts =
                 isLoop ? recent : restarts(seen.history(), round.now().minus(SLOW_LOOP));
-        if (restarts.size() == 1 && followsChange(seen, restarts.getFirst())) {
-            return Optional.of(
-                    crash(
-                                    "the collector has restarted as long after the change as on other hosts",
-                                    restarts.getFirst())
-                            .graded(Grade.PAUSE, ""));
+        if (restarts.size() == 1) {
+            Instant restart = restarts.getFirst();
+            Duration lifetime = Duration.between(seen.history().getFirst().processStart(), restart);
+            if (followsChange(seen, lifetime)) {
+                return Optional.of(
+                        unlessExcused(
+                                seen,
+                                crash(
+                                                "the collector has restarted as long after the change as on other hosts",
+                                                restart)
+                                        .graded(Grade.PAUSE, ""),
+                                List.of("lived", lifetime.dividedBy(round.intervals(1))),
+                                samples -> hasLived(samples, lifetime)));
+            }
         }
         if (restarts.size() < MIN_RESTARTS) {
             return recent.stream()
@@ -67,27 +77,47 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                                         .formatted(restarts.size()),
                                 since)
                         .graded(isLoop ? Grade.FAIL : Grade.PAUSE, "");
-        if (seen.baseline().filter(FlowBaseline::wasRestarting).isPresent()) {
-            return Optional.of(fault.graded(Grade.BEFORE, "it did so before the change"));
-        }
         Instant from = since.minus(round.intervals(1));
         return Optional.of(
-                ControlGroup.graded(
+                unlessExcused(
+                        seen,
                         fault,
-                        control.shares(
-                                seen,
-                                List.of("restarts", from.getEpochSecond()),
-                                peer ->
-                                        Optional.of(peer.stable().samples())
-                                                .filter(samples -> !samples.isEmpty())
-                                                .map(samples ->
-                                                        restarts(samples, from).size()
-                                                                >= MIN_RESTARTS))));
+                        List.of("restarts", from.getEpochSecond()),
+                        samples -> restarts(samples, from).size() >= MIN_RESTARTS));
+    }
+
+    /**
+     * @param restartsToo whether another agent's reports show the same fault
+     */
+    private Symptom unlessExcused(
+            Observation seen,
+            Symptom fault,
+            List<?> question,
+            Predicate<List<FlowSample>> restartsToo) {
+        if (seen.baseline().filter(FlowBaseline::wasRestarting).isPresent()) {
+            return fault.graded(Grade.BEFORE, "it did so before the change");
+        }
+        return ControlGroup.graded(
+                fault,
+                control.shares(
+                        seen,
+                        question,
+                        peer ->
+                                Optional.of(peer.stable().samples())
+                                        .filter(samples -> !samples.isEmpty())
+                                        .map(restartsToo::test)));
+    }
+
+    /** Whether a process was replaced at this age. Just any restart may be an earlier rollout's. */
+    private boolean hasLived(List<FlowSample> history, Duration lifetime) {
+        List<Instant> starts = history.stream().map(FlowSample::processStart).distinct().toList();
+        return IntStream.range(1, starts.size())
+                .mapToObj(index -> Duration.between(starts.get(index - 1), starts.get(index)))
+                .anyMatch(each -> each.minus(lifetime).abs().compareTo(round.intervals(1)) <= 0);
     }
 
     /** A reboot has nothing to do with the time of a host's change, and a slow crash has. */
-    private boolean followsChange(Observation seen, Instant restart) {
-        Duration lifetime = Duration.between(seen.history().getFirst().processStart(), restart);
+    private boolean followsChange(Observation seen, Duration lifetime) {
         return control.isSharedApart(
                 seen,
                 List.of("lifetime", lifetime.dividedBy(round.intervals(1))),

@@ -115,7 +115,8 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
 
     /**
      * An exporter whose output has fallen while its queue filled has a slow backend, and no filter.
-     * The fall is the evidence, so the queue may still be small.
+     * Only the text says so: a queue may fill in one round and not in the next, and a finding must
+     * keep its ID.
      */
     Symptom explaining(Observation seen, ChangeScope.Endpoint exporter, Symptom fall) {
         SeriesKey metric = SeriesKey.of(SeriesKey.Field.QUEUE, exporter.keys());
@@ -133,7 +134,7 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
                                 > Math.max(sizes.getFirst(), highest(seen.before().series(metric)));
         return fills
                 ? new Symptom(
-                        Subject.of(FindingCode.QUEUE_GROWING, exporter.name()),
+                        fall.subject(),
                         fall.grade(),
                         "%s, and its queue grew %s"
                                 .formatted(

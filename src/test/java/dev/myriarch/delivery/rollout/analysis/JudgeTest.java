@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,8 @@ final class JudgeTest {
 
     /** The reports in which a new process starts. */
     private Set<Integer> restarts = Set.of();
+
+    private boolean wasRestarting;
 
     @Test
     void aFallIsFoundAtAnExporterThatHasAlwaysLostSomeItems() {
@@ -139,9 +142,7 @@ final class JudgeTest {
         previous = PLAIN.replace("file_log", "kafka");
         next = FILTERED.replace("file_log", "kafka");
         IntFunction<FlowFigures> fall = report -> listening(report < 0 ? 100 : 10);
-        AgentSeries all = new AgentSeries(oldProcess(6, fall));
-        AgentSeries withChange = new AgentSeries(all.samples().subList(BASELINE, BASELINE + 6));
-        changed = List.of(new ControlGroup.Peer(all, withChange, false, List.of()));
+        changed = List.of(changedPeer(6, fall));
 
         unchanged = List.of(peer(6, _ -> listening(5_000)));
         assertThat(certain(judge(6, fall)))
@@ -158,9 +159,7 @@ final class JudgeTest {
                 PLAIN.replace("file_log: {}", "kafka: {endpoint: ':4317'}")
                         .replace("file_log", "kafka");
         IntFunction<FlowFigures> stop = report -> listening(report < 0 ? 100 : 0);
-        AgentSeries all = new AgentSeries(oldProcess(6, stop));
-        AgentSeries withChange = new AgentSeries(all.samples().subList(BASELINE, BASELINE + 6));
-        changed = List.of(new ControlGroup.Peer(all, withChange, false, List.of()));
+        changed = List.of(changedPeer(6, stop));
         unchanged = List.of(peer(6, report -> listening(report < 0 ? 100 : 200)));
 
         next = previous.replace("4317", "4319");
@@ -475,7 +474,7 @@ final class JudgeTest {
     }
 
     @Test
-    void anOutputThatFallsWhileASmallQueueFillsIsReportedAsThatQueue() {
+    void anOutputThatFallsWhileASmallQueueFillsKeepsItsSubject() {
         Judgement judgement =
                 judge(
                         3,
@@ -484,8 +483,7 @@ final class JudgeTest {
                                         ? queuedBytes(100, 0)
                                         : queuedBytes(40, 12_000 * (report + 1)));
 
-        assertThat(certain(judgement))
-                .containsExactly("PAUSE queue_growing:exporter:otlp_http:logs");
+        assertThat(certain(judgement)).containsExactly("PAUSE output_fell:exporter:otlp_http:logs");
         assertThat(judgement.symptoms().getFirst().text())
                 .contains("fell by 60 %")
                 .endsWith("its queue grew from 12000 to 36000");
@@ -537,19 +535,91 @@ final class JudgeTest {
     }
 
     @Test
-    void aChangedListenerThatStillGetsItemsIsUnprovenIfTheFleetsSumCannotTell() {
+    void aFallAtAChangedListenerPausesIfTheFleetsSumCannotTell() {
         previous = PLAIN.replace("file_log", "kafka");
-        next = previous.replace("kafka: {}", "kafka: {include_metadata: true}");
-        unchanged = List.of(peer(6, report -> listening(report < 0 ? 5_000 : 5_500)));
-        IntFunction<FlowFigures> fall = report -> listening(report < 0 ? 100 : 30);
-        AgentSeries all = new AgentSeries(oldProcess(6, fall));
-        AgentSeries withChange = new AgentSeries(all.samples().subList(BASELINE, BASELINE + 6));
-        changed = List.of(new ControlGroup.Peer(all, withChange, false, List.of()));
+        unchanged = Collections.nCopies(49, peer(6, report -> listening(report < 0 ? 100 : 110)));
+        IntFunction<FlowFigures> fall = report -> listening(report < 0 ? 100 : 5);
+        changed = List.of(changedPeer(6, fall));
 
-        assertThat(certain(judge(6, fall))).isEmpty();
-        assertThat(judge(6, fall).shown()).isEmpty();
+        next = previous.replace("kafka: {}", "kafka: {tls: {client_ca_file: ca.pem}}");
+        assertThat(certain(judge(6, fall)))
+                .containsExactly("PAUSE volume_fell:receiver:kafka:logs");
         assertThat(certain(judge(6, report -> listening(report < 0 ? 100 : 0))))
                 .containsExactly("PAUSE vanished:receiver:kafka:logs");
+
+        next = FILTERED.replace("file_log", "kafka");
+        assertThat(certain(judge(6, fall))).isEmpty();
+        assertThat(judge(6, fall).shown()).isEmpty();
+    }
+
+    @Test
+    void sendersThatMoveDoNotExcuseAListenerThatDroppedAProtocolWithItsDefaultPort() {
+        previous =
+                PLAIN.replace("file_log: {}", "kafka: {protocols: {grpc: {}, http: {}}}")
+                        .replace("file_log", "kafka");
+        IntFunction<FlowFigures> fall = report -> listening(report < 0 ? 100 : 10);
+        changed = List.of(changedPeer(6, fall));
+        unchanged = List.of(peer(6, report -> listening(report < 0 ? 100 : 190)));
+
+        next = previous.replace("grpc: {}, ", "");
+        assertThat(certain(judge(6, fall)))
+                .containsExactly("PAUSE volume_fell:receiver:kafka:logs");
+
+        next = previous.replace("grpc: {}", "grpc: {include_metadata: true}");
+        assertThat(certain(judge(6, fall))).isEmpty();
+    }
+
+    @Test
+    void aFilterThatDiscardsMoreThanBeforePausesAlthoughItsInputHasFallen() {
+        assertThat(certain(filterThatPassesNothingOf(400)))
+                .containsExactly("PAUSE output_fell:processor:filter:logs");
+    }
+
+    @Test
+    void aFilterThatMayOnlyGetWhatItAlwaysDiscardedLeavesItsPipelineUnproven() {
+        Judgement judgement = filterThatPassesNothingOf(200);
+
+        assertThat(certain(judgement)).isEmpty();
+        assertThat(judgement.doubts()).containsOnlyKeys("pipeline logs to otlp_http");
+        assertThat(judgement.shown()).containsExactly("pipeline logs/large to otlp_http");
+    }
+
+    /** It passed 800 of 1,000 before. Its input falls on all hosts, and both pipelines change. */
+    private Judgement filterThatPassesNothingOf(int input) {
+        previous =
+                """
+                receivers: {file_log: {}, journald: {}}
+                processors: {filter: {}, transform: {}}
+                exporters: {otlp_http: {}}
+                service:
+                  pipelines:
+                    logs: {receivers: [file_log], processors: [filter], exporters: [otlp_http]}
+                    logs/large: {receivers: [journald], processors: [transform], exporters: [otlp_http]}
+                """;
+        next =
+                previous.replace("filter: {}", "filter: {error_mode: ignore}")
+                        .replace("transform: {}", "transform: {error_mode: ignore}");
+        BiFunction<Integer, Integer, FlowFigures> passing =
+                (accepted, passed) ->
+                        figures(
+                                Map.of(
+                                        FILES,
+                                        new ComponentFigures(accepted, 0, 0, 0, 0, 0),
+                                        logs(FlowComponentKind.RECEIVER, "journald"),
+                                        new ComponentFigures(20_000, 0, 0, 0, 0, 0),
+                                        FILTER,
+                                        new ComponentFigures(accepted, 0, passed, 0, 0, 0),
+                                        BACKEND,
+                                        sent(20_000 + passed, 0)),
+                                0);
+        FlowFigures before = passing.apply(1_000, 800);
+        unchanged =
+                List.of(
+                        peer(
+                                6,
+                                report ->
+                                        report < 0 ? before : passing.apply(input, input * 4 / 5)));
+        return judge(6, report -> report < 0 ? before : passing.apply(input, 0));
     }
 
     @Test
@@ -708,11 +778,70 @@ final class JudgeTest {
     }
 
     @Test
+    void aSingleRestartIsExcusedIfTheCollectorKeptRestartingBefore() {
+        restartAfter25MinutesLike(restartingIn(6, 56));
+        assertThat(certain(judge(60, _ -> steady(100)))).containsExactly("PAUSE crash_loop");
+
+        wasRestarting = true;
+        assertThat(certain(judge(60, _ -> steady(100)))).isEmpty();
+    }
+
+    @Test
+    void aSingleRestartIsExcusedIfUnchangedCollectorsRestartAsOften() {
+        restartAfter25MinutesLike(restartingIn(6, 56));
+
+        AgentSeries periodic = restartingIn(-70, -20, 30);
+        unchanged = List.of(new ControlGroup.Peer(periodic, periodic, false, List.of()));
+        assertThat(certain(judge(60, _ -> steady(100)))).isEmpty();
+
+        AgentSeries rebooted = restartingIn(-70, 30);
+        unchanged = List.of(new ControlGroup.Peer(rebooted, rebooted, false, List.of()));
+        assertThat(certain(judge(60, _ -> steady(100)))).containsExactly("PAUSE crash_loop");
+    }
+
+    @Test
+    void aSingleRestartIsExcusedIfChangedCollectorsRestartedAsOftenBeforeTheirChange() {
+        restartAfter25MinutesLike(restartingIn(-70, -20, 6, 56));
+
+        assertThat(certain(judge(60, _ -> steady(100)))).isEmpty();
+    }
+
+    /** The other host gets the change in report 6. */
+    private void restartAfter25MinutesLike(AgentSeries other) {
+        status = TargetStatus.SUCCEEDED;
+        restarts = Set.of(50);
+        AgentSeries withChange =
+                new AgentSeries(
+                        other.samples().stream()
+                                .filter(each -> !each.from().isBefore(start(6)))
+                                .toList());
+        changed = List.of(new ControlGroup.Peer(other, withChange, true, List.of()));
+    }
+
+    /** Up to report 60, with a new process in each of these reports. */
+    private static AgentSeries restartingIn(int... starts) {
+        List<FlowSample> samples = new ArrayList<>();
+        for (int index = 0; index < starts.length; index++) {
+            int end = index + 1 < starts.length ? starts[index + 1] : 60;
+            for (int report = starts[index]; report < end; report++) {
+                samples.add(
+                        new FlowSample(
+                                start(starts[index]),
+                                start(report),
+                                start(report + 1),
+                                steady(100)));
+            }
+        }
+        return new AgentSeries(samples);
+    }
+
+    @Test
     void aFilterIsOneFindingAndStaysNamedWhereTheExporterShowsIt() {
         Judgement judgement = judge(6, report -> report < 0 ? steady(100) : filtered(0));
 
         assertThat(certain(judgement)).containsExactly("PAUSE output_fell:exporter:otlp_http:logs");
         assertThat(judgement.symptoms()).anyMatch(each -> each.isAbout(Set.of(FILTER)));
+        assertThat(judgement.doubts()).isEmpty();
     }
 
     @Test
@@ -779,7 +908,8 @@ final class JudgeTest {
                         target,
                         changes.of(configs).scope(),
                         Optional.of(
-                                new FlowBaseline(oldProcess(0, figures), true, false, Set.of())),
+                                new FlowBaseline(
+                                        oldProcess(0, figures), true, wasRestarting, Set.of())),
                         Optional.of(new AgentFlow(after, Map.of(), Optional.empty())),
                         List.of());
         Instant now = start(reports).plusSeconds(2);
@@ -814,6 +944,13 @@ final class JudgeTest {
     private static ControlGroup.Peer peer(int reports, IntFunction<FlowFigures> figures) {
         AgentSeries series = new AgentSeries(oldProcess(reports, figures));
         return new ControlGroup.Peer(series, series, false, List.of());
+    }
+
+    private static ControlGroup.Peer changedPeer(int reports, IntFunction<FlowFigures> figures) {
+        AgentSeries all = new AgentSeries(oldProcess(reports, figures));
+        AgentSeries withChange =
+                new AgentSeries(all.samples().subList(BASELINE, BASELINE + reports));
+        return new ControlGroup.Peer(all, withChange, false, List.of());
     }
 
     private static List<FlowSample> oldProcess(int end, IntFunction<FlowFigures> figures) {
