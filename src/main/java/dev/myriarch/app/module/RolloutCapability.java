@@ -272,6 +272,8 @@ public final class RolloutCapability implements Capability {
                         this::tick,
                         settings.tick());
         readOnly.onRelease(scheduler::planSoon);
+        // A version rollout is not created before its component list is known.
+        launching.components().onLoaded(scheduler::planSoon);
     }
 
     /** The runner is made after those who ask. */

@@ -31,6 +31,7 @@ public final class ComponentLists implements AutoCloseable {
     private final InstantSource clock;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+    private volatile Runnable loaded = () -> {};
 
     /** What is known about the components of one version. */
     public sealed interface Result {
@@ -49,6 +50,11 @@ public final class ComponentLists implements AutoCloseable {
         this.fetchers = fetchers;
         this.values = values;
         this.clock = clock;
+    }
+
+    /** Runs this after each attempt to load a list, when {@link #find} has its result. */
+    public void onLoaded(Runnable listener) {
+        loaded = listener;
     }
 
     /** Whether the server's settings declare the distribution; false for the built-in ones. */
@@ -72,7 +78,10 @@ public final class ComponentLists implements AutoCloseable {
                             if (before != null && clock.instant().isBefore(before.retryAt())) {
                                 return before;
                             }
-                            threads.execute(() -> entries.put(path, load(site.get(), path)));
+                            threads.execute(() -> {
+                                entries.put(path, load(site.get(), path));
+                                loaded.run();
+                            });
                             return new Entry(
                                     before == null ? new Result.Pending() : before.result(),
                                     Instant.MAX);

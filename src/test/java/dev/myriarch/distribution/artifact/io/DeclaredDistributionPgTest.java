@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -210,6 +211,21 @@ class DeclaredDistributionPgTest {
             assertThat(outcome(cache, "lab")).isEqualTo("unverified");
             assertThat(outcome(cache, "otelcol-k8s")).contains("has no file", ".sigstore.json");
             assertThat(outcome(cache, "typo")).startsWith("the server has no distribution typo");
+        }
+    }
+
+    @Test
+    void listenerFindsTheComponentListThatWasLoaded() throws Exception {
+        serve("v1.2.0/keyed_1.2.0_components.yaml", "receivers: [{name: otlp}]");
+        KeyValueStorePg values = new KeyValueStorePg(database.database(), clock);
+        try (CacheDirectory directory = CacheDirectory.open(Optional.of(folder.resolve("cache")));
+                ComponentLists lists = new ComponentLists(fetchers(directory), values, clock)) {
+            var found = new CompletableFuture<ComponentLists.Result>();
+            lists.onLoaded(() -> found.complete(lists.find("keyed", VERSION)));
+
+            assertThat(lists.find("keyed", VERSION))
+                    .isInstanceOf(ComponentLists.Result.Pending.class);
+            assertThat(found).succeedsWithin(LIMIT).isInstanceOf(ComponentLists.Result.Known.class);
         }
     }
 
