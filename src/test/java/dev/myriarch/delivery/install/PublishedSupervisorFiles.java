@@ -27,8 +27,9 @@ final class PublishedSupervisorFiles {
     static String ofManual() throws IOException {
         String page = Files.readString(Path.of("docs/operate/connect-a-collector.md"));
         String fence = "```yaml\n";
-        assertThat(page).containsOnlyOnce(fence);
-        int start = page.indexOf(fence) + fence.length();
+        String beginning = fence + "# For supervisor ";
+        assertThat(page).containsOnlyOnce(beginning);
+        int start = page.indexOf(beginning) + fence.length();
         return page.substring(start, page.indexOf("```", start));
     }
 
