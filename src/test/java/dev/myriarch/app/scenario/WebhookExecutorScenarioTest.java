@@ -66,6 +66,10 @@ class WebhookExecutorScenarioTest {
             startSupervisor(host);
         }
         awaitVersions("0.164.0", "0.164.0", "0.164.0");
+        // A host that is unhealthy before its update would be skipped, not failed.
+        for (String host : HOSTS) {
+            Await.until(host + " is healthy", LONG, () -> field(host, "state").equals("ok"));
+        }
 
         declare("0.164.1");
         awaitVersions("0.164.1", "0.164.1", "0.164.0");
@@ -206,8 +210,11 @@ class WebhookExecutorScenarioTest {
                 () -> {
                     HOSTS.forEach(this::restartIfAsked);
                     Value rollouts = server.orElseThrow().api().get("/rollouts?kind=version");
-                    return Optional.of(ApiClient.text(rollouts, "items.0.status"))
-                            .filter(status::equals);
+                    String actual = ApiClient.text(rollouts, "items.0.status");
+                    assertThat(actual)
+                            .as(() -> ApiClient.text(rollouts, "items.0.statusReason"))
+                            .isNotIn("completed", "failed", "paused", "waiting_approval");
+                    return Optional.of(actual).filter(status::equals);
                 });
     }
 
@@ -221,7 +228,11 @@ class WebhookExecutorScenarioTest {
     }
 
     private String version(String host) {
+        return field(host, "version");
+    }
+
+    private String field(String host, String name) {
         Value agents = server.orElseThrow().api().get("/agents?q=" + host);
-        return ApiClient.text(agents, "items.0.version");
+        return ApiClient.text(agents, "items.0." + name);
     }
 }
