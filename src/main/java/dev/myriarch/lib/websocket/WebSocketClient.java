@@ -46,7 +46,7 @@ public final class WebSocketClient implements AutoCloseable {
         record Refused(int status, Optional<Duration> retryAfter) implements Result {}
 
         /**
-         * Nobody answered in time, TLS failed, or the answer breaks the rules.
+         * No response came in time, TLS failed, or the response is invalid.
          *
          * @param wasAnswered true in the last case
          */
