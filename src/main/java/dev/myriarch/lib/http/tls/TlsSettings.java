@@ -22,10 +22,7 @@ public record TlsSettings(
         TlsVersion minVersion,
         Duration handshakeLimit,
         Duration queueLimit) {
-    /**
-     * Long enough for a whole fleet that reconnects to a server that just started: with two cores,
-     * 10,000 agents take about 20 seconds.
-     */
+    /** Without the wait in the queue, which has {@link #QUEUE_LIMIT}. */
     public static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(30);
 
     /** A supervisor gives up after 45 seconds, which include its handshake and its upgrade. */
