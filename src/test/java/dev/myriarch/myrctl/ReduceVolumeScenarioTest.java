@@ -137,6 +137,7 @@ final class ReduceVolumeScenarioTest {
 
     private void followGuide(DevServer server) throws IOException {
         awaitSteadyFleet(server);
+        assertThat(run("top volume")).containsPattern("(?s)file_log/app .*file_log/access ");
         assertThat(run("top fleet web")).containsPattern("file_log/app .* GB");
         assertThat(run("tap web-1 --for 40s --max-records 5000 --summary --save web-logs --yes"))
                 .containsPattern("SEVERITY .*\nDEBUG ")
