@@ -11,8 +11,10 @@ import dev.myriarch.testing.TestRepository;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,6 +23,9 @@ import org.junit.jupiter.api.Test;
 
 /** The reference page of the objects, and the issue codes that it names for each field. */
 final class ObjectReferenceTest {
+    /** More links do not fit into a table cell, and are listed below the table. */
+    private static final int MAX_CODES_IN_CELL = 5;
+
     /** Codes that every field can have; the page says so once. */
     private static final Set<String> COMMON =
             Set.of("unknown_field", "invalid_field", "missing_field", "invalid_name");
@@ -173,8 +178,33 @@ final class ObjectReferenceTest {
             page.append("| Field | Type | Default | Meaning | Issues |\n");
             page.append("| --- | --- | --- | --- | --- |\n");
             ObjectReference.entries(kind).forEach(entry -> page.append(row(entry)));
+            page.append(longCodeLists(kind));
         }
         return page.toString();
+    }
+
+    /** Fields with the same codes share a list. */
+    private static String longCodeLists(ObjectKind kind) {
+        Map<List<String>, List<String>> fields = new LinkedHashMap<>();
+        for (ObjectReference.Entry entry : ObjectReference.entries(kind)) {
+            if (entry.codes().size() > MAX_CODES_IN_CELL) {
+                fields.computeIfAbsent(links(entry), _ -> new ArrayList<>())
+                        .add("`" + entry.path() + "`");
+            }
+        }
+        StringBuilder lists = new StringBuilder();
+        fields.forEach((links, paths) -> {
+            lists.append("\nIssues of %s:\n\n".formatted(String.join(" and ", paths)));
+            links.forEach(link -> lists.append("- ").append(link).append('\n'));
+        });
+        return lists.toString();
+    }
+
+    private static List<String> links(ObjectReference.Entry entry) {
+        return entry.codes().stream()
+                .map(IssueCode::text)
+                .map(code -> "[`%s`](issue-codes.md#%s)".formatted(code, code))
+                .toList();
     }
 
     private static String row(ObjectReference.Entry entry) {
@@ -194,10 +224,9 @@ final class ObjectReferenceTest {
                                 ? "required"
                                 : entry.fallback().map(each -> "`" + each + "`").orElse(""),
                         String.join(" ", meaning).replace("|", "\\|").replace("<", "&lt;"),
-                        entry.codes().stream()
-                                .map(IssueCode::text)
-                                .map(code -> "[`%s`](issue-codes.md#%s)".formatted(code, code))
-                                .collect(Collectors.joining(", ")));
+                        entry.codes().size() > MAX_CODES_IN_CELL
+                                ? "listed below the table"
+                                : String.join(", ", links(entry)));
     }
 
     @Test
