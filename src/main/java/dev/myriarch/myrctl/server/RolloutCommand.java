@@ -196,6 +196,7 @@ public final class RolloutCommand {
                     String finding) {
         return control.run(
                 cli,
+                "accept-finding",
                 shown ->
                         "accept \"%s\" in %s"
                                 .formatted(

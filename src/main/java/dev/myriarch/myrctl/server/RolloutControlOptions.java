@@ -2,8 +2,12 @@ package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.view.RolloutVerdict;
 import dev.myriarch.platform.gen.Operation;
 import java.util.Map;
 import java.util.function.Function;
@@ -32,7 +36,7 @@ final class RolloutControlOptions {
     /**
      * Finds the rollout, prompts for confirmation, sends the action and prints the new status.
      *
-     * @param verb names the action in the prompt
+     * @param verb names the action in the prompt and in a rejection
      * @param fields what the action adds to the request, given the rollout that the prompt showed
      */
     int run(
@@ -42,6 +46,7 @@ final class RolloutControlOptions {
             Function<Value, Map<String, Value>> fields) {
         return run(
                 cli,
+                verb,
                 shown -> verb + " " + RolloutWatch.line(shown),
                 operation,
                 fields,
@@ -51,6 +56,7 @@ final class RolloutControlOptions {
     /** As above, with a prompt and an output of the action's own. */
     int run(
             CliContext cli,
+            String verb,
             Function<Value, String> prompt,
             Operation operation,
             Function<Value, Map<String, Value>> fields,
@@ -65,11 +71,30 @@ final class RolloutControlOptions {
                         body.put("expectedStatus", Value.of(expectedStatus));
                     }
                     body.putAll(fields.apply(before));
-                    return server.post(
-                            operation,
-                            Map.of("id", ResponseFields.text(before, "id")),
-                            new Value.Mapping(body));
+                    try {
+                        return server.post(
+                                operation,
+                                Map.of("id", ResponseFields.text(before, "id")),
+                                new Value.Mapping(body));
+                    } catch (RemoteException e) {
+                        throw e.kind() == RemoteException.Kind.REFUSED
+                                ? rejection(verb, String.valueOf(e.getMessage()), before)
+                                : e;
+                    }
                 },
                 output);
+    }
+
+    /** The server's reason, then the open findings with the commands that answer them. */
+    private static CommandException rejection(String verb, String reason, Value rollout) {
+        RolloutVerdict verdict = new RolloutVerdict(rollout);
+        return CommandException.negative(
+                "%s was rejected: %s%s"
+                        .formatted(
+                                verb,
+                                OutputText.plain(verdict.withReferences(reason)),
+                                verdict.open().isEmpty()
+                                        ? ""
+                                        : "\n" + verdict.text().stripTrailing()));
     }
 }

@@ -8,7 +8,10 @@ import java.util.Set;
 
 /** Lets a command that polls a rollout print each verdict once. Confined to one thread. */
 final class VerdictTracker {
-    /** In these statuses the result changes with every wave, so only findings are news. */
+    /**
+     * In these statuses the result changes with every wave, so only failures are news. Any other
+     * finding is printed with its pause, which allows the commands that answer it.
+     */
     private static final Set<String> MOVING = Set.of("pending", "running");
 
     private List<?> printed = List.of();
@@ -16,7 +19,7 @@ final class VerdictTracker {
     /** The rollout's verdict with a line end; empty if it is no news. */
     String news(Value rollout) {
         RolloutVerdict verdict = new RolloutVerdict(rollout);
-        if (verdict.open().isEmpty() && MOVING.contains(ResponseFields.text(rollout, "status"))) {
+        if (!isNews(rollout, verdict)) {
             printed = List.of();
             return "";
         }
@@ -29,6 +32,12 @@ final class VerdictTracker {
 
     /** The status line that follows a verdict: it refers to the findings by their numbers. */
     static String line(Value rollout) {
-        return new RolloutVerdict(rollout).withReferences(RolloutWatch.line(rollout));
+        RolloutVerdict verdict = new RolloutVerdict(rollout);
+        String line = RolloutWatch.line(rollout);
+        return isNews(rollout, verdict) ? verdict.withReferences(line) : line;
+    }
+
+    private static boolean isNews(Value rollout, RolloutVerdict verdict) {
+        return verdict.hasFailure() || !MOVING.contains(ResponseFields.text(rollout, "status"));
     }
 }

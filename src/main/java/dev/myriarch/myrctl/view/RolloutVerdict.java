@@ -18,6 +18,10 @@ import java.util.stream.Collectors;
 public final class RolloutVerdict {
     private static final String NUMBER = "\\d[\\d.]*+";
 
+    /** In these statuses no decision lets the change continue. */
+    private static final List<String> GIVEN_UP =
+            List.of("failed", "aborted", "rolling_back", "rolled_back", "superseded");
+
     private final Value rollout;
     private final List<Value> open;
 
@@ -36,6 +40,11 @@ public final class RolloutVerdict {
     /** The findings that no operator has accepted, the most severe first. */
     public List<Value> open() {
         return open;
+    }
+
+    /** Whether an open finding fails agents, so that no operator can accept it. */
+    public boolean hasFailure() {
+        return has("fail");
     }
 
     /** Empty if the rollout has no checks, has not stopped, and has no failed host to name. */
@@ -128,7 +137,7 @@ public final class RolloutVerdict {
         if (has("regression")) {
             return "regression after the rollout completed, " + findings;
         }
-        boolean asks = !has("fail") && field(rollout, "status").equals("paused");
+        boolean asks = !hasFailure() && !GIVEN_UP.contains(field(rollout, "status"));
         return (asks ? "needs a decision, " : "failed, ") + findings;
     }
 

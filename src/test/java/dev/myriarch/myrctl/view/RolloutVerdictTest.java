@@ -68,6 +68,17 @@ class RolloutVerdictTest {
     }
 
     @Test
+    void aFindingThatOnlyPausesNeedsADecisionBeforeThePauseToo() {
+        String kind = "\"kind\": \"config\"";
+        for (String status : List.of("running", "waiting_approval", "paused")) {
+            assertThat(text(status, LOSS.formatted("pause"), kind))
+                    .startsWith("Verdict: needs a decision");
+        }
+        assertThat(text("rolled_back", LOSS.formatted("pause"), kind))
+                .startsWith("Verdict: failed");
+    }
+
+    @Test
     void whatAHostWroteCannotSteerTheShellOrTheTerminal() {
         String finding =
                 """

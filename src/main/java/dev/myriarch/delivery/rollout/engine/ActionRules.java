@@ -157,7 +157,9 @@ public final class ActionRules {
         }
         return Optional.of(DataFlowNotes.pausing(view.rollout()))
                 .filter(open -> !open.isEmpty())
-                .map(open -> FindingTexts.pause(view.rollout(), open));
+                .map(open ->
+                        "the rollout cannot resume while a finding is open: "
+                                + FindingTexts.pause(view.rollout(), open));
     }
 
     /**

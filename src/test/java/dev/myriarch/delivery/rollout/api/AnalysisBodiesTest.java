@@ -54,6 +54,15 @@ final class AnalysisBodiesTest {
                 .isEqualTo("the rollout was stopped before the checks had a final result");
     }
 
+    @Test
+    void anAbortDoesNotDenyTheEvidenceOfTheCanary() {
+        Map<TargetStatus, Integer> targets =
+                Map.of(TargetStatus.SUCCEEDED, 1, TargetStatus.VERIFYING, 2);
+
+        assertThat(verdict(RolloutStatus.ABORTED, WaveStatus.RUNNING, targets).text())
+                .isEqualTo("the rollout was stopped before the checks had a final result");
+    }
+
     /** One agent has passed the analysis, and two have failed without a finding. */
     private static RolloutAnalysisDto verdict(WaveStatus status) {
         return verdict(

@@ -180,6 +180,7 @@ final class DataFlowCheckPgTest {
                     .startsWith(
                             "in wave 1 (\"canary\"), otlp: logs fell by 90 %, from 100 to 10 a second");
             assertThatThrownBy(() -> fleet.act(OperatorAction.RESUME))
+                    .hasMessageContaining("cannot resume while a finding is open")
                     .hasMessageContaining("accept the finding if it is intended");
             fleet.step(STEP);
             fleet.database.connect(9, Map.of());

@@ -1,0 +1,35 @@
+package dev.myriarch.myrctl.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import org.junit.jupiter.api.Test;
+
+final class VerdictTrackerTest {
+    private final VerdictTracker verdicts = new VerdictTracker();
+
+    @Test
+    void aFindingThatPausesIsPrintedOnceWithItsCommand() {
+        assertThat(verdicts.news(rollout("running", "pause"))).isEmpty();
+        assertThat(verdicts.news(rollout("paused", "pause")))
+                .startsWith("Verdict: needs a decision")
+                .contains("myrctl rollout accept-finding");
+        assertThat(verdicts.news(rollout("paused", "pause"))).isEmpty();
+    }
+
+    @Test
+    void aFailureIsPrintedAtOnce() {
+        assertThat(verdicts.news(rollout("running", "fail"))).startsWith("Verdict: failed");
+    }
+
+    private static Value rollout(String status, String severity) {
+        return Json.read(
+                """
+                {"id": "01990000-0000-7000-8000-0000aabbccdd", "status": "%s", "waves": [{"name": "canary"}],
+                 "actions": [{"action": "accept-finding", "allowed": %s}],
+                 "analysis": {"result": "failed", "findings": [{"id": "a", "severity": "%s", "text": "a stopped"}]}}
+                """
+                        .formatted(status, status.equals("paused"), severity));
+    }
+}
