@@ -20,6 +20,7 @@ import {
   useRolloutAction,
 } from './actions';
 import { ConfirmDialog } from './ConfirmDialog';
+import { isOnlyRise, safeAction } from './verdict';
 
 /**
  * What the person can do now as buttons; the rest in a menu, where each says why not. When a
@@ -49,16 +50,16 @@ export function Actions({
     return { name, refused: refusalOf(me, PERMISSION, { allowed: false, ...action, fleet }) };
   });
   const allowed = all.filter(({ refused }) => refused === undefined);
+  const asksToAccept = finding?.severity === 'pause';
+  const undo = asksToAccept ? safeAction(rollout) : 'rollback';
+  const acceptLeads = asksToAccept && isOnlyRise(rollout);
   const shown = allowed.filter(({ name }) =>
-    finding
-      ? name === 'rollback'
-      : name !== 'override-backlog' || rollout.waiting?.code === 'backlog',
+    finding ? name === undo : name !== 'override-backlog' || rollout.waiting?.code === 'backlog',
   );
   const others = [...allowed, ...all.filter((each) => !allowed.includes(each))].filter(
     (each) => !shown.includes(each),
   );
-  const asksToAccept = finding?.severity === 'pause';
-  const primary = stopped && !asksToAccept ? 'rollback' : 'approve';
+  const primary = (stopped || finding) && !acceptLeads ? undo : 'approve';
   const button = ({ name, refused }: (typeof all)[number]) => (
     <Button
       key={name}
@@ -74,8 +75,10 @@ export function Actions({
   return (
     <div className={styles.area}>
       <div className={styles.buttons}>
-        {asksToAccept && <AcceptFindingButton rollout={rollout} finding={finding} primary />}
         {shown.map(button)}
+        {asksToAccept && (
+          <AcceptFindingButton rollout={rollout} finding={finding} primary={acceptLeads} />
+        )}
         {others.length > 0 && (
           <Menu
             label={finding ? 'Other actions' : 'Other actions, currently unavailable'}

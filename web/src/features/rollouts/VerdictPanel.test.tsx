@@ -170,13 +170,29 @@ it('accepts only the finding whose button was pressed', async () => {
     analysis: analysis([fall('otlp'), fall('file_log'), { ...accepted, acceptedAt: AT }]),
   }));
   await usableButton('Roll back');
-  expect(primaryButtons()).toEqual(['Accept finding…']);
+  expect(primaryButtons()).toEqual(['Roll back']);
   const others = within(screen.getByRole('region', { name: 'Other findings' }));
   others.getByText(/^Accepted by admin.*journald: logs fell$/);
   others.getByRole('img', { name: /web-1: 10\/s\. No unchanged agent to compare with$/ });
   fireEvent.click(others.getByRole('button', { name: 'Accept finding…' }));
   fireEvent.click(screen.getByRole('button', { name: 'Accept finding' }));
   await waitFor(() => expect(api.bodies).toEqual([{ finding: fall('file_log').id, reason: '' }]));
+});
+
+it.each([
+  [['vanished'], 'change', 'Roll back'],
+  [['memory_rose', 'new_warning'], 'change', 'Roll back'],
+  [['vanished'], 'restart', 'Abort'],
+  [['volume_rose', 'cpu_rose'], 'change', 'Accept finding…'],
+] as const)('with %j in a %s, the primary action is %s', async (codes, purpose, primary) => {
+  const { state } = await show(PAUSED, ({ waves }) => ({
+    ...(purpose === 'restart' && { purpose }),
+    waves: waves.map((wave) => ({ ...wave, status: 'running' })),
+    analysis: analysis(codes.map((code) => ({ ...fall(code), code }))),
+  }));
+  await usableButton(purpose === 'restart' ? 'Abort' : 'Roll back');
+  expect(primaryButtons()).toEqual([primary]);
+  within(state).getByRole('button', { name: 'Accept finding…' });
 });
 
 it('leads with the state while the policy tolerates a failure', async () => {

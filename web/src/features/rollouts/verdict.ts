@@ -27,6 +27,19 @@ export function leadingFinding(rollout: Rollout): AnalysisFinding | undefined {
   return openFindings(rollout).find(({ severity }) => leads[severity]);
 }
 
+/**
+ * Whether the open findings are all about a rise in volume or resource use. With any other one,
+ * also of a code that a newer server adds, data may be lost, so accepting is not the primary action.
+ */
+export function isOnlyRise(rollout: Rollout): boolean {
+  return openFindings(rollout).every(({ code }) => code.endsWith('_rose'));
+}
+
+/** A restart changes nothing to roll back, and the revision before a revert is the bad one. */
+export function safeAction({ purpose }: Rollout): 'rollback' | 'abort' {
+  return purpose === 'restart' || purpose === 'revert' ? 'abort' : 'rollback';
+}
+
 /** The name of a component keeps its case. */
 export function findingText({ component, text }: AnalysisFinding): string {
   return component && text.startsWith(component) ? text : sentence(text);
@@ -70,14 +83,14 @@ export function rolledBackText(
 
 function nextStep(rollout: Rollout, { severity }: AnalysisFinding): string {
   const { kind, purpose } = rollout;
-  const isChange = purpose !== 'restart' && purpose !== 'revert';
+  const isChange = safeAction(rollout) === 'rollback';
   const fix = fixText(rollout);
   switch (severity) {
     case 'fail':
       if (!isChange) return stepAfterFailures(rollout);
       return `Next: roll back, or ${fix}, which replaces this rollout.`;
     case 'pause':
-      return `Next: accept the finding if it is intended; otherwise ${isChange ? 'roll back' : 'abort'}.`;
+      return `Next: ${isChange ? 'roll back' : 'abort'}, or accept the finding if it is intended.`;
     case 'regression':
       if (purpose === 'restart') return 'Next: check the files and secrets read at startup.';
       if (purpose === 'revert') return 'Next: check the backend, or commit a fix.';
