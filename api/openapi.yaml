@@ -4274,6 +4274,12 @@ components:
         limit: {type: integer, description: The most items that one page has}
         offset: {type: integer, description: Number of items before this page}
         warnings: {type: array, items: {type: string}, description: Probable mistakes in the search; absent if there are none}
+        unsearched:
+          type: integer
+          format: int64
+          description: |
+            Number of collectors whose components a search could not check, because Git does not configure them.
+            It counts only those that the other terms and filters leave open; absent if there are none.
         page:
           {type: integer,
            deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: offset}
@@ -4330,6 +4336,11 @@ components:
           enum:
             [config_failed, several_fleets, config_error, no_fleet, config_differs, waiting, pending,
              applying, unmanaged, in_sync]
+        rolloutStopped:
+          type: boolean
+          description: |
+            True if the rollout of the rendered configuration was aborted or rolled back, so that none starts
+            until Git changes; absent otherwise. configSync stays drift, and syncState stays waiting.
         updater:
           type: string
           description: For a collector, whether it has an updater, and that updater's current or last activity

@@ -105,6 +105,8 @@ await examine(page, 'walk-rolling-back');
 assert.equal(await myrctl('wait', 'rollout', fleet, '--for=rolled_back', '--timeout=2m'), 0);
 await shows(page, 'Rolled back');
 await picture(page, 'walk-rollback');
+await page.goto(`${settings.baseUrl}/agents?fleet=${fleet}`);
+await shows(page, 'Rollout stopped');
 await browser.close();
 assert.deepEqual(problems, []);
 process.stdout.write(`${terminal.join('\n')}\n`);

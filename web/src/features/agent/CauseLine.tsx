@@ -73,6 +73,7 @@ export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
   // A collector without any configuration may be unhealthy for that reason.
   if (
     withheld &&
+    !summary.rolloutStopped &&
     configSync === 'drift' &&
     (summary.health !== 'unhealthy' || !assignment.desiredConfigHash)
   ) {
@@ -104,7 +105,7 @@ export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
   }
   if (configSync === 'drift') {
     return {
-      tone: 'waiting',
+      tone: summary.rolloutStopped ? 'attention' : 'waiting',
       text: text('A new configuration is waiting to roll out'),
       since: assignment.assignedAt,
     };

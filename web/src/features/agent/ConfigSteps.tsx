@@ -103,8 +103,7 @@ function Desired({ agent }: { agent: AgentDetail }) {
     );
   return (
     <Step tone={current ? 'ok' : 'waiting'} name="Desired">
-      {why ??
-        (current ? 'in sync' : 'an earlier configuration; the new one is waiting for rollout')}
+      {why ?? (current ? 'in sync' : 'an earlier configuration')}
     </Step>
   );
 }

@@ -40,6 +40,21 @@ describe('the page of the agents', () => {
     expect(currentAddress()).toBe('/agents?sort=-version');
   });
 
+  it('reports a stopped rollout, and the collectors that a search left out', async () => {
+    const api = await startApi();
+    const page = await get('/agents', { query: { limit: 1 } });
+    const items = page.items.map((each) => ({
+      ...each,
+      syncState: 'waiting',
+      rolloutStopped: true,
+    }));
+    api.override('/agents/facets', 'never');
+    api.override('/agents', { status: 200, body: { ...page, items, unsearched: 2 } });
+    renderPage(<AgentsPage />, '/agents');
+    await screen.findByText(/^Didn't search the components of 2 collectors/);
+    screen.getByText('Rollout stopped');
+  });
+
   it('filters by sync', async () => {
     const api = await startApi();
     renderPage(<AgentsPage />, '/agents');

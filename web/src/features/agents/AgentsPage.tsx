@@ -70,6 +70,7 @@ export default function AgentsPage() {
   const counted = view === 'list' ? agents : facets;
   const mistake = useSearchMistake(filter.q, counted);
   const warnings = (counted.isPlaceholderData ? undefined : counted.data?.warnings) ?? [];
+  const unsearched = view === 'list' && !agents.isPlaceholderData && agents.data?.unsearched;
   const selection = useSelection(
     JSON.stringify([filter.q, filter.values, filter.attributes]),
     agents.data?.items ?? [],
@@ -129,6 +130,13 @@ export default function AgentsPage() {
           {sentence(advice)}
         </p>
       ))}
+      {unsearched && (
+        <p role="status" className={styles.mistake}>
+          <Icon name="warning" />
+          Didn't search the components of {plural(unsearched, 'collector')} that Git doesn't
+          configure.
+        </p>
+      )}
       <div className={styles.layout} hidden={mistake !== undefined}>
         {!narrow && (
           <aside className={styles.facets} aria-label="Filters">

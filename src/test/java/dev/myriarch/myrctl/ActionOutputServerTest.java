@@ -43,6 +43,32 @@ final class ActionOutputServerTest {
     }
 
     @Test
+    void aRejectedActionIsNamedWithTheCommandsThatApply() throws IOException {
+        CommandRun run =
+                run(
+                        PAUSED.formatted(ID, ""),
+                        "{\"code\": \"precondition_failed\", \"detail\": \"open: b stopped\"}",
+                        "rollout resume " + ID + " --yes",
+                        head -> head.startsWith("GET") ? 200 : 412);
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err())
+                .startsWith("myrctl: resume was rejected: ")
+                .contains("open: finding 1\n", "myrctl rollout accept-finding aabbccdd vanished:b");
+    }
+
+    @Test
+    void aListReportsTheCollectorsThatWereNotSearched() throws IOException {
+        CommandRun run =
+                run(
+                        "{\"items\": [], \"total\": 0, \"unsearched\": 2}",
+                        "{}",
+                        "get agents -q component=nginx");
+
+        assertThat(run.err()).contains("warning: did not search the components of 2 collectors");
+    }
+
+    @Test
     void aBulkActionPrintsTheWarningsOfItsSearch() throws IOException {
         CommandRun run =
                 run(

@@ -84,6 +84,7 @@ public final class AgentsCapability implements Capability {
                                                 .map(each -> ExplanationBodies.choice(each, agent)),
                                 this::newestRelease,
                                 rollouts::targetsOf,
+                                rollouts.stoppedAgents()::among,
                                 () -> stopped(readOnly),
                                 core.repository().snapshot()::current,
                                 hostPackage ->

@@ -25,6 +25,7 @@ import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.controller.RolloutScheduler;
+import dev.myriarch.delivery.rollout.controller.StoppedAgents;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.ExecutorAnswered;
@@ -104,6 +105,7 @@ public final class RolloutCapability implements Capability {
     private final Lifecycle lifecycle;
     private final ReadOnlySwitch readOnly;
     private final RolloutHandlers handlers;
+    private final StoppedAgents stoppedAgents;
     private final CommitHandlers commits;
     private final PolicyHandlers policies;
     private final WindowHandlers windows;
@@ -233,6 +235,13 @@ public final class RolloutCapability implements Capability {
                         lookup,
                         runner::act,
                         new PrincipalNamesPg(core.database())::find);
+        // With a cache of its own: a request can see agents that the revision has not reached yet.
+        this.stoppedAgents =
+                new StoppedAgents(
+                        core.repository().snapshot(),
+                        rollouts,
+                        new StoppedChanges(
+                                core.stores().inventory().agents(), core.repository().revisions()));
         this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops);
         this.promotions = new PromotionWiring(core, rounds);
         this.commits =
@@ -435,6 +444,10 @@ public final class RolloutCapability implements Capability {
         return new FleetHandlers.Policies(
                 policies.ofFleet(fleet, RolloutKind.CONFIG, scope),
                 policies.ofFleet(fleet, RolloutKind.VERSION, scope));
+    }
+
+    StoppedAgents stoppedAgents() {
+        return stoppedAgents;
     }
 
     /** An agent in the rollouts of its fleet that are under way. */

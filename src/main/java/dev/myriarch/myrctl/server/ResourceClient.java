@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.server;
 
+import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.remote.RemoteException;
@@ -72,9 +73,20 @@ record ResourceClient(RestClient server, ResourceTable kind) {
             items.addAll(found);
             long total = ResponseFields.number(page, "total");
             if (found.isEmpty() || items.size() >= Math.min(limit, total)) {
-                return new Found(items, total, page.at("warnings").textsOrEmpty());
+                return new Found(items, total, warnings(page));
             }
         }
+    }
+
+    private static List<String> warnings(Value page) {
+        List<String> warnings = new ArrayList<>(page.at("warnings").textsOrEmpty());
+        long unsearched = ResponseFields.number(page, "unsearched");
+        if (unsearched > 0) {
+            warnings.add(
+                    "did not search the components of %s that Git does not configure"
+                            .formatted(Plural.of(unsearched, "collector")));
+        }
+        return warnings;
     }
 
     /** The value of {@code after} that continues a list behind this item. */

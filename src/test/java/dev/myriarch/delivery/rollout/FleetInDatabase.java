@@ -12,6 +12,7 @@ import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.EffectDispatcher;
 import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
+import dev.myriarch.delivery.rollout.controller.StoppedAgents;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.pg.AnalysisSourcePg;
@@ -70,9 +71,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -413,6 +416,15 @@ public final class FleetInDatabase implements AutoCloseable {
         AgentReports.online(agents, id(number), "replica", "websocket", "127.0.0.1", NOW);
         assignment.assign(agents.find(id(number)).orElseThrow());
         healthy(number);
+    }
+
+    /** Those of these agents that the API shows with a stopped rollout. */
+    public Set<AgentId> withStoppedRollout(int... numbers) {
+        return new StoppedAgents(snapshot, rollouts(), new StoppedChanges(agents, revisions))
+                .among(
+                        Arrays.stream(numbers)
+                                .mapToObj(each -> agents.find(id(each)).orElseThrow())
+                                .toList());
     }
 
     public RevisionChoice choice(int number) {

@@ -16,6 +16,15 @@ class TermsTest {
     }
 
     @Test
+    void anAgentDoesNotWaitForARolloutThatWasStopped() {
+        Value agent =
+                new Value.Mapping(
+                        Map.of("syncState", Value.of("waiting"), "rolloutStopped", Value.of(true)));
+
+        assertThat(Terms.syncOf(agent)).isEqualTo("rollout stopped");
+    }
+
+    @Test
     void prefersTheHealthAndSyncStates() {
         Value agent =
                 Value.ofTexts(

@@ -41,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -76,11 +77,13 @@ final class AgentBodies {
     /**
      * What is known of agents apart from their own rows.
      *
+     * @param stopped those whose rollout was aborted or rolled back
      * @param nearest the fleet that an agent without one nearly belongs to, in words
      */
     record Surroundings(
             OutdatedCollectors outdated,
             Map<AgentId, AgentStanding> standings,
+            Set<AgentId> stopped,
             Function<Agent, Optional<String>> nearest) {
         AgentStanding standing(Agent agent) {
             return standings.getOrDefault(agent.id(), AgentStanding.UNKNOWN);
@@ -88,13 +91,14 @@ final class AgentBodies {
     }
 
     static AgentSummaryPageDto page(
-            AgentPage page, Surroundings around, Collection<String> warnings) {
+            AgentPage page, Surroundings around, Collection<String> warnings, long unsearched) {
         return new AgentSummaryPageDto(
                 page.items().stream().map(agent -> summary(agent, around)).toList(),
                 page.total(),
                 page.limit(),
                 page.offset(),
-                unlessEmpty(warnings));
+                unlessEmpty(warnings),
+                Optional.of(unsearched).filter(count -> count > 0));
     }
 
     static AgentSummaryDto summary(Agent agent, Surroundings around) {
@@ -123,6 +127,7 @@ final class AgentBodies {
                 standing.state().text(),
                 standing.health().text(),
                 standing.sync().text(),
+                around.stopped().contains(agent.id()) ? Optional.of(true) : Optional.empty(),
                 standing.updater(),
                 agent.assignment().targetVersion(),
                 site(description),
@@ -132,7 +137,11 @@ final class AgentBodies {
     }
 
     static Optional<String> cause(Agent agent, Surroundings around) {
-        return AgentCause.of(agent, around.standing(agent), around.nearest());
+        return AgentCause.of(
+                agent,
+                around.standing(agent),
+                around.stopped().contains(agent.id()),
+                around.nearest());
     }
 
     private static Map<String, String> site(Description description) {

@@ -30,20 +30,24 @@ final class AgentCause {
     private AgentCause() {}
 
     /**
+     * @param isStopped whether the rollout of its rendered configuration was aborted or rolled back
      * @param nearest the fleet that an agent without one nearly belongs to, in words
      */
     static Optional<String> of(
-            Agent agent, AgentStanding standing, Function<Agent, Optional<String>> nearest) {
+            Agent agent,
+            AgentStanding standing,
+            boolean isStopped,
+            Function<Agent, Optional<String>> nearest) {
         return failed(agent)
                 .or(() -> quarantine(agent))
                 .or(() -> assignmentError(agent))
-                .or(() -> offline(agent))
+                .or(() -> offline(agent, isStopped))
                 .or(() -> unassigned(agent, nearest))
                 .or(() -> unhealthy(agent, standing))
                 .or(() -> update(standing))
                 .or(() -> refusedLink(agent))
                 .or(() -> differs(agent))
-                .or(() -> drift(agent.assignment()))
+                .or(() -> drift(agent.assignment(), isStopped))
                 .or(() -> pending(agent))
                 .or(() ->
                         Optional.of("the collector is starting")
@@ -94,7 +98,7 @@ final class AgentCause {
                         : "no configuration: " + assignment.error());
     }
 
-    private static Optional<String> offline(Agent agent) {
+    private static Optional<String> offline(Agent agent, boolean isStopped) {
         if (agent.connection().online()) {
             return Optional.empty();
         }
@@ -114,7 +118,8 @@ final class AgentCause {
                                     agent.connection().shortRuns(),
                                     Connection.SHORT_RUN.toMinutes()));
         }
-        boolean behind = List.of("pending", "drift").contains(agent.assignment().sync());
+        boolean behind =
+                !isStopped && List.of("pending", "drift").contains(agent.assignment().sync());
         return Optional.of("offline" + why + (behind ? "; will catch up when it reconnects" : ""));
     }
 
@@ -171,9 +176,13 @@ final class AgentCause {
                 .map(path -> "running configuration differs at " + path);
     }
 
-    private static Optional<String> drift(Assignment assignment) {
+    private static Optional<String> drift(Assignment assignment, boolean isStopped) {
         if (!assignment.sync().equals("drift")) {
             return Optional.empty();
+        }
+        if (isStopped) {
+            return Optional.of(
+                    "its rollout was aborted or rolled back; revert the commit or commit a fix");
         }
         return Optional.of(
                 assignment

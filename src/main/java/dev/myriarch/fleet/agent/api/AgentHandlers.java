@@ -13,6 +13,7 @@ import dev.myriarch.fleet.agent.ListPosition;
 import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.fleet.agent.SharedTrouble;
 import dev.myriarch.fleet.agent.search.SearchTerms;
+import dev.myriarch.fleet.agent.search.UnsearchedCollectors;
 import dev.myriarch.fleet.blueprint.collector.ConfiguredComponents;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -87,6 +88,7 @@ public final class AgentHandlers {
      * @param revision which revision an agent gets, and why
      * @param newest the newest stable release of collectors, when one is known
      * @param targets an agent in rollouts that are under way
+     * @param rolloutStopped those of some agents whose rollout was aborted or rolled back
      * @param stopped why an administrator has stopped all changes; empty while they are allowed
      * @param snapshot the active revision
      * @param hostTargets the target version of a host package in each fleet that has one
@@ -98,6 +100,7 @@ public final class AgentHandlers {
             Function<Agent, Optional<RevisionChoiceDto>> revision,
             Supplier<Optional<SemanticVersion>> newest,
             Function<Agent, List<RolloutTargetDto>> targets,
+            Function<List<Agent>, Set<AgentId>> rolloutStopped,
             Supplier<Optional<String>> stopped,
             Supplier<Optional<Snapshot>> snapshot,
             Function<HostPackage, Map<String, String>> hostTargets,
@@ -206,6 +209,7 @@ public final class AgentHandlers {
         return new AgentBodies.Surroundings(
                 outdated,
                 agents.standings(shown.stream().map(Agent::id).toList()),
+                others.rolloutStopped().apply(shown),
                 others.nearestFleet());
     }
 
@@ -253,8 +257,14 @@ public final class AgentHandlers {
                                         0,
                                         query.integer("limit"),
                                         query.integer("offset")));
+        long unsearched =
+                wanted.flatMap(UnsearchedCollectors::of)
+                        .map(agents::list)
+                        .map(AgentPage::total)
+                        .orElse(0L);
         return ApiResponse.json(
-                AgentBodies.page(page, around(page.items(), outdated), warnings).toValue());
+                AgentBodies.page(page, around(page.items(), outdated), warnings, unsearched)
+                        .toValue());
     }
 
     /** An agent may have moved to a hidden fleet since the download began. */

@@ -198,9 +198,9 @@ final class AgentCauseTest {
                         HealthState.HEALTHY,
                         SyncState.IN_SYNC);
 
-        assertThat(AgentCause.of(healthy(), failed, _ -> Optional.empty()))
+        assertThat(AgentCause.of(healthy(), failed, false, _ -> Optional.empty()))
                 .contains("update failed: no disk");
-        assertThat(AgentCause.of(healthy(), back, _ -> Optional.empty()))
+        assertThat(AgentCause.of(healthy(), back, false, _ -> Optional.empty()))
                 .contains("update rolled back: no error reported");
     }
 
@@ -267,7 +267,8 @@ final class AgentCauseTest {
     }
 
     private static Optional<String> cause(Agent agent) {
-        return AgentCause.of(agent, AgentStanding.UNKNOWN, _ -> Optional.of("the closest is a"));
+        return AgentCause.of(
+                agent, AgentStanding.UNKNOWN, false, _ -> Optional.of("the closest is a"));
     }
 
     private static Optional<String> cause(

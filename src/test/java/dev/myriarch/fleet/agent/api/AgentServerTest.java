@@ -55,6 +55,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -69,6 +70,7 @@ final class AgentServerTest {
     private final StoredAgents stored = new StoredAgents(DATABASE);
     private Optional<Snapshot> snapshot = Optional.empty();
     private Optional<SemanticVersion> newest = Optional.empty();
+    private Set<AgentId> stopped = Set.of();
     private ApiServer server;
 
     @AfterAll
@@ -87,6 +89,7 @@ final class AgentServerTest {
                                 _ -> Optional.empty(),
                                 () -> newest,
                                 _ -> List.of(),
+                                _ -> stopped,
                                 Optional::empty,
                                 () -> snapshot,
                                 _ -> Map.of(),
@@ -202,6 +205,50 @@ final class AgentServerTest {
         assertThat(hosts("/agents?q=chi&sort=-healthState"))
                 .containsExactly("kochi-4", "chi-2", "chi-3");
         assertThat(hosts("/agents?healthState=offline&sort=syncState")).containsExactly("chi-3");
+    }
+
+    @Test
+    void aComponentSearchCountsTheCollectorsThatItCouldNotSearch() throws Exception {
+        listed(2, "bare-2", Map.of(), "", 2);
+        listed(3, "bare-3", Map.of(), "", 3);
+        listed(4, "bare-4", Map.of(), "a", 4);
+        Optional<ConfigHash> rendered = Optional.of(ConfigHash.of(new byte[] {4}));
+        stored.assign(id(4), Optional.of("a"), rendered, rendered);
+
+        assertThat(unsearched("bare-*+component%3Dnginx")).contains(2L);
+        assertThat(unsearched("bare-*+-receiver%3Dnginx")).contains(2L);
+        assertThat(unsearched("bare-*+(host%3Dbare-2+OR+component%3Dnginx)")).contains(1L);
+        assertThat(unsearched("bare-*+component%3Dnginx&fleet=a")).isEmpty();
+        assertThat(unsearched("bare-*")).isEmpty();
+    }
+
+    private Optional<Long> unsearched(String search) throws Exception {
+        return AgentSummaryPageDto.read(Json.read(server.get("/agents?q=" + search).body()))
+                .unsearched();
+    }
+
+    @Test
+    void aStoppedRolloutChangesTheCauseAndNoReleasedValue() throws Exception {
+        listed(2, "held-2", Map.of(), "a", 2);
+        stored.assign(
+                id(2),
+                Optional.of("a"),
+                Optional.of(new ConfigHash("02")),
+                Optional.of(new ConfigHash("01")));
+        assertThat(matching("q=held-2").getFirst().rolloutStopped()).isEmpty();
+
+        stopped = Set.of(id(2));
+
+        AgentSummaryDto agent = matching("q=held-2").getFirst();
+        assertThat(agent.rolloutStopped()).contains(true);
+        assertThat(agent.cause())
+                .contains(
+                        "its rollout was aborted or rolled back; revert the commit or commit a fix");
+        assertThat(List.of(agent.configSync(), agent.syncState(), agent.state()))
+                .containsExactly("drift", "waiting", "waiting");
+        stored.offline(id(2));
+        assertThat(matching("q=held-2").getFirst().cause().orElseThrow())
+                .doesNotContain("catch up");
     }
 
     private List<AgentSummaryDto> matching(String query) throws Exception {

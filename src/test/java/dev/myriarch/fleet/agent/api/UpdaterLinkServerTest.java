@@ -27,6 +27,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +61,7 @@ final class UpdaterLinkServerTest {
                                                 _ -> Optional.empty(),
                                                 Optional::empty,
                                                 _ -> List.of(),
+                                                _ -> Set.of(),
                                                 Optional::empty,
                                                 Optional::empty,
                                                 _ -> Map.of(),
