@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The samples of one agent, indexed by component. Immutable. */
+/** The samples of one agent, indexed by component. Remembers its series, because every changed agent is compared with the same peers. Confined to one round. */
 final class AgentSeries {
     static final AgentSeries NONE = new AgentSeries(List.of());
 
@@ -37,6 +37,7 @@ final class AgentSeries {
 
     private final List<FlowSample> samples;
     private final Map<ComponentSignal, @Nullable ComponentFigures[]> columns = new HashMap<>();
+    private final Map<SeriesKey, Series> remembered = new HashMap<>();
 
     /**
      * @param samples oldest first
@@ -130,6 +131,11 @@ final class AgentSeries {
      * the one before, whose items it may still export.
      */
     Series series(SeriesKey metric) {
+        // All rounds share NONE.
+        return isEmpty() ? new Series(List.of()) : remembered.computeIfAbsent(metric, this::select);
+    }
+
+    private Series select(SeriesKey metric) {
         ComponentFigures[] own = sum(metric.keys());
         ComponentFigures[] input = sum(metric.per());
         List<Series.Point> points = new ArrayList<>(samples.size());

@@ -139,11 +139,13 @@ record Series(List<Point> points) {
 
     /** The parts of the points that lie in a period. */
     Series over(Period period) {
-        List<Point> parts = new ArrayList<>();
+        List<Point> parts = new ArrayList<>(points.size());
         for (Point point : points) {
             long from = Math.max(point.from, period.from);
             long to = Math.min(point.to, period.to);
-            if (from < to) {
+            if (to - from == point.span()) {
+                parts.add(point);
+            } else if (from < to) {
                 double share = (double) (to - from) / point.span();
                 parts.add(new Point(from, to, point.amount * share, point.base * share));
             }
