@@ -9,7 +9,7 @@ enum ChangeKind {
     SOME_EXPORTS_FAIL(Found.LOSS),
     BACKEND_REJECTS_ITEMS(Found.LOSS),
     QUEUE_STALLS(Found.LOSS),
-    QUEUE_GROWS(Found.LOSS),
+    QUEUE_GROWS(Found.BACKLOG),
     RECEIVER_REFUSES(Found.LOSS),
     SOURCE_GOES_SILENT(Found.FALL),
     SOURCE_FALLS(Found.FALL),
@@ -77,6 +77,12 @@ enum ChangeKind {
                         FindingCode.QUEUE_STALLED,
                         FindingCode.QUEUE_GROWING,
                         FindingCode.DATA_REFUSED);
+        static final Set<FindingCode> BACKLOG =
+                Set.of(
+                        FindingCode.QUEUE_STALLED,
+                        FindingCode.QUEUE_GROWING,
+                        FindingCode.DATA_REFUSED,
+                        FindingCode.OUTPUT_FELL);
         static final Set<FindingCode> FALL =
                 Set.of(FindingCode.VANISHED, FindingCode.VOLUME_FELL, FindingCode.OUTPUT_FELL);
         static final Set<FindingCode> SOURCE =
