@@ -23,7 +23,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The samples of one agent, indexed by component. Remembers its series, because every changed agent is compared with the same peers. Confined to one round. */
+/**
+ * The samples of one agent, indexed by component. Remembers its series, because every changed agent
+ * is compared with the same peers. Confined to one round.
+ */
 final class AgentSeries {
     static final AgentSeries NONE = new AgentSeries(List.of());
 

@@ -27,7 +27,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Derives a {@link ChangeScope} from two configurations. Confined to that call. */
 final class ChangeScopes {
@@ -285,15 +284,31 @@ final class ChangeScopes {
         if (!later.contains(name)) {
             return Fate.REMOVED;
         }
-        if (!earlier.contains(name)) {
-            return keys(name).size() == 1 ? Fate.ADDED : Fate.CHANGED;
+        if (earlier.contains(name)) {
+            return differs(name.component(), name.component()) ? Fate.CHANGED : Fate.KEPT;
         }
-        return differs(name.component()) ? Fate.CHANGED : Fate.KEPT;
+        if (keys(name).size() == 1) {
+            return Fate.ADDED;
+        }
+        return isOnlyRenamedListener(name) ? Fate.KEPT : Fate.CHANGED;
     }
 
-    private boolean differs(ComponentRef component) {
-        return Stream.concat(Stream.of(component), after.extensionsOf(component).stream())
-                .anyMatch(each -> !before.settings(each).equals(after.settings(each)));
+    /** Senders do not see a listener's name. Other components store their position under theirs. */
+    private boolean isOnlyRenamedListener(ComponentSignal name) {
+        return name.component().kind() == FlowComponentKind.RECEIVER
+                && isShared(name)
+                && keys(name).stream()
+                        .filter(each -> !each.equals(name))
+                        .map(ComponentSignal::component)
+                        .allMatch(old ->
+                                presentType(old).equals(presentType(name.component()))
+                                        && !differs(old, name.component()));
+    }
+
+    private boolean differs(ComponentRef old, ComponentRef next) {
+        return !before.settings(old).equals(after.settings(next))
+                || after.extensionsOf(next).stream()
+                        .anyMatch(each -> !before.settings(each).equals(after.settings(each)));
     }
 
     private boolean isShared(ComponentSignal receiver) {
@@ -307,27 +322,33 @@ final class ChangeScopes {
     private boolean closesAddress(ComponentSignal receiver) {
         Set<Value> kept = addresses(after.settings(receiver.component()));
         return keys(receiver).stream()
+                .filter(earlier::contains)
                 .anyMatch(old -> !kept.containsAll(addresses(before.settings(old.component()))));
     }
 
-    /** A protocol without an endpoint listens on its default port, so its name counts too. */
+    /** The name of a protocol without an address stands for its default port. */
     private static Set<Value> addresses(Value settings) {
-        Stream<Value> protocols =
-                settings.at("protocols").entriesOrEmpty().keySet().stream().map(Value::of);
-        Stream<Value> endpoints =
-                Topology.leaves(settings).entrySet().stream()
-                        .filter(leaf ->
-                                leaf.getKey().endsWith("::endpoint")
-                                        || leaf.getKey().endsWith("::listen_address"))
-                        .map(Map.Entry::getValue);
-        return Stream.concat(protocols, endpoints).collect(Collectors.toSet());
+        Map<String, Value> protocols = settings.at("protocols").entriesOrEmpty();
+        Set<Value> all = new HashSet<>();
+        (protocols.isEmpty() ? Map.of("", settings) : protocols)
+                .forEach((protocol, own) -> {
+                    List<Value> written =
+                            Topology.leaves(own).entrySet().stream()
+                                    .filter(leaf ->
+                                            leaf.getKey().endsWith("::endpoint")
+                                                    || leaf.getKey().endsWith("::listen_address"))
+                                    .map(Map.Entry::getValue)
+                                    .toList();
+                    all.addAll(written.isEmpty() ? List.of(Value.of(protocol)) : written);
+                });
+        return all;
     }
 
     /** The paths of a pipeline that the change touches. */
     private List<Part> parts(Pipeline pipeline) {
         Optional<Pipeline> old = before.pipeline(pipeline.name());
         List<ComponentRef> known = old.map(Pipeline::members).orElse(List.of());
-        Predicate<ComponentRef> isTouched = each -> !known.contains(each) || differs(each);
+        Predicate<ComponentRef> isTouched = each -> !known.contains(each) || differs(each, each);
         boolean isWhole =
                 kind == Kind.PROCESS
                         || !old.map(Pipeline::processors).equals(Optional.of(pipeline.processors()))

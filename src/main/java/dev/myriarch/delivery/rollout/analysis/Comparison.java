@@ -23,6 +23,15 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
     /** A rise loses nothing, and bursts are common, so it must last longer. */
     private static final int RISE = 8;
 
+    /** A series whose reports differ by more than this factor is uneven. */
+    private static final double UNEVEN = 2;
+
+    /** Further intervals that a late deviation of an uneven series must last, at least. */
+    private static final int LATE = 4;
+
+    /** The mean of a scrape or job depends on where its period ends, unless that has several. */
+    private static final int RUNS = 4;
+
     /** The parts of a period are at least this many intervals long. */
     private static final int PART = 2;
 
@@ -54,10 +63,15 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
 
     /**
      * @param factor the mean after the change, divided by the expected one
+     * @param isSinceChange it began with the change, or one report later
      * @param before the period that the expected mean comes from
      */
     record Deviation(
-            double factor, Certainty certainty, Series.Period before, Series.Period after) {
+            double factor,
+            Certainty certainty,
+            boolean isSinceChange,
+            Series.Period before,
+            Series.Period after) {
         boolean isFall() {
             return factor < 1;
         }
@@ -86,48 +100,86 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
             return Optional.empty();
         }
         boolean isFall = latest.mean() < expected;
-        // One run of a job is many times the mean of a series that has been idle for a while.
-        boolean isJobRun = !isFall && before.last(WINDOW * interval).amount() == 0;
-        if (isJobRun || !isBeyondLimit(latest.mean(), expected, isFall)) {
+        if (!isBeyondLimit(latest.mean(), expected, isFall)
+                || (!isFall && isJobRun(before, cycle, latest, expected))) {
             return Optional.empty();
         }
-        long part = isFall ? Math.max(cycle, part(before, ALIKE * latest.mean() / scale)) : cycle;
+        long part =
+                isFall
+                        ? Math.max(
+                                Math.max(cycle, gap(before)),
+                                part(before, ALIKE * latest.mean() / scale))
+                        : cycle;
         long length = Math.max(part + interval, (isFall ? FALL : RISE) * interval);
         Series period = after.last(length);
-
-        Series.Range parts = period.range(part);
         boolean hasBurstEnded =
                 !isFall && isGapless && isAlike(after.last(interval).mean(), expected);
-
+        Series lasting = after.last(length + patience(before, part));
         boolean hasLasted =
                 period.covers(length)
                         && !hasBurstEnded
-                        && isBeyondLimit(isFall ? parts.high() : parts.low(), expected, isFall);
+                        && isBeyondLimitThroughout(lasting, part, expected, isFall);
         Series measured = hasLasted ? period : latest;
         Series.Range usual = usual(before, measured, length);
         if ((isFall && usual.low() > 0 && measured.mean() >= usual.low() * scale)
                 || isAlike(before.last(cycle).mean(), measured.mean())) {
             return Optional.empty();
         }
+        // The first report may have what senders held back during the restart.
+        boolean isSinceChange =
+                isBeyondLimitThroughout(after.withoutFirst(interval), part, expected, isFall);
         // A short baseline with idle times may have only a part of the time between two jobs.
         boolean isComparable =
                 isGapless
                         ? !continuesTrend(recent, measured.mean(), isFall)
                         : !isFall || before.covers(Math.min(3 * cycle, WINDOW * interval));
-        boolean isUnusual =
-                isComparable
-                        && Stream.of(measured, after.last(WINDOW * interval))
-                                .anyMatch(each ->
-                                        isBeyondLimit(each.mean(), expected, isFall)
-                                                && isOutsideRange(
-                                                        before, each, expected, scale, length));
+        boolean isOutside =
+                Stream.of(measured, after.last(WINDOW * interval))
+                        .filter(each -> isBeyondLimit(each.mean(), expected, isFall))
+                        .anyMatch(each -> isOutsideRange(before, each, expected, scale, length));
+        // A burst may be as high, but it rarely begins with the change and lasts this long.
+        boolean outlastsBursts =
+                !isFall && isGapless && isSinceChange && after.covers((RISE + LATE) * interval);
         Certainty certainty =
-                !isUnusual
-                        ? Certainty.WITHIN_VARIATION
-                        : hasLasted ? Certainty.CERTAIN : Certainty.TOO_SHORT;
+                isComparable && (isOutside || outlastsBursts)
+                        ? certainty(hasLasted, part)
+                        : Certainty.WITHIN_VARIATION;
         return Optional.of(
                 new Deviation(
-                        measured.mean() / expected, certainty, recent.period(), measured.period()));
+                        measured.mean() / expected,
+                        certainty,
+                        isSinceChange,
+                        recent.period(),
+                        measured.period()));
+    }
+
+    /** A rollout does not wait for the next run of a rare job. */
+    private Certainty certainty(boolean hasLasted, long part) {
+        if (hasLasted) {
+            return Certainty.CERTAIN;
+        }
+        return part > WINDOW * interval ? Certainty.WITHIN_VARIATION : Certainty.TOO_SHORT;
+    }
+
+    /**
+     * One run of a rare job is many times the job's mean. It is spread over the time between two
+     * runs, if the baseline shows that time.
+     */
+    private boolean isJobRun(Series before, long cycle, Series latest, double expected) {
+        long gap = gap(before);
+        return gap > cycle
+                ? !isBeyondLimit(
+                        latest.mean() * (double) latest.span() / (double) gap, expected, false)
+                : before.last(WINDOW * interval).amount() == 0;
+    }
+
+    /**
+     * How much longer a deviation must last unless it began with the change. An uneven series has a
+     * new chance to deviate in every report.
+     */
+    private long patience(Series before, long part) {
+        Series.Range range = before.range(interval);
+        return range.high() > UNEVEN * range.low() ? Math.max(LATE * interval, part) : 0;
     }
 
     /** Whether the series was on its way before the change, and the rest is within the limit. */
@@ -163,8 +215,20 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
 
     /** What the expected level comes from: the latest reports, or all if those have no items. */
     Series recent(Series before) {
-        Series recent = before.last(WINDOW * interval);
+        Series recent = before.last(Math.max(WINDOW * interval, RUNS * gap(before)));
         return recent.amount() == 0 ? before : recent;
+    }
+
+    /** The most milliseconds that can lie between two scrapes or jobs; 0 if it has had no two. */
+    private long gap(Series before) {
+        return Math.max(
+                0, before.recurringGap(before.last(WINDOW * interval).mean() * IDLE) - interval);
+    }
+
+    private boolean isBeyondLimitThroughout(
+            Series series, long part, double expected, boolean isFall) {
+        Series.Range parts = series.range(part);
+        return isBeyondLimit(isFall ? parts.high() : parts.low(), expected, isFall);
     }
 
     private boolean isBeyondLimit(double mean, double expected, boolean isFall) {

@@ -3,8 +3,6 @@ package dev.myriarch.delivery.rollout.analysis;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,11 +152,30 @@ final class ControlGroup {
                         List.of("unchanged", question),
                         () -> factor(stable(unchanged()), metric, own.before(), own))
                 .or(() ->
-                        seen.isFirstJudgement()
+                        own.isSinceChange()
+                                ? remembered(
+                                        List.of("until changed", question),
+                                        () -> factorUntilChanged(metric, own))
+                                : Optional.empty())
+                .or(() ->
+                        seen.isFirstJudgement() || own.isSinceChange()
                                 ? remembered(
                                         List.of("passed", question),
                                         () -> factor(stable(passed()), metric, own.before(), own))
                                 : Optional.empty());
+    }
+
+    /** What the agents that got the change later did between the agent's change and theirs. */
+    private Optional<Double> factorUntilChanged(SeriesKey metric, Comparison.Deviation own) {
+        Series.Period since = new Series.Period(own.before().to(), own.after().to());
+        return median(
+                changed().stream()
+                        .map(peer -> peer.beforeChange().stable().series(metric))
+                        .filter(each -> each.over(since).covers(APART * grain))
+                        .flatMap(
+                                each -> ratio(each.over(own.before()), each.within(since)).stream())
+                        .toList(),
+                own);
     }
 
     /**
@@ -233,16 +250,21 @@ final class ControlGroup {
             SeriesKey metric,
             Series.Period from,
             Comparison.Deviation own) {
-        List<Double> factors = new ArrayList<>();
-        for (AgentSeries peer : peers) {
-            Series series = peer.series(metric);
-            double before = series.over(from).mean();
-            Series after = series.within(own.after());
-            if (before > 0 && !after.isEmpty()) {
-                factors.add(after.mean() / before);
-            }
-        }
-        Collections.sort(factors);
+        return median(
+                peers.stream()
+                        .map(peer -> peer.series(metric))
+                        .flatMap(each -> ratio(each.over(from), each.within(own.after())).stream())
+                        .toList(),
+                own);
+    }
+
+    private static Optional<Double> ratio(Series before, Series after) {
+        double level = before.mean();
+        return level > 0 && !after.isEmpty() ? Optional.of(after.mean() / level) : Optional.empty();
+    }
+
+    private static Optional<Double> median(List<Double> all, Comparison.Deviation own) {
+        List<Double> factors = all.stream().sorted().toList();
         // Of two middle values, the one that is closer to the changed agent.
         int middle = own.isFall() ? (factors.size() - 1) / 2 : factors.size() / 2;
         return factors.isEmpty() ? Optional.empty() : Optional.of(factors.get(middle));
@@ -268,8 +290,16 @@ final class ControlGroup {
                                 .findFirst());
     }
 
-    /** Whether the other agents have gained the items that one has lost, or the reverse. */
+    /**
+     * Whether the other agents have gained the items that one has lost, or the reverse. The sum
+     * cannot tell while the traffic of the control group moves the same way.
+     */
     ListenerSum.Movement movement(Observation seen, SeriesKey metric, Comparison.Deviation own) {
+        if (factor(seen, metric, own)
+                .filter(each -> (each < 1) == own.isFall() && !Comparison.isAlike(each, 1))
+                .isPresent()) {
+            return ListenerSum.Movement.UNKNOWN;
+        }
         return sums.computeIfAbsent(
                         List.of(metric, key(own.before()), key(own.after()), own.isFall()),
                         _ -> ListenerSum.of(fleet(), metric, own))

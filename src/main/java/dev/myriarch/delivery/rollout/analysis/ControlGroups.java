@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,19 +95,27 @@ final class ControlGroups {
                         Collectors.mapping(AnalyzedTarget::agent, Collectors.toList())));
     }
 
-    /**
-     * The first agents of each kind, in equal numbers; larger kinds get what smaller ones leave.
-     */
+    /** Agents of each kind, in equal numbers; larger kinds get what smaller ones leave. */
     private static List<Stratum> sample(Collection<List<AgentId>> kinds) {
         List<Stratum> strata = new ArrayList<>();
         int room = AnalysisSource.MAX_PEERS;
         for (List<AgentId> kind :
                 kinds.stream().sorted(Comparator.comparingInt(List::size)).toList()) {
             int size = Math.min(kind.size(), room / (kinds.size() - strata.size()));
-            strata.add(new Stratum(kind.subList(0, size), kind.size()));
+            strata.add(new Stratum(spread(kind, size), kind.size()));
             room -= size;
         }
         return strata;
+    }
+
+    /**
+     * From the first to the last at even distances. Senders move from the first hosts that restart
+     * to the last, so the first alone do not show the fleet's sum.
+     */
+    private static List<AgentId> spread(List<AgentId> agents, int size) {
+        return IntStream.range(0, size)
+                .mapToObj(index -> agents.get(index * (agents.size() - 1) / Math.max(1, size - 1)))
+                .toList();
     }
 
     /** Agents that are no waiting targets take the places that are left. */

@@ -78,7 +78,8 @@ record ListenerSum(
                 level += sample.weight() * after.mean();
                 if (peer.isChanged()
                         && (difference < 0) == own.isFall()
-                        && !Comparison.isAlike(before.mean(), after.mean())) {
+                        && !Comparison.isAlike(before.mean(), after.mean())
+                        && hasSteppedSinceItsChange(peer, series, after, own)) {
                     deviating += difference;
                     majority += sample.weight();
                 } else {
@@ -104,6 +105,19 @@ record ListenerSum(
                 MARGIN * (range.getMax() - range.getMin() + counting),
                 DEVIATIONS * Math.sqrt(variance),
                 majority > 0 && isBeyondRange);
+    }
+
+    /** An agent that was at this level before its own change has followed the fleet's traffic. */
+    private static boolean hasSteppedSinceItsChange(
+            ControlGroup.Peer peer, Series series, Series after, Deviation own) {
+        if (peer.stable().isEmpty()) {
+            return false;
+        }
+        long changedAt = peer.stable().samples().getFirst().from().toEpochMilli();
+        long length = own.before().to() - own.before().from();
+        double earlier = series.over(new Series.Period(changedAt - length, changedAt)).mean();
+        return (after.mean() < earlier) == own.isFall()
+                && !Comparison.isAlike(earlier, after.mean());
     }
 
     Movement movement(Observation seen, SeriesKey metric, Deviation own) {

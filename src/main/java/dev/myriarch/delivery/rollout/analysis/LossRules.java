@@ -130,12 +130,25 @@ record LossRules(RoundInput round, ControlGroup control) {
                 : fault.graded(Grade.SUSPECTED, "");
     }
 
-    /** Whether a problem is longer than a short outage, and has not begun to end. */
+    /**
+     * Whether a problem is longer than a short outage, is more than two separate ones, and has not
+     * begun to end.
+     */
     private boolean lasts(Observation seen, ComponentSignal key, DroppingRule.Problem problem) {
-        FlowSample latest = seen.after().samplesWithTraffic(key).getLast();
+        List<FlowSample> reports =
+                seen.after().samplesWithTraffic(key).stream()
+                        .filter(each -> each.to().isAfter(problem.since()))
+                        .toList();
+        FlowSample latest = reports.getLast();
+        List<Double> shares =
+                reports.stream()
+                        .map(each -> DroppingRule.heldShare(each.figures().of(key)))
+                        .filter(each -> each > 0)
+                        .toList();
         return period(problem).covers(round.millis(SHORT_OUTAGE))
+                && shares.size() >= Math.min(SHORT_OUTAGE - 1, reports.size())
                 && !latest.to().isAfter(problem.until())
-                && DroppingRule.heldShare(latest.figures().of(key)) > problem.share() / 2;
+                && shares.getLast() * Comparison.ALIKE > shares.get(Math.max(0, shares.size() - 2));
     }
 
     /**

@@ -97,7 +97,7 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
 
     /**
      * A peer's queue may count in another unit or get other traffic, so it is compared with its own
-     * earlier size.
+     * earlier size. An outage that has just begun shows as one jump.
      */
     private Optional<Boolean> growsToo(AgentSeries peer, SeriesKey metric, Series.Period period) {
         Series all = peer.series(metric);
@@ -108,7 +108,7 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
         Series run = risingRun(withoutIdleReports(peer, metric).over(period));
         double usual = highest(all.over(new Series.Period(0, period.from())));
         return Optional.of(
-                run.points().size() >= GROWTH_STEPS
+                (run.points().size() >= GROWTH_STEPS || grown(run) > peer.inFlight(metric.keys()))
                         && grown(run) >= Math.max(MIN_PEER_GROWTH, size(run) / 2)
                         && size(run) >= 2 * usual);
     }

@@ -99,6 +99,11 @@ record Series(List<Point> points) {
         return new Series(points.subList(Math.max(0, start(points.size(), millis)), points.size()));
     }
 
+    /** The part after its first milliseconds, or all if it is not longer than twice that. */
+    Series withoutFirst(long millis) {
+        return covers(2 * millis) ? over(new Period(period().from + millis, period().to)) : this;
+    }
+
     /** Where a period of this length starts that ends before {@code end}; -1 if none fits. */
     private int start(int end, long millis) {
         long covered = 0;
@@ -135,6 +140,28 @@ record Series(List<Point> points) {
             longest = Math.max(longest, run);
         }
         return longest;
+    }
+
+    /**
+     * The longest that a recurring gap can be, in milliseconds: a run of points that are not above
+     * a level can reach far into the merged points on both sides. Zero unless there are two such
+     * runs, and one lies between higher points.
+     */
+    long recurringGap(double level) {
+        long shortest = Long.MAX_VALUE;
+        int runs = 0;
+        int active = -1;
+        for (int index = 0; index < points.size(); index++) {
+            if (points.get(index).value() <= level) {
+                runs += active == index - 1 ? 1 : 0;
+            } else {
+                if (active >= 0 && active < index - 1) {
+                    shortest = Math.min(shortest, points.get(index).to - points.get(active).from);
+                }
+                active = index;
+            }
+        }
+        return runs < 2 || shortest == Long.MAX_VALUE ? 0 : shortest;
     }
 
     /** The parts of the points that lie in a period. */

@@ -3,7 +3,10 @@ package dev.myriarch.delivery.rollout.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.analysis.Comparison.Certainty;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -130,6 +133,58 @@ final class ComparisonTest {
     }
 
     @Test
+    void theTimeBetweenTwoRareJobsIsNoCertainFallButAMissingRunIs() {
+        // A job every twenty reports; merged samples show gaps of only eight.
+        Series before = merged(8, 0, 8, 1, 8, 24, 8, 0, 8, 25, 2, 0, 2, 0);
+
+        for (int idle = 1; idle < 20; idle++) {
+            assertThat(certainty(before, rates(new double[idle])))
+                    .as("%d reports", idle)
+                    .contains(Certainty.WITHIN_VARIATION);
+        }
+        assertThat(isCertain(before, rates(new double[24]))).isTrue();
+    }
+
+    @Test
+    void oneEarlierGapDoesNotMakeASteadySourceARareJob() {
+        Series before = merged(8, 100, 8, 0, 8, 100, 4, 100, 2, 100, 1, 100, 1, 100);
+
+        assertThat(isCertain(before, rates(new double[11]))).isTrue();
+    }
+
+    @Test
+    void aRunOfARareJobIsComparedWithItsEarlierRuns() {
+        Series before = merged(8, 0, 8, 25, 8, 0, 8, 0, 8, 0, 4, 50, 8, 0, 4, 0);
+        double[] after = new double[11];
+
+        after[5] = 500;
+        assertThat(certainty(before, rates(after))).isEmpty();
+        after[5] = 2_000;
+        assertThat(isCertain(before, rates(after))).isTrue();
+    }
+
+    @Test
+    void aLateRiseOfAnUnevenSeriesMustLastLonger() {
+        Series steady = rates(10, 10, 10, 10, 10, 10, 10, 10, 10, 10, 10, 10);
+        Series uneven = rates(10, 30, 10, 10, 10, 10, 10, 10, 10, 10, 10, 10);
+        Series late = rates(10, 10, 10, 10, 99, 99, 99, 99, 99, 99, 99, 99);
+
+        assertThat(isCertain(steady, late)).isTrue();
+        assertThat(certainty(uneven, late)).contains(Certainty.TOO_SHORT);
+        assertThat(isCertain(uneven, late.last(8 * INTERVAL))).isTrue();
+        assertThat(isCertain(uneven, merged(4, 10, 4, 99, 4, 99, 4, 99))).isTrue();
+    }
+
+    @Test
+    void aRiseToTheLevelOfAnEarlierBurstIsCertainIfItBeginsWithTheChangeAndOutlastsBursts() {
+        Series before = merged(16, 60, 8, 10, 4, 10, 2, 10, 1, 10, 1, 10);
+
+        assertThat(isCertain(before, merged(4, 60, 2, 60, 2, 60))).isFalse();
+        assertThat(isCertain(before, merged(4, 60, 4, 60, 4, 60))).isTrue();
+        assertThat(isCertain(before, merged(4, 10, 4, 60, 4, 60, 4, 60))).isFalse();
+    }
+
+    @Test
     void limitsOfZeroAllowEverything() {
         Comparison unlimited = new Comparison(INTERVAL, 0, 0, 0);
         forEachSeed(random ->
@@ -142,9 +197,24 @@ final class ComparisonTest {
     }
 
     private static boolean isCertain(Series before, Series after) {
-        return DEFAULT.compare(before, after, 1)
-                .filter(each -> each.certainty() == Certainty.CERTAIN)
-                .isPresent();
+        return certainty(before, after).equals(Optional.of(Certainty.CERTAIN));
+    }
+
+    private static Optional<Certainty> certainty(Series before, Series after) {
+        return DEFAULT.compare(before, after, 1).map(Comparison.Deviation::certainty);
+    }
+
+    /** For each sample, how many reports it has, and its rate. */
+    private static Series merged(int... pairs) {
+        List<Series.Point> points = new ArrayList<>();
+        long from = 0;
+        for (int index = 0; index < pairs.length; index += 2) {
+            long to = from + pairs[index] * INTERVAL;
+            double seconds = (to - from) / 1000.0;
+            points.add(new Series.Point(from, to, pairs[index + 1] * seconds, seconds));
+            from = to;
+        }
+        return new Series(points);
     }
 
     private static void forEachSeed(Predicate<SplittableRandom> property) {

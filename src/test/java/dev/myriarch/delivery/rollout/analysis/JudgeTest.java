@@ -101,6 +101,18 @@ final class JudgeTest {
     }
 
     @Test
+    void aFallOfTheOutputPerInputProvesNothingWhileLittleInputIsLeft() {
+        unchanged = List.of(peer(6, report -> steady(report < 0 ? 1_000 : 40)));
+        IntFunction<Judgement> sending =
+                items -> judge(6, report -> report < 0 ? steady(1_000) : flow(40, items, 0));
+
+        assertThat(certain(sending.apply(8))).isEmpty();
+        assertThat(sending.apply(8).shown()).isEmpty();
+        assertThat(certain(sending.apply(0)))
+                .containsExactly("PAUSE vanished:exporter:otlp_http:logs");
+    }
+
+    @Test
     void aFallDuringAFleetWideRiseIsGivenRelativeToTheInput() {
         unchanged = List.of(peer(6, report -> steady(report < 0 ? 100 : 500)));
 
@@ -440,6 +452,9 @@ final class JudgeTest {
         unchanged = List.of(peer(8, inRequests));
         assertThat(certain(judge(8, inBytes))).isEmpty();
 
+        unchanged = List.of(peer(8, report -> queuedBytes(100, report < 7 ? 0 : 9e6)));
+        assertThat(certain(judge(8, inBytes))).isEmpty();
+
         unchanged = List.of(peer(8, report -> queuedBytes(100, 6_000 + 200 * report)));
         assertThat(certain(judge(8, inBytes)))
                 .containsExactly("FAIL queue_growing:exporter:otlp_http:logs");
@@ -553,7 +568,7 @@ final class JudgeTest {
     }
 
     @Test
-    void sendersThatMoveDoNotExcuseAListenerThatDroppedAProtocolWithItsDefaultPort() {
+    void sendersThatMoveDoNotExcuseAListenerThatLeftADefaultPort() {
         previous =
                 PLAIN.replace("file_log: {}", "kafka: {protocols: {grpc: {}, http: {}}}")
                         .replace("file_log", "kafka");
@@ -562,6 +577,10 @@ final class JudgeTest {
         unchanged = List.of(peer(6, report -> listening(report < 0 ? 100 : 190)));
 
         next = previous.replace("grpc: {}, ", "");
+        assertThat(certain(judge(6, fall)))
+                .containsExactly("PAUSE volume_fell:receiver:kafka:logs");
+
+        next = previous.replace("grpc: {}", "grpc: {endpoint: ':4319'}");
         assertThat(certain(judge(6, fall)))
                 .containsExactly("PAUSE volume_fell:receiver:kafka:logs");
 
@@ -700,6 +719,102 @@ final class JudgeTest {
 
         assertThat(certain(judgement)).isEmpty();
         assertThat(judgement.shown()).isEmpty();
+    }
+
+    @Test
+    void withoutAControlGroupARiseThatBeganWithTheChangeCountsAlsoAfterTheAgentHasPassed() {
+        status = TargetStatus.SUCCEEDED;
+
+        assertThat(certain(judge(9, report -> steady(report < 0 ? 100 : 600))))
+                .containsExactly("PAUSE volume_rose:receiver:file_log:logs");
+    }
+
+    @Test
+    void withoutAControlGroupALaterFallDuringTheBakeTimeCountsOnlyAtAChangedReceiver() {
+        IntFunction<FlowFigures> late = report -> steady(report < 4 ? 100 : 10);
+        assertThat(certain(judge(8, late))).isEmpty();
+        assertThat(judge(8, late).shown()).isEmpty();
+
+        next = PLAIN.replace("file_log: {}", "file_log: {include: ['*']}");
+
+        assertThat(certain(judge(8, late)))
+                .containsExactly("PAUSE volume_fell:receiver:file_log:logs");
+    }
+
+    @Test
+    void anAgentThatWasChangedLaterShowsWhatTheTrafficDidUntilThen() {
+        status = TargetStatus.SUCCEEDED;
+        IntFunction<FlowFigures> fall = report -> steady(report < 0 ? 100 : 10);
+
+        changed = List.of(changedPeer(8, 4, report -> steady(report < 4 ? 100 : 10)));
+        assertThat(certain(judge(8, fall)))
+                .containsExactly("PAUSE volume_fell:receiver:file_log:logs");
+
+        changed = List.of(changedPeer(8, 4, fall));
+        assertThat(certain(judge(8, fall))).isEmpty();
+    }
+
+    @Test
+    void withoutAControlGroupAnErrorAtTheStartAndALaterOneAreNoLastingLoss() {
+        status = TargetStatus.SUCCEEDED;
+
+        assertThat(
+                        certain(
+                                judge(
+                                        7,
+                                        report ->
+                                                report == 0 || report == 6
+                                                        ? flow(100, 0, 100)
+                                                        : steady(100))))
+                .isEmpty();
+        assertThat(
+                        certain(
+                                judge(
+                                        7,
+                                        report ->
+                                                report >= 0 && report % 3 == 0
+                                                        ? flow(100, 0, 100)
+                                                        : steady(100))))
+                .containsExactly("PAUSE exports_fail:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void aListenerThatIsOnlyRenamedKeepsItsSenders() {
+        previous = PLAIN.replace("file_log", "kafka/old");
+        ComponentSignal old = logs(FlowComponentKind.RECEIVER, "kafka/old");
+        IntFunction<FlowFigures> earlier =
+                rate ->
+                        figures(
+                                Map.of(
+                                        old,
+                                        new ComponentFigures(rate, 0, 0, 0, 0, 0),
+                                        BACKEND,
+                                        sent(rate, 0)),
+                                0);
+        unchanged =
+                Collections.nCopies(49, peer(6, report -> earlier.apply(report < 0 ? 100 : 110)));
+        IntFunction<FlowFigures> fall = report -> report < 0 ? earlier.apply(100) : listening(5);
+        changed = List.of(changedPeer(6, fall));
+
+        next = PLAIN.replace("file_log", "kafka");
+        assertThat(certain(judge(6, fall))).isEmpty();
+        assertThat(judge(6, fall).shown()).isEmpty();
+
+        next = next.replace("kafka: {}", "kafka: {topic: other}");
+        assertThat(certain(judge(6, fall)))
+                .containsExactly("PAUSE volume_fell:receiver:kafka:logs");
+    }
+
+    @Test
+    void theFleetsSumCannotTellWhileTheTrafficOfUnchangedAgentsFallsToo() {
+        previous = PLAIN.replace("file_log", "kafka");
+        next = FILTERED.replace("file_log", "kafka");
+        IntFunction<FlowFigures> fall = report -> listening(report < 0 ? 1_000 : 10);
+        changed = List.of(changedPeer(6, fall));
+        unchanged = List.of(peer(6, report -> listening(report < 0 ? 100 : 40)));
+
+        assertThat(certain(judge(6, fall))).isEmpty();
+        assertThat(judge(6, fall).shown()).isEmpty();
     }
 
     @Test
@@ -947,9 +1062,14 @@ final class JudgeTest {
     }
 
     private static ControlGroup.Peer changedPeer(int reports, IntFunction<FlowFigures> figures) {
+        return changedPeer(reports, 0, figures);
+    }
+
+    private static ControlGroup.Peer changedPeer(
+            int reports, int changedAt, IntFunction<FlowFigures> figures) {
         AgentSeries all = new AgentSeries(oldProcess(reports, figures));
         AgentSeries withChange =
-                new AgentSeries(all.samples().subList(BASELINE, BASELINE + reports));
+                new AgentSeries(all.samples().subList(BASELINE + changedAt, BASELINE + reports));
         return new ControlGroup.Peer(all, withChange, false, List.of());
     }
 

@@ -252,6 +252,27 @@ final class RoundTest {
     }
 
     @Test
+    void sendersThatHaveMovedToTheLastOfManyHostsStayInTheFleetsSum() {
+        String listener =
+                PLAIN.replace("file_log: {}", "otlp: {protocols: {grpc: {}}}")
+                        .replace("file_log", "otlp");
+        Configs change = new Configs(listener, listener.replace("5s", "9s"));
+        for (int host = 0; host < 150; host++) {
+            int later = host < 100 ? 20 : 260;
+            fleet.add(
+                    0,
+                    VERIFYING,
+                    change,
+                    report -> {
+                        int rate = report < 0 ? 100 : later;
+                        return flow(Map.of("otlp", rate), rate, 0);
+                    });
+        }
+
+        assertThat(findings(fleet.round(3, 0))).isEmpty();
+    }
+
+    @Test
     void aListenerThatFallsOnMostHostsCountsAlthoughBurstsHaveMovedItsSumMore() {
         String listener =
                 PLAIN.replace("file_log: {}", "otlp: {protocols: {grpc: {}}}")
