@@ -320,16 +320,18 @@ final class ChangeScopes {
     }
 
     private boolean closesAddress(ComponentSignal receiver) {
-        Set<Value> kept = addresses(after.settings(receiver.component()));
+        Set<Listener> kept = addresses(after.settings(receiver.component()));
         return keys(receiver).stream()
                 .filter(earlier::contains)
                 .anyMatch(old -> !kept.containsAll(addresses(before.settings(old.component()))));
     }
 
-    /** The name of a protocol without an address stands for its default port. */
-    private static Set<Value> addresses(Value settings) {
+    /** Where a protocol listens. A null value stands for its default address. */
+    private record Listener(String protocol, Value address) {}
+
+    private static Set<Listener> addresses(Value settings) {
         Map<String, Value> protocols = settings.at("protocols").entriesOrEmpty();
-        Set<Value> all = new HashSet<>();
+        Set<Listener> all = new HashSet<>();
         (protocols.isEmpty() ? Map.of("", settings) : protocols)
                 .forEach((protocol, own) -> {
                     List<Value> written =
@@ -339,7 +341,8 @@ final class ChangeScopes {
                                                     || leaf.getKey().endsWith("::listen_address"))
                                     .map(Map.Entry::getValue)
                                     .toList();
-                    all.addAll(written.isEmpty() ? List.of(Value.of(protocol)) : written);
+                    (written.isEmpty() ? List.of(Value.ofNull()) : written)
+                            .forEach(each -> all.add(new Listener(protocol, each)));
                 });
         return all;
     }

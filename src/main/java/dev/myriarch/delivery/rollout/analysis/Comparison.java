@@ -114,7 +114,10 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
         Series period = after.last(length);
         boolean hasBurstEnded =
                 !isFall && isGapless && isAlike(after.last(interval).mean(), expected);
-        Series lasting = after.last(length + patience(before, part));
+        // The first report may have what senders held back during the restart.
+        boolean isSinceChange =
+                isBeyondLimitThroughout(after.withoutFirst(interval), part, expected, isFall);
+        Series lasting = isSinceChange ? period : after.last(length + patience(before, part));
         boolean hasLasted =
                 period.covers(length)
                         && !hasBurstEnded
@@ -125,9 +128,6 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
                 || isAlike(before.last(cycle).mean(), measured.mean())) {
             return Optional.empty();
         }
-        // The first report may have what senders held back during the restart.
-        boolean isSinceChange =
-                isBeyondLimitThroughout(after.withoutFirst(interval), part, expected, isFall);
         // A short baseline with idle times may have only a part of the time between two jobs.
         boolean isComparable =
                 isGapless
@@ -219,10 +219,16 @@ record Comparison(long interval, double minFactor, double maxFactor, double minR
         return recent.amount() == 0 ? before : recent;
     }
 
-    /** The most milliseconds that can lie between two scrapes or jobs; 0 if it has had no two. */
+    /**
+     * The most milliseconds that can lie between two scrapes or jobs. It is 0 unless the series has
+     * had two, and was idle in its latest reports.
+     */
     private long gap(Series before) {
-        return Math.max(
-                0, before.recurringGap(before.last(WINDOW * interval).mean() * IDLE) - interval);
+        Series latest = before.last(WINDOW * interval);
+        double idle = latest.mean() * IDLE;
+        return latest.longestAtMost(idle) == 0
+                ? 0
+                : Math.max(0, before.recurringGap(idle) - interval);
     }
 
     private boolean isBeyondLimitThroughout(

@@ -33,6 +33,7 @@ final class ControlGroup {
     private final Map<List<?>, Optional<Double>> answers = new HashMap<>();
     private final Map<List<?>, ListenerSum> sums = new HashMap<>();
     private @Nullable Members members;
+    private @Nullable List<Peer> untilChanged;
 
     /**
      * @param others such as restarting and failed targets, which count only for the fleet's sum
@@ -101,6 +102,13 @@ final class ControlGroup {
         return members().changed().stream().flatMap(each -> each.peers().stream()).toList();
     }
 
+    private List<Peer> untilChanged() {
+        if (untilChanged == null) {
+            untilChanged = changed().stream().map(Peer::beforeChange).toList();
+        }
+        return untilChanged;
+    }
+
     private List<Sample> fleet() {
         return Stream.of(members().unchanged(), members().changed(), members().others())
                 .flatMap(List::stream)
@@ -118,9 +126,7 @@ final class ControlGroup {
             return control.get() >= COMMON ? Shared.UNCHANGED : Shared.NO;
         }
         // Their reports end within the period, so they can show a problem, and not rule it out.
-        if (remembered(
-                        List.of("until changed", question),
-                        () -> share(changed(), has.compose(Peer::beforeChange)))
+        if (remembered(List.of("until changed", question), () -> share(untilChanged(), has))
                 .filter(share -> share >= COMMON)
                 .isPresent()) {
             return Shared.UNCHANGED;
@@ -169,8 +175,8 @@ final class ControlGroup {
     private Optional<Double> factorUntilChanged(SeriesKey metric, Comparison.Deviation own) {
         Series.Period since = new Series.Period(own.before().to(), own.after().to());
         return median(
-                changed().stream()
-                        .map(peer -> peer.beforeChange().stable().series(metric))
+                untilChanged().stream()
+                        .map(peer -> peer.stable().series(metric))
                         .filter(each -> each.over(since).covers(APART * grain))
                         .flatMap(
                                 each -> ratio(each.over(own.before()), each.within(since)).stream())
@@ -290,20 +296,12 @@ final class ControlGroup {
                                 .findFirst());
     }
 
-    /**
-     * Whether the other agents have gained the items that one has lost, or the reverse. The sum
-     * cannot tell while the traffic of the control group moves the same way.
-     */
+    /** Whether the other agents have gained the items that one has lost, or the reverse. */
     ListenerSum.Movement movement(Observation seen, SeriesKey metric, Comparison.Deviation own) {
-        if (factor(seen, metric, own)
-                .filter(each -> (each < 1) == own.isFall() && !Comparison.isAlike(each, 1))
-                .isPresent()) {
-            return ListenerSum.Movement.UNKNOWN;
-        }
         return sums.computeIfAbsent(
                         List.of(metric, key(own.before()), key(own.after()), own.isFall()),
                         _ -> ListenerSum.of(fleet(), metric, own))
-                .movement(seen, metric, own);
+                .movement(seen, metric, own, factor(seen, metric, own).orElse(1.0));
     }
 
     /** Equal for periods that differ by less than half an interval. */

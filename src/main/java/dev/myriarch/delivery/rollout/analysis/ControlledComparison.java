@@ -58,14 +58,17 @@ record ControlledComparison(RoundInput round, ControlGroup control) {
     }
 
     /**
-     * Traffic that changed together with the configuration counts without a control group, and that
-     * of a changed component until the agent has passed. Later on it may be the time of day, unless
-     * a changed component has none at all and others have some, or the CPU has risen without the
-     * input.
+     * Traffic that changed together with the configuration counts without a control group. Until
+     * the agent has passed, so does a stop, and any deviation of a changed component. Later on it
+     * may be the time of day, unless a changed component has none at all and others have some, or
+     * the CPU has risen without the input.
      */
     private boolean holdsWithoutControl(Observation seen, SeriesKey metric, Deviation own) {
-        if ((own.isSinceChange()
-                        || (seen.isFirstJudgement() && seen.scope().changes(metric.keys())))
+        boolean followsChange =
+                own.isSinceChange()
+                        || (seen.isFirstJudgement()
+                                && (own.factor() == 0 || seen.scope().changes(metric.keys())));
+        if (followsChange
                 && own.after().from() - own.before().to() <= MAX_UNCONTROLLED.toMillis()) {
             return true;
         }

@@ -180,7 +180,7 @@ record Judge(RoundInput round, ControlGroup control) {
 
     /**
      * Between two jobs a series has no items; it is in doubt if no run has had enough either, or
-     * one has had far more than any before.
+     * one has had far more than any before. A series that was never idle is no job.
      */
     private boolean isInDoubt(Observation seen, Symptom.Chart chart) {
         double most =
@@ -189,7 +189,9 @@ record Judge(RoundInput round, ControlGroup control) {
         double tooMuch =
                 seen.before().series(chart.metric()).range(round.millis(Comparison.WINDOW)).high()
                         * round.rules().maxIncreaseFactor();
+        Series recent = seen.before().series(chart.metric()).last(round.millis(Comparison.WINDOW));
         return chart.after() > 0
+                || (chart.before() > 0 && recent.longestAtMost(0) == 0)
                 || (most > 0 && most < enough)
                 || (tooMuch > 0 && most > tooMuch && seen.scope().changes(chart.metric().keys()));
     }

@@ -26,9 +26,6 @@ record LevelRules(RoundInput round, ControlGroup control) {
     private static final double MIN_CPU_RISE = 0.1;
     private static final double MIN_ITEMS_RISE = 1;
 
-    /** Less than this share of an exporter's input may come from other sources than before. */
-    private static final double REMAINDER = 0.1;
-
     /** Batches reach an exporter in another report than their receiver, so this is above 1. */
     private static final double MAX_OUTPUT_PER_INPUT = 1.5;
 
@@ -233,13 +230,8 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 .map(each ->
                         itemsFollow(seen, endpoint, each.deviation(), plain)
                                         && !(hasInput
-                                                && (mayBeDelayed(
-                                                                seen,
-                                                                endpoint,
-                                                                each.deviation(),
-                                                                plain)
-                                                        || isRemainder(
-                                                                seen, endpoint, each.deviation())))
+                                                && mayBeDelayed(
+                                                        seen, endpoint, each.deviation(), plain))
                                 ? each
                                 : each.unclear())
                 .map(each -> volume(seen, endpoint, each, hasInput))
@@ -270,12 +262,6 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 : chart.after()
                         > chart.before() * Math.min(1, traffic) * Math.sqrt(limits.maxFactor())
                                 + MIN_ITEMS_RISE;
-    }
-
-    /** While the large sources pause, the rest may be what a filter has always dropped. */
-    private static boolean isRemainder(Observation seen, Endpoint endpoint, Deviation own) {
-        Symptom.Chart input = Symptom.Chart.of(seen, SeriesKey.items(endpoint.related()), own);
-        return own.isFall() && own.factor() > 0 && input.after() < input.before() * REMAINDER;
     }
 
     /**

@@ -120,17 +120,24 @@ record ListenerSum(
                 && !Comparison.isAlike(earlier, after.mean());
     }
 
-    Movement movement(Observation seen, SeriesKey metric, Deviation own) {
+    /**
+     * @param traffic the factor by which the items of the control group have changed
+     */
+    Movement movement(Observation seen, SeriesKey metric, Deviation own, double traffic) {
         double difference =
                 seen.after().series(metric).over(own.after()).mean()
                         - seen.before().series(metric).over(own.before()).mean();
         double size = Math.abs(difference);
         double along = change * Math.signum(difference);
         double missing = Math.max(size, deviating);
-        // A sum that changes by more than the deviating agents do has another cause.
+        // A sum that changes with the control group, or by more than the deviating agents do, has
+        // another cause.
+        boolean followsTraffic = (traffic < 1) == own.isFall() && !Comparison.isAlike(traffic, 1);
         if (agents < 2
                 || isFleetWide
-                || (along > missing / 2 && Math.min(along, missing) > Math.max(noise, scatter))) {
+                || (!followsTraffic
+                        && along > missing / 2
+                        && Math.min(along, missing) > Math.max(noise, scatter))) {
             return Movement.NONE;
         }
         return Math.abs(along) <= size / 2 && along + noise < size

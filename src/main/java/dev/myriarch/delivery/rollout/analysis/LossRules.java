@@ -135,10 +135,8 @@ record LossRules(RoundInput round, ControlGroup control) {
      * begun to end.
      */
     private boolean lasts(Observation seen, ComponentSignal key, DroppingRule.Problem problem) {
-        List<FlowSample> reports =
-                seen.after().samplesWithTraffic(key).stream()
-                        .filter(each -> each.to().isAfter(problem.since()))
-                        .toList();
+        List<FlowSample> reports = seen.after().samplesWithTraffic(key);
+        long inPeriod = reports.stream().filter(each -> each.to().isAfter(problem.since())).count();
         FlowSample latest = reports.getLast();
         List<Double> shares =
                 reports.stream()
@@ -146,7 +144,7 @@ record LossRules(RoundInput round, ControlGroup control) {
                         .filter(each -> each > 0)
                         .toList();
         return period(problem).covers(round.millis(SHORT_OUTAGE))
-                && shares.size() >= Math.min(SHORT_OUTAGE - 1, reports.size())
+                && shares.size() >= Math.min(SHORT_OUTAGE - 1, inPeriod)
                 && !latest.to().isAfter(problem.until())
                 && shares.getLast() * Comparison.ALIKE > shares.get(Math.max(0, shares.size() - 2));
     }

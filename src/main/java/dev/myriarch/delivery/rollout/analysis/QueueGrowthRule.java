@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Finds an exporter that sends less than it gets, so that its queue keeps growing. Pure. */
@@ -84,11 +85,18 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
             return Optional.of(fault.graded(Grade.BEFORE, "it did so before the change"));
         }
         Series.Period period = new Series.Period(run.period().from(), queue.period().to());
-        ControlGroup.Shared shared =
-                control.shares(
-                        seen,
-                        List.of(metric, control.key(period)),
-                        peer -> growsToo(peer.stable(), metric, period));
+        IntFunction<ControlGroup.Shared> growingIn =
+                steps ->
+                        control.shares(
+                                seen,
+                                List.of(metric, control.key(period), steps),
+                                peer -> growsToo(peer.stable(), metric, period, steps));
+        ControlGroup.Shared shared = growingIn.apply(GROWTH_STEPS);
+        // An outage that has just begun is one jump on other agents.
+        if (shared == ControlGroup.Shared.NO
+                && growingIn.apply(2) == ControlGroup.Shared.UNCHANGED) {
+            return Optional.of(fault.graded(Grade.SUSPECTED, ""));
+        }
         return Optional.of(
                 shared == ControlGroup.Shared.NO && hasMoreInput(seen, key, period)
                         ? fault.graded(Grade.PAUSE, "its input has risen")
@@ -97,9 +105,10 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
 
     /**
      * A peer's queue may count in another unit or get other traffic, so it is compared with its own
-     * earlier size. An outage that has just begun shows as one jump.
+     * earlier size.
      */
-    private Optional<Boolean> growsToo(AgentSeries peer, SeriesKey metric, Series.Period period) {
+    private Optional<Boolean> growsToo(
+            AgentSeries peer, SeriesKey metric, Series.Period period, int steps) {
         Series all = peer.series(metric);
         Series queue = all.over(period);
         if (queue.isEmpty() || !peer.hasTraffic(metric.keys())) {
@@ -108,8 +117,13 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
         Series run = risingRun(withoutIdleReports(peer, metric).over(period));
         double usual = highest(all.over(new Series.Period(0, period.from())));
         return Optional.of(
-                (run.points().size() >= GROWTH_STEPS || grown(run) > peer.inFlight(metric.keys()))
-                        && grown(run) >= Math.max(MIN_PEER_GROWTH, size(run) / 2)
+                run.points().size() >= steps
+                        && grown(run)
+                                >= Math.max(
+                                        steps < GROWTH_STEPS
+                                                ? peer.inFlight(metric.keys())
+                                                : MIN_PEER_GROWTH,
+                                        size(run) / 2)
                         && size(run) >= 2 * usual);
     }
 

@@ -146,10 +146,17 @@ final class ComparisonTest {
     }
 
     @Test
-    void oneEarlierGapDoesNotMakeASteadySourceARareJob() {
-        Series before = merged(8, 100, 8, 0, 8, 100, 4, 100, 2, 100, 1, 100, 1, 100);
+    void earlierGapsDoNotMakeASteadySourceARareJob() {
+        Series before = merged(8, 100, 8, 0, 8, 100, 4, 0, 8, 100, 2, 100, 1, 100, 1, 100);
 
         assertThat(isCertain(before, rates(new double[11]))).isTrue();
+    }
+
+    @Test
+    void theBacklogInTheFirstReportDoesNotMakeAFallALateOne() {
+        Series uneven = rates(100, 300, 100, 100, 100, 100, 100, 100, 100, 100, 100, 100);
+
+        assertThat(isCertain(uneven, rates(400, 10, 10, 10))).isTrue();
     }
 
     @Test

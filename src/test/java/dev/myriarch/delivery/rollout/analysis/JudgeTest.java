@@ -101,18 +101,6 @@ final class JudgeTest {
     }
 
     @Test
-    void aFallOfTheOutputPerInputProvesNothingWhileLittleInputIsLeft() {
-        unchanged = List.of(peer(6, report -> steady(report < 0 ? 1_000 : 40)));
-        IntFunction<Judgement> sending =
-                items -> judge(6, report -> report < 0 ? steady(1_000) : flow(40, items, 0));
-
-        assertThat(certain(sending.apply(8))).isEmpty();
-        assertThat(sending.apply(8).shown()).isEmpty();
-        assertThat(certain(sending.apply(0)))
-                .containsExactly("PAUSE vanished:exporter:otlp_http:logs");
-    }
-
-    @Test
     void aFallDuringAFleetWideRiseIsGivenRelativeToTheInput() {
         unchanged = List.of(peer(6, report -> steady(report < 0 ? 100 : 500)));
 
@@ -453,7 +441,9 @@ final class JudgeTest {
         assertThat(certain(judge(8, inBytes))).isEmpty();
 
         unchanged = List.of(peer(8, report -> queuedBytes(100, report < 7 ? 0 : 9e6)));
-        assertThat(certain(judge(8, inBytes))).isEmpty();
+        assertThat(judge(8, inBytes).symptoms())
+                .extracting(Symptom::grade)
+                .containsExactly(Symptom.Grade.SUSPECTED);
 
         unchanged = List.of(peer(8, report -> queuedBytes(100, 6_000 + 200 * report)));
         assertThat(certain(judge(8, inBytes)))
@@ -742,6 +732,47 @@ final class JudgeTest {
     }
 
     @Test
+    void withoutAControlGroupASteadySourceThatStopsLaterPausesOrLeavesItsPipelineUnproven() {
+        IntFunction<FlowFigures> stop = report -> steady(report < 5 ? 100 : 0);
+        assertThat(certain(judge(9, stop)))
+                .containsExactly("PAUSE vanished:receiver:file_log:logs");
+
+        status = TargetStatus.SUCCEEDED;
+
+        assertThat(certain(judge(9, stop))).isEmpty();
+        assertThat(judge(9, stop).shown()).isEmpty();
+    }
+
+    @Test
+    void withoutAControlGroupAJobThatLosesEveryRunBetweenCleanReportsPauses() {
+        status = TargetStatus.SUCCEEDED;
+
+        assertThat(
+                        certain(
+                                judge(
+                                        18,
+                                        report ->
+                                                report > 0 && report % 8 == 1
+                                                        ? flow(100, 0, 100)
+                                                        : steady(100))))
+                .containsExactly("PAUSE exports_fail:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void sendersThatMoveDoNotExcuseAListenerThatHasAnotherProtocolOnItsPort() {
+        previous =
+                PLAIN.replace("file_log: {}", "kafka: {protocols: {grpc: {endpoint: ':4317'}}}")
+                        .replace("file_log", "kafka");
+        next = previous.replace("grpc", "http");
+        IntFunction<FlowFigures> fall = report -> listening(report < 0 ? 100 : 10);
+        changed = List.of(changedPeer(6, fall));
+        unchanged = List.of(peer(6, report -> listening(report < 0 ? 100 : 190)));
+
+        assertThat(certain(judge(6, fall)))
+                .containsExactly("PAUSE volume_fell:receiver:kafka:logs");
+    }
+
+    @Test
     void anAgentThatWasChangedLaterShowsWhatTheTrafficDidUntilThen() {
         status = TargetStatus.SUCCEEDED;
         IntFunction<FlowFigures> fall = report -> steady(report < 0 ? 100 : 10);
@@ -815,6 +846,11 @@ final class JudgeTest {
 
         assertThat(certain(judge(6, fall))).isEmpty();
         assertThat(judge(6, fall).shown()).isEmpty();
+
+        changed = Collections.nCopies(3, changedPeer(6, fall));
+        assertThat(certain(judge(6, fall)))
+                .as("most hosts deviate")
+                .containsExactly("PAUSE volume_fell:receiver:kafka:logs");
     }
 
     @Test
