@@ -106,6 +106,19 @@ bad:
       waves: [{name: canary, selector: {matchAttributes: {number: "1"}}}, {name: all, percent: 100}]
     change: {config: {exporters: {otlp_http/logs: {endpoint: "${env:BACKEND}/logs/v1/logs"}}}}
 
+  # The exporter's queue holds a batch in most reports.
+  sampler-behind-long-batches:
+    shows: otlp_http/apm
+    maxDelay: 16
+    change:
+      config:
+        processors:
+          tail_sampling:
+            decision_wait: 1s
+            policies: [{name: few, type: probabilistic, probabilistic: {sampling_percentage: 5}}]
+        exporters: {otlp_http/apm: {sending_queue: {batch: {flush_timeout: 11s, min_size: 8192, sizer: items}}}}
+        service: {pipelines: {traces: {processors: [memory_limiter, tail_sampling, batch]}}}
+
   few-hosts-have-traces:
     shows: otlp_http/apm
     hosts: [{traces: 0}, {traces: 0, scale: 2}, {scale: 1.5}, {traces: 0, scale: 0.5}]

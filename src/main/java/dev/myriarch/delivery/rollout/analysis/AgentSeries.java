@@ -170,9 +170,14 @@ final class AgentSeries {
     }
 
     private static boolean isSteady(ComponentFigures earlier, ComponentFigures later) {
-        return Math.abs(later.queueSize() - earlier.queueSize()) <= inFlight(later)
-                && !(earlier.queueSize() > 0 && earlier.sent() == 0)
-                && !(later.queueSize() > 0 && later.sent() == 0);
+        return Math.abs(backlog(later) - backlog(earlier)) <= inFlight(later)
+                && !DroppingRule.isStuck(earlier)
+                && !DroppingRule.isStuck(later);
+    }
+
+    /** The size of a queue, unless it only holds a batch that is still filling. */
+    private static double backlog(ComponentFigures figures) {
+        return figures.isBatching() ? 0 : figures.queueSize();
     }
 
     /** How much of an exporter's queue its requests in flight may take. */
@@ -213,7 +218,7 @@ final class AgentSeries {
             case BYTES -> bytes(sample, metric.keys());
             case LOSS -> 100 * DroppingRule.heldShare(figures);
             case PASSED -> figures.accepted() > 0 ? 100 * figures.sent() / figures.accepted() : 0;
-            case QUEUE -> figures.isBatching() ? 0 : figures.queueSize();
+            case QUEUE -> backlog(figures);
             case MEMORY -> sample.figures().memoryBytes();
             case CPU -> sample.figures().cpu();
         };

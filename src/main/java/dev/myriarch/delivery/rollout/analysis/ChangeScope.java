@@ -143,6 +143,15 @@ record ChangeScope(
         return endpoints.stream().filter(each -> each.keys().contains(key)).findFirst();
     }
 
+    /**
+     * Whether a batch explains that an exporter's queue has filled for this long. Collectors before
+     * 0.152 do not report that a batch is still filling.
+     */
+    boolean mayBeBatch(ComponentSignal exporter, Series.Period period, long interval) {
+        long delay = endpoint(exporter).map(each -> each.delay().toMillis()).orElse(0L);
+        return delay > interval && period.to() - period.from() < delay + interval;
+    }
+
     /** The names of a component before and after the change. */
     Set<ComponentSignal> keys(ComponentSignal key) {
         return endpoint(key).map(Endpoint::keys).orElseGet(() -> Set.of(key));

@@ -48,7 +48,12 @@ record LossRules(RoundInput round, ControlGroup control) {
         List<Symptom> symptoms = new ArrayList<>();
         for (ComponentSignal key : seen.after().endpoints()) {
             Optional<Symptom> loss =
-                    problem(key, seen.after(), 0).map(problem -> loss(seen, key, problem));
+                    problem(key, seen.after(), 0)
+                            .filter(each ->
+                                    each.reason() != Dropping.Reason.QUEUE_STALLED
+                                            || !seen.scope()
+                                                    .mayBeBatch(key, period(each), round.millis(1)))
+                            .map(problem -> loss(seen, key, problem));
             loss.ifPresent(symptoms::add);
             if (loss.filter(
                             each ->

@@ -41,7 +41,11 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
         SeriesKey metric = SeriesKey.of(SeriesKey.Field.QUEUE, keys);
         Series queue = seen.after().series(metric);
         Series run = risingRun(withoutIdleReports(seen.after(), metric));
-        if (run.points().size() < 2) {
+        // The run starts with the report before the growth.
+        if (run.points().size() < 2
+                || seen.scope()
+                        .mayBeBatch(
+                                key, run.withoutFirst(round.millis(1)).period(), round.millis(1))) {
             return Optional.empty();
         }
         Series before = seen.before().series(metric);

@@ -52,6 +52,9 @@ final class JudgeTest {
             PLAIN.replace("[file_log],", "[file_log], processors: [filter],")
                     + "processors: {filter: {}}";
 
+    private static final String LONG_BATCHES =
+            "otlp_http: {sending_queue: {batch: {flush_timeout: 120s}}}";
+
     private String previous = PLAIN;
     private String next = FILTERED;
     private TargetStatus status = TargetStatus.VERIFYING;
@@ -641,6 +644,104 @@ final class JudgeTest {
 
         assertThat(certain(judge(8, held))).isEmpty();
         assertThat(certain(judge(12, held))).contains("PAUSE output_fell:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void aFallOfTheOutputIsFoundBehindLongBatchesOfTheExporter() {
+        next = FILTERED.replace("otlp_http: {}", LONG_BATCHES).replace("filter", "tail_sampling");
+
+        assertThat(certain(judge(16, report -> batching(report, 10, true))))
+                .containsExactly("PAUSE output_fell:exporter:otlp_http:logs");
+        for (int reports = 1; reports <= 16; reports++) {
+            assertThat(certain(judge(reports, report -> batching(report, 100, true)))).isEmpty();
+        }
+    }
+
+    @Test
+    void aBatchThatAnOldCollectorIsFillingIsNoStallAndNoBacklog() {
+        next = PLAIN.replace("otlp_http: {}", LONG_BATCHES);
+
+        for (int reports = 1; reports <= 16; reports++) {
+            assertThat(certain(judge(reports, report -> batching(report, 100, false))))
+                    .as("%d reports", reports)
+                    .isEmpty();
+        }
+        assertThat(
+                        certain(
+                                judge(
+                                        6,
+                                        report ->
+                                                report < 0
+                                                        ? steady(100)
+                                                        : queuedItems(
+                                                                0, 3_000 * (report + 1), false))))
+                .containsExactly("FAIL queue_stalled:exporter:otlp_http:logs");
+    }
+
+    /**
+     * With the change, the exporter gets so many of 100 items, and sends in every fourth report.
+     */
+    private static FlowFigures batching(int report, int rate, boolean reportsRequests) {
+        if (report < 0) {
+            return steady(100);
+        }
+        int waiting = (report + 1) % 4;
+        return queuedItems(
+                waiting == 0 ? 4 * rate : 0, 30 * rate * waiting, reportsRequests && waiting > 0);
+    }
+
+    private static FlowFigures queuedItems(int sent, int queued, boolean isBatching) {
+        return figures(
+                Map.of(
+                        FILES,
+                        new ComponentFigures(100, 0, 0, 0, 0, 0),
+                        BACKEND,
+                        new ComponentFigures(0, 0, sent, 0, queued, 100_000, isBatching)),
+                0);
+    }
+
+    @Test
+    void aChangeOfOnlyAnExtensionNeedsTrafficThroughTheExporterThatUsesIt() {
+        previous =
+                PLAIN.replace(
+                                "otlp_http: {}",
+                                "otlp_http: {auth: {authenticator: bearertokenauth}}")
+                        + "extensions: {bearertokenauth: {filename: old}}";
+        next = previous.replace("old", "new");
+
+        assertThat(judge(4, _ -> steady(100)).shown())
+                .containsExactly("pipeline logs to otlp_http");
+    }
+
+    @Test
+    void oneBatchInFlightAtTheEndOfTheBaselineExcusesNoLoss() {
+        assertThat(
+                        certain(
+                                judge(
+                                        3,
+                                        report ->
+                                                report < -1
+                                                        ? steady(100)
+                                                        : report < 0
+                                                                ? queuedItems(0, 1, false)
+                                                                : flow(100, 0, 100))))
+                .containsExactly("FAIL exports_fail:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void nopTakesOverFromNoExporter() {
+        next = PLAIN.replace("otlp_http", "nop");
+        FlowFigures discarding =
+                figures(
+                        Map.of(
+                                FILES,
+                                new ComponentFigures(100, 0, 0, 0, 0, 0),
+                                logs(FlowComponentKind.EXPORTER, "nop"),
+                                sent(100, 0)),
+                        0);
+
+        assertThat(certain(judge(3, report -> report < 0 ? steady(100) : discarding)))
+                .containsExactly("PAUSE vanished:exporter:otlp_http:logs");
     }
 
     @Test

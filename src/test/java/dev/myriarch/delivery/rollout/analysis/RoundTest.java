@@ -415,6 +415,21 @@ final class RoundTest {
     }
 
     @Test
+    void aHealthyCanaryWithoutABaselineIsFollowedByOneHost() {
+        WrittenFleet.Host canary = fleet.add(0, VERIFYING, CHANGE, STEADY);
+        canary.hasBaseline = false;
+        IntStream.range(0, 3).forEach(_ -> fleet.add(1, PENDING, CHANGE, STEADY));
+        fleet.round(8, 0);
+
+        Analysis analysis = fleet.round(9, 1);
+
+        assertThat(canary.status).isEqualTo(SUCCEEDED);
+        assertThat(analysis.result()).isEqualTo(CheckResult.INCONCLUSIVE);
+        assertThat(analysis.release().throughWave()).isZero();
+        assertThat(analysis.release().agents()).hasSize(1);
+    }
+
+    @Test
     void aSilentHostDoesNotUseUpTheTimeThatALaterLossHoldsTheNextWave() {
         fleet.add(0, VERIFYING, CHANGE, STEADY).silentFrom = 4;
         fleet.add(0, VERIFYING, CHANGE, losingFrom(11));

@@ -60,6 +60,7 @@ final class WrittenFleet implements AnalysisSource {
         TargetStatus status;
         int startsAt;
         boolean isDropping;
+        boolean hasBaseline = true;
 
         /** Reports between the offer and the start, as for a download. */
         int takes;
@@ -247,7 +248,9 @@ final class WrittenFleet implements AnalysisSource {
     @Override
     public Map<AgentId, FlowBaseline> baselines(List<AgentId> agents) {
         return select(
-                agents,
+                agents.stream()
+                        .filter(each -> Objects.requireNonNull(hosts.get(each)).hasBaseline)
+                        .toList(),
                 host -> new FlowBaseline(samples(host, host.startsAt), true, false, Set.of()));
     }
 
