@@ -121,7 +121,10 @@ public final class MyriarchUpdater {
         }
     }
 
-    @Command(name = "version", description = "Prints the version, as --version does.")
+    @Command(
+            name = "version",
+            description = "Prints the version, as --version does.",
+            mixinStandardHelpOptions = true)
     static final class VersionCommand implements Runnable {
         @Spec private @Nullable CommandSpec spec;
 

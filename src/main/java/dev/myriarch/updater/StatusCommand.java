@@ -64,6 +64,9 @@ final class StatusCommand implements Callable<Integer> {
             out.println(Json.write(new Value.Mapping(all)));
         } else {
             print(installed, connection, out);
+            if (installed.attempt().isEmpty() && hostPackages.isEmpty()) {
+                out.println("update:     none yet");
+            }
             hostPackages.forEach((name, last) -> print("update:     " + name + " ", last, out));
             unhealthy.ifPresent(problem -> out.println("unhealthy:  " + problem));
         }
@@ -99,12 +102,7 @@ final class StatusCommand implements Callable<Integer> {
             out.println("build:      " + installed.distribution());
         }
         out.println("connection: " + connection.text());
-        Optional<Progress> attempt = installed.attempt();
-        if (attempt.isEmpty()) {
-            out.println("update:     none yet");
-            return;
-        }
-        print("update:     ", attempt.get(), out);
+        installed.attempt().ifPresent(last -> print("update:     ", last, out));
     }
 
     private static void print(String heading, Progress latest, PrintWriter out) {

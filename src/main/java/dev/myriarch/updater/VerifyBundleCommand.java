@@ -34,8 +34,7 @@ import picocli.CommandLine.Spec;
             "Checks whether the release workflow signed a file for a version.",
             "Needs a network only with --tuf-cache.",
             "Exit codes: 0 verified, 1 not verified, 2 usage error."
-        },
-        mixinStandardHelpOptions = true)
+        })
 final class VerifyBundleCommand implements Callable<Integer> {
     /** One of the two. */
     static final class Subject {
@@ -45,6 +44,14 @@ final class VerifyBundleCommand implements Callable<Integer> {
         @Option(names = "--sha256", paramLabel = "HEX", description = "Or its SHA-256.")
         private @Nullable String sha256;
     }
+
+    /** Picocli leaves out its standard help options where a command has its own --version. */
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help message and exit.")
+    @SuppressWarnings("UnusedVariable") // Picocli reads it.
+    private boolean help;
 
     @ArgGroup(multiplicity = "1")
     private final Subject subject = new Subject();

@@ -2,9 +2,11 @@ package dev.myriarch.myrctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.repo.InitCommand;
 import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.testing.GoldenFiles;
+import dev.myriarch.testing.HelpOptions;
 import dev.myriarch.testing.QuickstartCopy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +22,11 @@ final class CommandsTest {
     private static final Path EXAMPLES = Path.of("examples");
 
     @TempDir private Path folder;
+
+    @Test
+    void everyCommandHasHelp() {
+        assertThat(HelpOptions.missing(Myrctl.whole(CliContext.ofProcess()))).isEmpty();
+    }
 
     @Test
     void renderGivesTheBytesThatTheServerOffers() throws IOException {

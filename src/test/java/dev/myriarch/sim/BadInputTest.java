@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.lib.base.GracefulShutdown;
+import dev.myriarch.testing.HelpOptions;
 import dev.myriarch.testing.LogCapture;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -46,6 +47,14 @@ class BadInputTest {
                 .asString()
                 .startsWith("myriarch-sim: ")
                 .contains(expected);
+    }
+
+    @Test
+    void everyCommandHasHelp() {
+        assertThat(
+                        HelpOptions.missing(
+                                MyriarchSim.commandLine(new GracefulShutdown(Duration.ZERO))))
+                .isEmpty();
     }
 
     @Test

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.lib.base.GracefulShutdown;
 import dev.myriarch.lib.files.DirectoryLock;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.settings.ConfigException;
+import dev.myriarch.testing.HelpOptions;
 import dev.myriarch.testing.SigningAuthority;
+import dev.myriarch.updater.install.Progress;
+import dev.myriarch.updater.install.StoredState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,6 +21,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -44,6 +51,14 @@ class MyriarchUpdaterTest {
                         """
                                 .formatted(more, folder.resolve("state"), folder.resolve("bin")))
                 .toString();
+    }
+
+    @Test
+    void everyCommandHasHelp() {
+        assertThat(
+                        HelpOptions.missing(
+                                MyriarchUpdater.commandLine(new GracefulShutdown(Duration.ZERO))))
+                .isEmpty();
     }
 
     @Test
@@ -129,6 +144,32 @@ class MyriarchUpdaterTest {
         assertThat(run("status", "-c", settings.toString())).isEqualTo(1);
         assertThat(out.toString())
                 .contains("unhealthy:  the collector is not responding at http://127.0.0.1:1/");
+    }
+
+    @Test
+    void statusCountsTheUpdateOfAHostPackageAsAnUpdate() throws IOException {
+        Path settings = Path.of(settings(""));
+        Files.writeString(settings, Files.readString(settings) + "host: {allow: [updater]}\n");
+        Progress attempt =
+                new Progress(
+                        "1.2.0",
+                        "1.1.0",
+                        Instant.EPOCH,
+                        Instant.EPOCH,
+                        Map.of(),
+                        Optional.empty(),
+                        OptionalInt.empty());
+        Files.writeString(
+                Files.createDirectories(folder.resolve("state/packages/updater"))
+                        .resolve("attempts.json"),
+                "{\"format\": 1, \"failed\": [], \"attempt\": %s}"
+                        .formatted(Json.write(StoredState.toValue(attempt))));
+
+        assertThat(run("status", "-c", settings.toString())).isEqualTo(1);
+        assertThat(out.toString())
+                .as(err.toString())
+                .contains("update:     updater 1.1.0 → 1.2.0")
+                .doesNotContain("none yet");
     }
 
     @Test
