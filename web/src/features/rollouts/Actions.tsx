@@ -20,7 +20,7 @@ import {
   useRolloutAction,
 } from './actions';
 import { ConfirmDialog } from './ConfirmDialog';
-import { isOnlyRise, safeAction } from './verdict';
+import { answerTo, isOnlyRise } from './verdict';
 
 /**
  * What the person can do now as buttons; the rest in a menu, where each says why not. When a
@@ -38,7 +38,9 @@ export function Actions({
   const [asking, setAsking] = useState<ActionName>();
   const pause = useRolloutAction(rollout, 'pause');
   const stopped = isStoppedByFailures(rollout);
-  const order = stopped || finding ? ACTIONS_AFTER_FAILURES : ACTIONS;
+  const answer = answerTo(rollout, finding);
+  const order =
+    stopped || finding ? [...new Set([answer.action, ...ACTIONS_AFTER_FAILURES])] : ACTIONS;
   // Only rollouts with a data flow check have the action.
   const isChecked = rollout.waves.some((wave) => wave.dataFlow);
   const hasBacklogs = rollout.actions.some((each) => each.action === 'override-backlog');
@@ -51,15 +53,16 @@ export function Actions({
   });
   const allowed = all.filter(({ refused }) => refused === undefined);
   const asksToAccept = finding?.severity === 'pause';
-  const undo = asksToAccept ? safeAction(rollout) : 'rollback';
-  const acceptLeads = asksToAccept && isOnlyRise(rollout);
+  const acceptLeads = asksToAccept && !answer.isPrimary && isOnlyRise(rollout);
   const shown = allowed.filter(({ name }) =>
-    finding ? name === undo : name !== 'override-backlog' || rollout.waiting?.code === 'backlog',
+    finding
+      ? name === answer.action
+      : name !== 'override-backlog' || rollout.waiting?.code === 'backlog',
   );
   const others = [...allowed, ...all.filter((each) => !allowed.includes(each))].filter(
     (each) => !shown.includes(each),
   );
-  const primary = (stopped || finding) && !acceptLeads ? undo : 'approve';
+  const primary = answer.isPrimary ? answer.action : 'approve';
   const button = ({ name, refused }: (typeof all)[number]) => (
     <Button
       key={name}

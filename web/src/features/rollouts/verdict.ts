@@ -36,8 +36,25 @@ export function isOnlyRise(rollout: Rollout): boolean {
 }
 
 /** A restart changes nothing to roll back, and the revision before a revert is the bad one. */
-export function safeAction({ purpose }: Rollout): 'rollback' | 'abort' {
+function safeAction({ purpose }: Rollout): 'rollback' | 'abort' {
   return purpose === 'restart' || purpose === 'revert' ? 'abort' : 'rollback';
+}
+
+/**
+ * The action that answers failures or the leading finding, and whether the page recommends it.
+ * Aborting a revert leaves the bad revision on the remaining agents, so it is never recommended.
+ */
+export function answerTo(
+  rollout: Rollout,
+  finding: AnalysisFinding | undefined,
+): { action: 'rollback' | 'abort' | 'retry-failed'; isPrimary: boolean } {
+  const action = safeAction(rollout);
+  const failed = isStoppedByFailures(rollout);
+  if (failed && action === 'abort') return { action: 'retry-failed', isPrimary: true };
+  if (finding?.severity === 'pause') {
+    return { action, isPrimary: rollout.purpose !== 'revert' && !isOnlyRise(rollout) };
+  }
+  return { action: 'rollback', isPrimary: action === 'rollback' && (failed || !!finding) };
 }
 
 /** The name of a component keeps its case. */
