@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,13 +59,48 @@ final class ActionOutputServerTest {
                 .contains("open: finding 1\n", "myrctl rollout accept-finding aabbccdd vanished:b");
     }
 
-    @Test
-    void aListReportsTheCollectorsThatWereNotSearched() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {200, 403})
+    void aRejectionPrintsNoFindingFromBeforeThePrompt(int secondRead) throws IOException {
+        AtomicBoolean isRejected = new AtomicBoolean();
         CommandRun run =
                 run(
-                        "{\"items\": [], \"total\": 0, \"unsearched\": 2}",
-                        "{}",
-                        "get agents -q component=nginx");
+                        head -> {
+                            if (!head.startsWith("GET")) {
+                                isRejected.set(true);
+                                return "{\"code\": \"precondition_failed\", \"detail\": \"open\"}";
+                            }
+                            String before = PAUSED.formatted(ID, "");
+                            return isRejected.get()
+                                    ? before.replace("vanished:b", "vanished:c")
+                                    : before;
+                        },
+                        "rollout resume " + ID + " --yes",
+                        head ->
+                                !head.startsWith("GET")
+                                        ? 412
+                                        : isRejected.get() ? secondRead : 200);
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err())
+                .startsWith("myrctl: resume was rejected: ")
+                .doesNotContain("vanished:b");
+        assertThat(run.err().contains("vanished:c")).isEqualTo(secondRead == 200);
+    }
+
+    @Test
+    void aListReportsTheUnsearchedCollectorsOfItsFirstPage() throws IOException {
+        CommandRun run =
+                run(
+                        head ->
+                                "{\"items\": [{\"id\": \"%s\", \"hostname\": \"a\"}], \"total\": 2%s}"
+                                        .formatted(
+                                                ID,
+                                                head.contains("after=")
+                                                        ? ""
+                                                        : ", \"unsearched\": 2"),
+                        "get agents -q component=nginx",
+                        _ -> 200);
 
         assertThat(run.err()).contains("warning: did not search the components of 2 collectors");
     }
@@ -103,10 +140,16 @@ final class ActionOutputServerTest {
     private CommandRun run(
             String toGet, String toPost, String arguments, ToIntFunction<String> status)
             throws IOException {
+        return run(head -> head.startsWith("GET") ? toGet : toPost, arguments, status);
+    }
+
+    private CommandRun run(
+            UnaryOperator<String> response, String arguments, ToIntFunction<String> status)
+            throws IOException {
         try (RawServer server =
                 new RawServer(socket -> {
                     String head = RawServer.head(socket);
-                    String body = head.startsWith("GET") ? toGet : toPost;
+                    String body = response.apply(head);
                     socket.getOutputStream()
                             .write(
                                     "HTTP/1.1 %d Status\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"

@@ -54,6 +54,7 @@ record ResourceClient(RestClient server, ResourceTable kind) {
                     items.subList(0, Math.min(limit, items.size())), items.size(), List.of());
         }
         List<Value> items = new ArrayList<>();
+        List<String> warnings = List.of();
         while (true) {
             List<Parameter> query = new ArrayList<>(filters);
             query.add(
@@ -70,10 +71,14 @@ record ResourceClient(RestClient server, ResourceTable kind) {
                             ? RolloutPages.get(server, query)
                             : server.get(kind.operation(), Map.of(), query);
             List<Value> found = ResponseFields.list(page, "items");
+            if (items.isEmpty()) {
+                // Only the first page counts the unsearched collectors.
+                warnings = warnings(page);
+            }
             items.addAll(found);
             long total = ResponseFields.number(page, "total");
             if (found.isEmpty() || items.size() >= Math.min(limit, total)) {
-                return new Found(items, total, warnings(page));
+                return new Found(items, total, warnings);
             }
         }
     }

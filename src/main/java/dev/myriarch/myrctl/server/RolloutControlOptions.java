@@ -7,8 +7,10 @@ import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.RolloutVerdict;
 import dev.myriarch.platform.gen.Operation;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -78,11 +80,26 @@ final class RolloutControlOptions {
                                 new Value.Mapping(body));
                     } catch (RemoteException e) {
                         throw e.kind() == RemoteException.Kind.REFUSED
-                                ? rejection(verb, String.valueOf(e.getMessage()), before)
+                                ? rejection(
+                                        verb,
+                                        String.valueOf(e.getMessage()),
+                                        current(server, before))
                                 : e;
                     }
                 },
                 output);
+    }
+
+    /** Findings can change during the prompt. If it cannot be read again, none are printed. */
+    private static Value current(RestClient server, Value before) {
+        try {
+            return server.get(
+                    Operation.GET_ROLLOUT,
+                    Map.of("id", ResponseFields.text(before, "id")),
+                    List.of());
+        } catch (RemoteException _) {
+            return new Value.Mapping(Map.of());
+        }
     }
 
     /** The server's reason, then the open findings with the commands that answer them. */
