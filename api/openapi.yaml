@@ -4279,7 +4279,7 @@ components:
           format: int64
           description: |
             Number of collectors whose components a search could not check, because Git does not configure them.
-            It counts only those that the other terms and filters leave open; absent if there are none.
+            It counts only those that the other terms and filters leave open. Only on the first page; absent if there are none.
         page:
           {type: integer,
            deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: offset}
@@ -4339,8 +4339,9 @@ components:
         rolloutStopped:
           type: boolean
           description: |
-            True if the rollout of the rendered configuration was aborted or rolled back, so that none starts
-            until Git changes; absent otherwise. configSync stays drift, and syncState stays waiting.
+            True if the rollout of the rendered configuration was aborted or rolled back; absent otherwise. None starts
+            until Git changes or, after a stopped revert, the fleet is reverted again.
+            configSync stays drift, and syncState stays waiting.
         updater:
           type: string
           description: For a collector, whether it has an updater, and that updater's current or last activity

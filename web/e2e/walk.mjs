@@ -106,7 +106,10 @@ assert.equal(await myrctl('wait', 'rollout', fleet, '--for=rolled_back', '--time
 await shows(page, 'Rolled back');
 await picture(page, 'walk-rollback');
 await page.goto(`${settings.baseUrl}/agents?fleet=${fleet}`);
-await shows(page, 'Rollout stopped');
+await page
+  .getByText(/rollout was aborted or rolled back/)
+  .first()
+  .waitFor(SOON);
 await browser.close();
 assert.deepEqual(problems, []);
 process.stdout.write(`${terminal.join('\n')}\n`);

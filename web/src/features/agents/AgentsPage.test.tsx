@@ -47,12 +47,14 @@ describe('the page of the agents', () => {
       ...each,
       syncState: 'waiting',
       rolloutStopped: true,
+      cause: 'its rollout was aborted or rolled back',
     }));
     api.override('/agents/facets', 'never');
     api.override('/agents', { status: 200, body: { ...page, items, unsearched: 2 } });
     renderPage(<AgentsPage />, '/agents');
     await screen.findByText(/^Didn't search the components of 2 collectors/);
-    screen.getByText('Rollout stopped');
+    screen.getByText('Waiting for rollout');
+    screen.getByText(/rollout was aborted or rolled back/);
   });
 
   it('filters by sync', async () => {

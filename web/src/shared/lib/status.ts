@@ -105,10 +105,8 @@ export function healthStateStatus(health: AgentSummary['healthState']): StatusWo
 }
 
 /** Whether a collector runs what Git declares, regardless of its health. */
-export function agentSyncStatus({ syncState, rolloutStopped }: AgentSummary): StatusWord {
-  return syncState === 'waiting' && rolloutStopped
-    ? { tone: 'attention', word: 'Rollout stopped' }
-    : SYNC_WORDS[syncState];
+export function syncStateStatus(sync: AgentSummary['syncState']): StatusWord {
+  return SYNC_WORDS[sync];
 }
 
 export function updaterStatus(updater: AgentSummary['updater']): StatusWord {

@@ -1,5 +1,5 @@
 import type { AgentSummary } from '../api/types';
-import { agentSyncStatus, healthStateStatus } from '../lib/status';
+import { healthStateStatus, syncStateStatus } from '../lib/status';
 import { Status } from './Status';
 
 type Props = { agent: AgentSummary; variant?: 'plain' | 'quiet' | 'pill' };
@@ -11,5 +11,5 @@ export function HealthStatus({ agent, variant = 'plain' }: Props) {
 
 /** Whether the collector runs what Git declares, regardless of its health. */
 export function SyncStatus({ agent, variant = 'plain' }: Props) {
-  return <Status status={agentSyncStatus(agent)} variant={variant} />;
+  return <Status status={syncStateStatus(agent.syncState)} variant={variant} />;
 }

@@ -81,7 +81,13 @@ public final class AgentsCapability implements Capability {
                                 agent ->
                                         assignment
                                                 .choice(agent)
-                                                .map(each -> ExplanationBodies.choice(each, agent)),
+                                                .map(each ->
+                                                        ExplanationBodies.choice(
+                                                                each,
+                                                                agent,
+                                                                rollouts.stoppedAgents()
+                                                                        .among(List.of(agent))
+                                                                        .isEmpty())),
                                 this::newestRelease,
                                 rollouts::targetsOf,
                                 rollouts.stoppedAgents()::among,

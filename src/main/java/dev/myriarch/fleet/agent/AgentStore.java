@@ -31,6 +31,9 @@ public interface AgentStore {
 
     AgentPage list(AgentQuery query);
 
+    /** How many agents match, regardless of the page of the query. */
+    long total(AgentQuery query);
+
     /**
      * The page that follows a position; unlike an offset it costs the same at any depth. The query
      * must be sorted by host name.

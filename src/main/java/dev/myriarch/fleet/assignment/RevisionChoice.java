@@ -114,17 +114,22 @@ public record RevisionChoice(Source source, Optional<String> revision, String wh
 
     /** The reason and its consequence, as one sentence. */
     public String message(boolean hasConfiguration) {
+        return message(hasConfiguration, true);
+    }
+
+    /**
+     * @param awaitsRollout false if the rollout for this agent was aborted or rolled back
+     */
+    public String message(boolean hasConfiguration, boolean awaitsRollout) {
+        String until = awaitsRollout ? " until a rollout reaches it" : "";
         String name = revision.map(ShortRevision::of).orElse("");
         return why
                 + ", so the agent "
                 + switch (source) {
                     case ACTIVE, PINNED -> "gets revision " + name;
-                    case LAST_GOOD ->
-                            "gets the last good revision %s until a rollout reaches it"
-                                    .formatted(name);
+                    case LAST_GOOD -> "gets the last good revision " + name + until;
                     case NONE ->
-                            (hasConfiguration ? "keeps its" : "has no")
-                                    + " configuration until a rollout reaches it";
+                            (hasConfiguration ? "keeps its" : "has no") + " configuration" + until;
                 };
     }
 }

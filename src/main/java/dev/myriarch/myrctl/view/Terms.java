@@ -16,9 +16,6 @@ public final class Terms {
     /** The sync state of an agent's summary. An older server sends no {@code syncState}. */
     public static String syncOf(Value agent) {
         String state = ResponseFields.text(agent, "syncState");
-        if (state.equals("waiting") && agent.at("rolloutStopped").equals(Value.of(true))) {
-            return "rollout stopped";
-        }
         if (!state.isEmpty()) {
             return sync(state);
         }

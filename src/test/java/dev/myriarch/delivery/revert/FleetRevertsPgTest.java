@@ -10,6 +10,7 @@ import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.fleet.agent.StoppedRollout;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.AssignmentService;
@@ -210,6 +211,7 @@ class FleetRevertsPgTest {
         lab.act(OperatorAction.ABORT, "user:1");
         lab.run();
         assertThat(fleet.rollouts().live()).isEmpty();
+        assertThat(fleet.withStoppedRollout(0, 1, 2).values()).containsOnly(StoppedRollout.REVERT);
 
         if (inGit) {
             lab.commit("r3", "good");
@@ -217,6 +219,7 @@ class FleetRevertsPgTest {
             lab.revert("", false);
         }
         lab.enroll(3);
+        assertThat(fleet.withStoppedRollout(0, 1, 2, 3)).isEmpty();
         lab.act(OperatorAction.APPROVE, "user:approver");
         lab.finish();
 

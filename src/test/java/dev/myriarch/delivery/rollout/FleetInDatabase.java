@@ -31,6 +31,7 @@ import dev.myriarch.delivery.version.pg.VersionSelectionStorePg;
 import dev.myriarch.fleet.agent.Assignment;
 import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.Reported;
+import dev.myriarch.fleet.agent.StoppedRollout;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.AssignmentDryRun;
 import dev.myriarch.fleet.assignment.AssignmentService;
@@ -75,7 +76,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -419,7 +419,7 @@ public final class FleetInDatabase implements AutoCloseable {
     }
 
     /** Those of these agents that the API shows with a stopped rollout. */
-    public Set<AgentId> withStoppedRollout(int... numbers) {
+    public Map<AgentId, StoppedRollout> withStoppedRollout(int... numbers) {
         return new StoppedAgents(snapshot, rollouts(), new StoppedChanges(agents, revisions))
                 .among(
                         Arrays.stream(numbers)

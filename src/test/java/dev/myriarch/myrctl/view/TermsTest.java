@@ -16,12 +16,12 @@ class TermsTest {
     }
 
     @Test
-    void anAgentDoesNotWaitForARolloutThatWasStopped() {
+    void aStoppedRolloutKeepsTheReleasedCell() {
         Value agent =
                 new Value.Mapping(
                         Map.of("syncState", Value.of("waiting"), "rolloutStopped", Value.of(true)));
 
-        assertThat(Terms.syncOf(agent)).isEqualTo("rollout stopped");
+        assertThat(Terms.syncOf(agent)).isEqualTo("waiting for rollout");
     }
 
     @Test

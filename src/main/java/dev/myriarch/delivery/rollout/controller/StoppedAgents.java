@@ -6,12 +6,12 @@ import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.Assignment;
+import dev.myriarch.fleet.agent.StoppedRollout;
 import dev.myriarch.fleet.assignment.StoppedChanges;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public record StoppedAgents(
             Set.of(RolloutStatus.ABORTED, RolloutStatus.ROLLING_BACK, RolloutStatus.ROLLED_BACK);
 
     /** Makes no query if every agent has its rendered configuration. */
-    public Set<AgentId> among(List<Agent> agents) {
+    public Map<AgentId, StoppedRollout> among(List<Agent> agents) {
         Map<String, Map<AgentId, ConfigHash>> byFleet = new HashMap<>();
         for (Agent agent : agents) {
             Assignment now = agent.assignment();
@@ -39,13 +39,13 @@ public record StoppedAgents(
                         .put(agent.id(), now.assigned().get());
             }
         }
-        Set<AgentId> stopped = new HashSet<>();
-        byFleet.forEach((fleet, rendered) -> stopped.addAll(inFleet(fleet, rendered)));
+        Map<AgentId, StoppedRollout> stopped = new HashMap<>();
+        byFleet.forEach((fleet, rendered) -> stopped.putAll(inFleet(fleet, rendered)));
         return stopped;
     }
 
-    private Set<AgentId> inFleet(String fleet, Map<AgentId, ConfigHash> rendered) {
-        Set<AgentId> stopped = new HashSet<>();
+    private Map<AgentId, StoppedRollout> inFleet(String fleet, Map<AgentId, ConfigHash> rendered) {
+        Map<AgentId, StoppedRollout> stopped = new HashMap<>();
         Map<AgentId, ConfigHash> withoutTarget = new HashMap<>(rendered);
         rollouts.latestTargets(fleet, RolloutKind.CONFIG, rendered.keySet())
                 .forEach((agent, latest) -> {
@@ -55,12 +55,18 @@ public record StoppedAgents(
                                     latest.target().refs().to())) {
                         withoutTarget.remove(agent);
                         if (STOPPED.contains(latest.status())) {
-                            stopped.add(agent);
+                            stopped.put(
+                                    agent,
+                                    latest.isRevert()
+                                            ? StoppedRollout.REVERT
+                                            : StoppedRollout.CHANGE);
                         }
                     }
                 });
         snapshot.current()
-                .ifPresent(active -> stopped.addAll(changes.among(active, fleet, withoutTarget)));
+                .map(active -> changes.among(active, fleet, withoutTarget))
+                .orElse(Set.of())
+                .forEach(agent -> stopped.put(agent, StoppedRollout.CHANGE));
         return stopped;
     }
 }

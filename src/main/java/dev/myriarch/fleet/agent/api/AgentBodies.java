@@ -10,6 +10,7 @@ import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.SharedTrouble;
+import dev.myriarch.fleet.agent.StoppedRollout;
 import dev.myriarch.fleet.agent.Upkeep;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
@@ -41,7 +42,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -83,7 +83,7 @@ final class AgentBodies {
     record Surroundings(
             OutdatedCollectors outdated,
             Map<AgentId, AgentStanding> standings,
-            Set<AgentId> stopped,
+            Map<AgentId, StoppedRollout> stopped,
             Function<Agent, Optional<String>> nearest) {
         AgentStanding standing(Agent agent) {
             return standings.getOrDefault(agent.id(), AgentStanding.UNKNOWN);
@@ -127,7 +127,7 @@ final class AgentBodies {
                 standing.state().text(),
                 standing.health().text(),
                 standing.sync().text(),
-                around.stopped().contains(agent.id()) ? Optional.of(true) : Optional.empty(),
+                around.stopped().containsKey(agent.id()) ? Optional.of(true) : Optional.empty(),
                 standing.updater(),
                 agent.assignment().targetVersion(),
                 site(description),
@@ -140,7 +140,7 @@ final class AgentBodies {
         return AgentCause.of(
                 agent,
                 around.standing(agent),
-                around.stopped().contains(agent.id()),
+                Optional.ofNullable(around.stopped().get(agent.id())),
                 around.nearest());
     }
 

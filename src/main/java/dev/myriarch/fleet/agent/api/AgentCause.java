@@ -10,6 +10,7 @@ import dev.myriarch.fleet.agent.Connection;
 import dev.myriarch.fleet.agent.HealthState;
 import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.fleet.agent.ShortCause;
+import dev.myriarch.fleet.agent.StoppedRollout;
 import dev.myriarch.fleet.agent.Upkeep;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.platform.domain.AgentKind;
@@ -30,24 +31,24 @@ final class AgentCause {
     private AgentCause() {}
 
     /**
-     * @param isStopped whether the rollout of its rendered configuration was aborted or rolled back
+     * @param stopped present if the rollout of its rendered configuration has stopped for good
      * @param nearest the fleet that an agent without one nearly belongs to, in words
      */
     static Optional<String> of(
             Agent agent,
             AgentStanding standing,
-            boolean isStopped,
+            Optional<StoppedRollout> stopped,
             Function<Agent, Optional<String>> nearest) {
         return failed(agent)
                 .or(() -> quarantine(agent))
                 .or(() -> assignmentError(agent))
-                .or(() -> offline(agent, isStopped))
+                .or(() -> offline(agent, stopped))
                 .or(() -> unassigned(agent, nearest))
                 .or(() -> unhealthy(agent, standing))
                 .or(() -> update(standing))
                 .or(() -> refusedLink(agent))
                 .or(() -> differs(agent))
-                .or(() -> drift(agent.assignment(), isStopped))
+                .or(() -> drift(agent.assignment(), stopped))
                 .or(() -> pending(agent))
                 .or(() ->
                         Optional.of("the collector is starting")
@@ -98,7 +99,7 @@ final class AgentCause {
                         : "no configuration: " + assignment.error());
     }
 
-    private static Optional<String> offline(Agent agent, boolean isStopped) {
+    private static Optional<String> offline(Agent agent, Optional<StoppedRollout> stopped) {
         if (agent.connection().online()) {
             return Optional.empty();
         }
@@ -118,8 +119,10 @@ final class AgentCause {
                                     agent.connection().shortRuns(),
                                     Connection.SHORT_RUN.toMinutes()));
         }
-        boolean behind =
-                !isStopped && List.of("pending", "drift").contains(agent.assignment().sync());
+        if (stopped.isPresent()) {
+            return Optional.of("offline" + why + "; " + advice(stopped.get(), agent.assignment()));
+        }
+        boolean behind = List.of("pending", "drift").contains(agent.assignment().sync());
         return Optional.of("offline" + why + (behind ? "; will catch up when it reconnects" : ""));
     }
 
@@ -176,19 +179,28 @@ final class AgentCause {
                 .map(path -> "running configuration differs at " + path);
     }
 
-    private static Optional<String> drift(Assignment assignment, boolean isStopped) {
+    private static Optional<String> drift(Assignment assignment, Optional<StoppedRollout> stopped) {
         if (!assignment.sync().equals("drift")) {
             return Optional.empty();
         }
-        if (isStopped) {
-            return Optional.of(
-                    "its rollout was aborted or rolled back; revert the commit or commit a fix");
+        if (stopped.isPresent()) {
+            return Optional.of(advice(stopped.get(), assignment));
         }
         return Optional.of(
                 assignment
                         .assigned()
                         .map(_ -> "a new configuration is waiting for rollout")
                         .orElse("no longer configured by Git; keeps its last configuration"));
+    }
+
+    private static String advice(StoppedRollout stopped, Assignment assignment) {
+        return switch (stopped) {
+            case CHANGE ->
+                    "its rollout was aborted or rolled back; revert the commit or commit a fix";
+            case REVERT ->
+                    "the revert of its fleet was aborted or rolled back; run \"myrctl fleet revert %s\" again"
+                            .formatted(assignment.fleet().orElse("FLEET"));
+        };
     }
 
     private static Optional<String> pending(Agent agent) {

@@ -12,6 +12,7 @@ import dev.myriarch.fleet.agent.AgentStore.StoredEvent;
 import dev.myriarch.fleet.agent.ListPosition;
 import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.fleet.agent.SharedTrouble;
+import dev.myriarch.fleet.agent.StoppedRollout;
 import dev.myriarch.fleet.agent.search.SearchTerms;
 import dev.myriarch.fleet.agent.search.UnsearchedCollectors;
 import dev.myriarch.fleet.blueprint.collector.ConfiguredComponents;
@@ -100,7 +101,7 @@ public final class AgentHandlers {
             Function<Agent, Optional<RevisionChoiceDto>> revision,
             Supplier<Optional<SemanticVersion>> newest,
             Function<Agent, List<RolloutTargetDto>> targets,
-            Function<List<Agent>, Set<AgentId>> rolloutStopped,
+            Function<List<Agent>, Map<AgentId, StoppedRollout>> rolloutStopped,
             Supplier<Optional<String>> stopped,
             Supplier<Optional<Snapshot>> snapshot,
             Function<HostPackage, Map<String, String>> hostTargets,
@@ -258,9 +259,9 @@ public final class AgentHandlers {
                                         query.integer("limit"),
                                         query.integer("offset")));
         long unsearched =
-                wanted.flatMap(UnsearchedCollectors::of)
-                        .map(agents::list)
-                        .map(AgentPage::total)
+                wanted.filter(each -> each.offset() == 0 && after.isEmpty())
+                        .flatMap(UnsearchedCollectors::of)
+                        .map(agents::total)
                         .orElse(0L);
         return ApiResponse.json(
                 AgentBodies.page(page, around(page.items(), outdated), warnings, unsearched)

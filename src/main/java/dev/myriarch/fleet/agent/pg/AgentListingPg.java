@@ -55,7 +55,7 @@ final class AgentListingPg {
         return new AgentPage(items, total(query), query.limit(), query.offset());
     }
 
-    private long total(AgentQuery query) {
+    long total(AgentQuery query) {
         AgentCountsPg.Total total = AgentCountsPg.Total.of(query);
         return jdbc.one(total.sql(), total.binder(), row -> row.bigint("total")).orElse(0L);
     }

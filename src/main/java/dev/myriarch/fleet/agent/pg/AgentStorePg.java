@@ -141,6 +141,11 @@ public final class AgentStorePg implements AgentStore {
     }
 
     @Override
+    public long total(AgentQuery query) {
+        return listing.total(query);
+    }
+
+    @Override
     public List<AgentId> matching(AgentQuery query) {
         return listing.matching(query);
     }

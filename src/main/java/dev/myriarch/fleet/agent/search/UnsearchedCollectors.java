@@ -26,7 +26,6 @@ public final class UnsearchedCollectors {
         }
         return Optional.of(
                 AgentQuery.all()
-                        .page("hostname", 1, 0)
                         .within(search.fleets())
                         .with(search.wanted(), search.unwanted())
                         .where(

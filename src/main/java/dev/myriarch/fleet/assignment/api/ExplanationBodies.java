@@ -53,11 +53,12 @@ public final class ExplanationBodies {
                 provenance.truncated());
     }
 
-    public static RevisionChoiceDto choice(RevisionChoice choice, Agent agent) {
+    public static RevisionChoiceDto choice(
+            RevisionChoice choice, Agent agent, boolean awaitsRollout) {
         return new RevisionChoiceDto(
                 choice.source().name().toLowerCase(Locale.ROOT),
                 choice.revision(),
-                choice.message(agent.assignment().desired().isPresent()));
+                choice.message(agent.assignment().desired().isPresent(), awaitsRollout));
     }
 
     private static Optional<String> hash(RenderResult result) {

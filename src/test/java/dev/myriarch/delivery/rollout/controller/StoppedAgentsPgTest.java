@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.fleet.agent.StoppedRollout;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,9 @@ final class StoppedAgentsPgTest {
             fleet.run();
             fleet.connect(2, Map.of());
             fleet.run();
-            assertThat(fleet.withStoppedRollout(1, 2)).containsExactlyInAnyOrder(id(1), id(2));
+            assertThat(fleet.withStoppedRollout(1, 2))
+                    .isEqualTo(Map.of(id(1), StoppedRollout.CHANGE, id(2), StoppedRollout.CHANGE));
+            assertThat(fleet.choice(1).message(true, false)).endsWith("the last good revision r1");
 
             commit(fleet, "r3", "extensions: {zpages: {}}\n");
             assertThat(fleet.withStoppedRollout(1, 2)).as("before the plan").isEmpty();

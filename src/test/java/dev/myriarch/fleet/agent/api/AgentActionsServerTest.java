@@ -34,7 +34,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -77,7 +76,7 @@ final class AgentActionsServerTest {
                                                 _ -> Optional.empty(),
                                                 Optional::empty,
                                                 _ -> List.of(),
-                                                _ -> Set.of(),
+                                                _ -> Map.of(),
                                                 () -> stopped,
                                                 Optional::empty,
                                                 _ -> Map.of(),

@@ -198,9 +198,9 @@ final class AgentCauseTest {
                         HealthState.HEALTHY,
                         SyncState.IN_SYNC);
 
-        assertThat(AgentCause.of(healthy(), failed, false, _ -> Optional.empty()))
+        assertThat(AgentCause.of(healthy(), failed, Optional.empty(), _ -> Optional.empty()))
                 .contains("update failed: no disk");
-        assertThat(AgentCause.of(healthy(), back, false, _ -> Optional.empty()))
+        assertThat(AgentCause.of(healthy(), back, Optional.empty(), _ -> Optional.empty()))
                 .contains("update rolled back: no error reported");
     }
 
@@ -268,7 +268,10 @@ final class AgentCauseTest {
 
     private static Optional<String> cause(Agent agent) {
         return AgentCause.of(
-                agent, AgentStanding.UNKNOWN, false, _ -> Optional.of("the closest is a"));
+                agent,
+                AgentStanding.UNKNOWN,
+                Optional.empty(),
+                _ -> Optional.of("the closest is a"));
     }
 
     private static Optional<String> cause(

@@ -8,6 +8,7 @@ import dev.myriarch.fleet.agent.AgentEvent;
 import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.PackageReport;
+import dev.myriarch.fleet.agent.StoppedRollout;
 import dev.myriarch.fleet.assignment.AgentExplanation;
 import dev.myriarch.fleet.assignment.RenderedConfigStore.RenderedConfig;
 import dev.myriarch.fleet.assignment.TestRevisions;
@@ -55,7 +56,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +70,7 @@ final class AgentServerTest {
     private final StoredAgents stored = new StoredAgents(DATABASE);
     private Optional<Snapshot> snapshot = Optional.empty();
     private Optional<SemanticVersion> newest = Optional.empty();
-    private Set<AgentId> stopped = Set.of();
+    private Map<AgentId, StoppedRollout> stopped = Map.of();
     private ApiServer server;
 
     @AfterAll
@@ -220,6 +220,8 @@ final class AgentServerTest {
         assertThat(unsearched("bare-*+(host%3Dbare-2+OR+component%3Dnginx)")).contains(1L);
         assertThat(unsearched("bare-*+component%3Dnginx&fleet=a")).isEmpty();
         assertThat(unsearched("bare-*")).isEmpty();
+        assertThat(unsearched("bare-*+component%3Dnginx&offset=1")).isEmpty();
+        assertThat(unsearched("bare-*+component%3Dnginx&after=bare-2/" + id(2).uuid())).isEmpty();
     }
 
     private Optional<Long> unsearched(String search) throws Exception {
@@ -237,7 +239,7 @@ final class AgentServerTest {
                 Optional.of(new ConfigHash("01")));
         assertThat(matching("q=held-2").getFirst().rolloutStopped()).isEmpty();
 
-        stopped = Set.of(id(2));
+        stopped = Map.of(id(2), StoppedRollout.CHANGE);
 
         AgentSummaryDto agent = matching("q=held-2").getFirst();
         assertThat(agent.rolloutStopped()).contains(true);
@@ -246,8 +248,12 @@ final class AgentServerTest {
                         "its rollout was aborted or rolled back; revert the commit or commit a fix");
         assertThat(List.of(agent.configSync(), agent.syncState(), agent.state()))
                 .containsExactly("drift", "waiting", "waiting");
+        stopped = Map.of(id(2), StoppedRollout.REVERT);
+        String advice = "run \"myrctl fleet revert a\" again";
+        assertThat(matching("q=held-2").getFirst().cause().orElseThrow()).endsWith(advice);
         stored.offline(id(2));
         assertThat(matching("q=held-2").getFirst().cause().orElseThrow())
+                .endsWith(advice)
                 .doesNotContain("catch up");
     }
 

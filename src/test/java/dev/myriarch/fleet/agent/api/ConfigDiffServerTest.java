@@ -24,7 +24,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,7 +51,7 @@ final class ConfigDiffServerTest {
                                 _ -> Optional.empty(),
                                 Optional::empty,
                                 _ -> List.of(),
-                                _ -> Set.of(),
+                                _ -> Map.of(),
                                 Optional::empty,
                                 Optional::empty,
                                 _ -> Map.of(),

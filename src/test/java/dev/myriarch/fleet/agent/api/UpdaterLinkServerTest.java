@@ -27,7 +27,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -61,7 +60,7 @@ final class UpdaterLinkServerTest {
                                                 _ -> Optional.empty(),
                                                 Optional::empty,
                                                 _ -> List.of(),
-                                                _ -> Set.of(),
+                                                _ -> Map.of(),
                                                 Optional::empty,
                                                 Optional::empty,
                                                 _ -> Map.of(),
