@@ -7440,7 +7440,7 @@ components:
           items: {$ref: "#/components/schemas/AnalysisFinding"}
         unproven:
           type: array
-          description: The parts of the change that no agent has shown to work, one phrase each
+          description: The parts of the change that no agent has shown to work, and the wave checks without evidence, one phrase each
           items: {type: string}
         watchedUntil:
           type: string

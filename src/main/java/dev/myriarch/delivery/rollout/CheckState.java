@@ -179,10 +179,26 @@ public record CheckState(
         return pause.compareTo(longest) < 0 ? pause : longest;
     }
 
+    /** Whether it has passed only because its policy has {@code noData: pass}. */
+    public boolean hasPassedWithoutData() {
+        return standing == Standing.PASSED
+                && last().filter(sample -> sample.outcome() == Outcome.NO_DATA).isPresent();
+    }
+
+    /** When the samples after its last pass begin. */
+    public Instant failingSince() {
+        for (int index = samples.size() - 1; index > 0; index--) {
+            if (samples.get(index - 1).outcome() == Outcome.PASS) {
+                return samples.get(index).at();
+            }
+        }
+        return since;
+    }
+
     public CheckResult result() {
         return switch (standing) {
             case CHECKING -> CheckResult.PENDING;
-            case PASSED -> CheckResult.PASSED;
+            case PASSED -> hasPassedWithoutData() ? CheckResult.INCONCLUSIVE : CheckResult.PASSED;
             case FAILED -> CheckResult.FAILED;
             case OVERRIDDEN -> CheckResult.INCONCLUSIVE;
         };

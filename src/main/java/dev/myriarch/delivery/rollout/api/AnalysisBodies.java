@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The verdict of a rollout's checks in the API. Nothing depends on the current time. */
 final class AnalysisBodies {
@@ -82,7 +83,8 @@ final class AnalysisBodies {
                                                 result(rollout, each).text()))
                                 .toList(),
                         findings.stream().map(each -> finding(each, names)).toList(),
-                        unproven,
+                        Stream.concat(unproven.stream(), Checks.unproven(rollout).stream())
+                                .toList(),
                         rollout.analysis()
                                 .filter(_ -> rollout.state().status() == RolloutStatus.COMPLETED)
                                 .flatMap(_ -> rollout.state().finishedAt())
@@ -129,6 +131,12 @@ final class AnalysisBodies {
             return "a regression had not gone away when the checks ended";
         }
         int failed = stoppingFailures(rollout);
+        List<String> checks = Checks.unproven(rollout);
+        if (failed == 0 && !checks.isEmpty() && !wasStopped(rollout)) {
+            int more = checks.size() - 1 + unproven.size();
+            return checks.getFirst()
+                    + (more > 0 ? ", and " + Plural.of(more, "more unproven part") : "");
+        }
         if (rollout.counts().of(TargetStatus.SUCCEEDED) == 0 || failed + unproven.size() == 0) {
             return wasStopped(rollout)
                     ? "the rollout was stopped before the checks had a final result"

@@ -46,7 +46,8 @@ public final class CheckTexts {
                         .map(CheckSample::text)
                         .orElse(passes);
         return switch (state.standing()) {
-            case PASSED -> passes;
+            case PASSED ->
+                    state.hasPassedWithoutData() ? passes + ", but unproven: " + last : passes;
             case FAILED -> last;
             case OVERRIDDEN -> "skipped by an operator: " + last;
             case CHECKING -> last + now.map(at -> next(state, at)).orElse("");
@@ -97,6 +98,16 @@ public final class CheckTexts {
 
     public static String failed(String waveLabel, CheckState state) {
         return "check %s in %s failed%s".formatted(state.name(), waveLabel, last(state));
+    }
+
+    static String unproven(String waveLabel, CheckState state) {
+        return "check %s in %s %s"
+                .formatted(
+                        state.name(),
+                        waveLabel,
+                        state.hasPassedWithoutData()
+                                ? "had no data"
+                                : "was skipped by an operator");
     }
 
     /**

@@ -16,6 +16,7 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** All checks of a rollout, whatever they measure. */
 public final class Checks {
@@ -85,6 +86,25 @@ public final class Checks {
                 .anyMatch(flow -> flow.summary().agents(outcome) > 0);
     }
 
+    /** The wave checks that let their waves end without evidence, one phrase each. */
+    public static List<String> unproven(Rollout rollout) {
+        return unproven(rollout, index -> rollout.waves().get(index).checks());
+    }
+
+    /**
+     * @param states of each wave, where a decision may have changed them
+     */
+    public static List<String> unproven(Rollout rollout, IntFunction<List<CheckState>> states) {
+        List<String> texts = new ArrayList<>();
+        for (int index = 0; index < rollout.waves().size(); index++) {
+            String wave = Rollout.Wave.label(index, rollout.waves().get(index).name());
+            states.apply(index).stream()
+                    .filter(state -> state.result() == CheckResult.INCONCLUSIVE)
+                    .forEach(state -> texts.add(CheckTexts.unproven(wave, state)));
+        }
+        return texts;
+    }
+
     /** A Prometheus query, or the pipelines' errors. */
     public static Check ofWave(Rollout rollout, int index, CheckState state) {
         if (state.result() != CheckResult.FAILED) {
@@ -98,7 +118,7 @@ public final class Checks {
                         CheckTexts.failed(Rollout.Wave.label(index, wave.name()), state),
                         new CheckFinding.Extent(
                                 index,
-                                state.since(),
+                                state.failingSince(),
                                 wave.counts().of(TargetStatus.SUCCEEDED),
                                 List.of()));
         return Check.of(CheckResult.FAILED, List.of(finding));

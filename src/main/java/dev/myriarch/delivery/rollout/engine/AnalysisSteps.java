@@ -18,6 +18,7 @@ import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.decision.AgentView;
+import dev.myriarch.delivery.rollout.decision.Checks;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.DecisionContext;
@@ -500,10 +501,14 @@ final class AnalysisSteps {
 
     /** What a rollout that completes now has not proven; empty if there is nothing. */
     static Optional<String> unproven(RolloutDraft draft) {
-        return draft.analysis()
-                .map(Analysis::unproven)
-                .filter(parts -> !parts.isEmpty())
-                .map(parts -> "unproven: " + String.join("; ", parts));
+        List<String> parts =
+                new ArrayList<>(draft.analysis().map(Analysis::unproven).orElse(List.of()));
+        parts.addAll(
+                Checks.unproven(
+                        draft.context().rollout(), index -> draft.waves().get(index).checks()));
+        return parts.isEmpty()
+                ? Optional.empty()
+                : Optional.of("unproven: " + String.join("; ", parts));
     }
 
     /** What a wave without open targets waits for. */

@@ -2,6 +2,11 @@ package dev.myriarch.delivery.rollout.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.CheckSample;
+import dev.myriarch.delivery.rollout.CheckSample.Outcome;
+import dev.myriarch.delivery.rollout.CheckState;
+import dev.myriarch.delivery.rollout.CheckState.Standing;
+import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -14,16 +19,22 @@ import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.StartPermit;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.gen.RolloutAnalysisDto;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class AnalysisBodiesTest {
@@ -63,6 +74,35 @@ final class AnalysisBodiesTest {
                 .isEqualTo("the rollout was stopped before the checks had a final result");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "PASSED, NO_DATA, had no data",
+        "OVERRIDDEN, FAIL, was skipped by an operator",
+    })
+    void aWaveCheckWithoutEvidenceIsNamedAsUnproven(
+            Standing standing, Outcome outcome, String why) {
+        CheckSample last = new CheckSample(AT, Optional.empty(), Optional.empty(), outcome, "");
+        RolloutAnalysisDto verdict =
+                verdict(
+                        RolloutStatus.COMPLETED,
+                        WaveStatus.COMPLETED,
+                        Map.of(TargetStatus.SUCCEEDED, 1),
+                        new CheckState(
+                                "errors",
+                                standing,
+                                1,
+                                AT,
+                                AT,
+                                Optional.empty(),
+                                "",
+                                List.of(last)));
+
+        String text = "check errors in wave 1 (\"all\") " + why;
+        assertThat(verdict.result()).isEqualTo("inconclusive");
+        assertThat(verdict.unproven()).containsExactly(text);
+        assertThat(verdict.text()).isEqualTo(text);
+    }
+
     /** One agent has passed the analysis, and two have failed without a finding. */
     private static RolloutAnalysisDto verdict(WaveStatus status) {
         return verdict(
@@ -72,7 +112,10 @@ final class AnalysisBodiesTest {
     }
 
     private static RolloutAnalysisDto verdict(
-            RolloutStatus state, WaveStatus status, Map<TargetStatus, Integer> targets) {
+            RolloutStatus state,
+            WaveStatus status,
+            Map<TargetStatus, Integer> targets,
+            CheckState... checks) {
         Rollout.Wave wave =
                 new Rollout.Wave(
                         "all",
@@ -83,7 +126,7 @@ final class AnalysisBodiesTest {
                         Optional.of(AT),
                         Optional.of(AT),
                         new TargetCounts(targets, 0),
-                        List.of(),
+                        List.of(checks),
                         Optional.empty());
         Analysis passed =
                 new Analysis(
@@ -111,7 +154,27 @@ final class AnalysisBodiesTest {
                                 AT),
                         List.of(wave),
                         Optional.of(passed));
-        PolicySnapshot policy = PolicySnapshot.builtIn(RolloutKind.CONFIG, "UTC");
+        List<WaveCheck> declared =
+                Stream.of(checks)
+                        .map(each ->
+                                new WaveCheck(
+                                        each.name(),
+                                        new Question.Pipeline(),
+                                        Duration.ofMinutes(1),
+                                        1,
+                                        Duration.ofMinutes(5)))
+                        .toList();
+        PolicySnapshot policy =
+                Policies.plain(RolloutKind.CONFIG)
+                        .waves(
+                                new Wave(
+                                        "all",
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.of(3),
+                                        false,
+                                        declared))
+                        .policy();
         return AnalysisBodies.of(rollout, policy, Map.of(), _ -> true).orElseThrow();
     }
 }

@@ -14,6 +14,8 @@ import dev.myriarch.delivery.rollout.RolloutLab;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.check.CheckResult;
+import dev.myriarch.delivery.rollout.decision.Checks;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.Answer;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.CheckAnswered;
@@ -220,6 +222,35 @@ final class WaveChecksTest {
 
         assertThat(state(lab).standing()).isEqualTo(standing);
         assertThat(state(lab).passes()).isEqualTo(passes);
+    }
+
+    @Test
+    void aPassWithoutDataEndsTheWaveAndStaysUnproven() {
+        Policies policies = policy(refused(NoData.PASS));
+        RolloutLab lab = atChecks(policies);
+        for (int time = 0; time < 3; time++) {
+            answer(lab, new CheckReply.Nothing("the query returned no data")).after(MINUTE);
+        }
+        lab.allApply().after(policies.policy().timing().healthWait());
+
+        assertThat(lab.status()).isEqualTo(RolloutStatus.COMPLETED);
+        assertThat(state(lab).standing()).isEqualTo(Standing.PASSED);
+        assertThat(state(lab).result()).isEqualTo(CheckResult.INCONCLUSIVE);
+        assertThat(lab.kept().rollout().state().reason())
+                .isEqualTo("unproven: check refused in wave 1 (\"canary\") had no data");
+    }
+
+    @Test
+    void theFindingOfAFailedCheckBeginsAfterItsLastPass() {
+        RolloutLab lab = atChecks(policy(refused(NoData.WAIT)));
+        answer(lab, GOOD).after(MINUTE);
+        Instant firstFailure = lab.now;
+        answer(lab, BAD).after(Duration.ofMinutes(15));
+        answer(lab, BAD);
+
+        assertThat(Checks.ofWave(lab.kept().rollout(), 0, state(lab)).findings())
+                .extracting(finding -> finding.extent().since())
+                .containsExactly(firstFailure);
     }
 
     @Test
