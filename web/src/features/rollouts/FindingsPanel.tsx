@@ -5,6 +5,7 @@ import { Panel } from '../../shared/ui/Panel';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import { AcceptFindingButton } from './AcceptFinding';
+import { CheckChart } from './CheckChart';
 import { FindingChart } from './FindingChart';
 import styles from './FindingsPanel.module.css';
 import { findingText, hostsText, leadingFinding } from './verdict';
@@ -89,9 +90,18 @@ function OpenFinding({ rollout, finding }: Props) {
           <AcceptFindingButton rollout={rollout} finding={finding} />
         )}
       </div>
-      <FindingChart finding={finding} />
+      {chartOf(rollout, finding)}
     </li>
   );
+}
+
+/** A failed wave check has its samples in the wave, and any other finding has its own series. */
+export function chartOf({ waves }: Rollout, finding: AnalysisFinding) {
+  const check = waves[finding.wave]?.checks?.find(
+    ({ name }) => finding.id === `check_failed:${name}`,
+  );
+  if (check) return <CheckChart check={check} />;
+  return finding.series.length > 0 && <FindingChart finding={finding} />;
 }
 
 /** Where and since when. Failing senders and regressions belong to no wave. */
@@ -107,9 +117,11 @@ export function FindingExtent({ rollout, finding }: Props) {
         <>
           {' on '}
           <strong>{hostsText(finding)}</strong>
-          {wave && ` in wave ${waveLabel(wave)}`}
         </>
       )}
+      {wave &&
+        (finding.hosts.length > 0 || finding.code === 'check_failed') &&
+        ` in wave ${waveLabel(wave)}`}
     </p>
   );
 }

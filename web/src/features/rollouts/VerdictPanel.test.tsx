@@ -5,7 +5,7 @@ import { usableButton } from '../../../test-support/buttons';
 import { renderPage } from '../../../test-support/render';
 import { get } from '../../shared/api/client';
 import { rememberCsrfToken } from '../../shared/api/session';
-import type { AnalysisFinding, Rollout } from '../../shared/api/types';
+import type { AnalysisFinding, Rollout, WaveCheck } from '../../shared/api/types';
 import { FindingsPanel } from './FindingsPanel';
 import { VerdictPanel } from './VerdictPanel';
 
@@ -88,6 +88,29 @@ it('states a loss once, with its hosts, a chart and one primary action', async (
   screen.getByRole('img', { name: 'Canary against control. web-1: 100%. Unchanged agents: 0%' });
   expect(primaryButtons()).toEqual(['Roll back']);
   expect(screen.queryByText('Accept finding…')).toBeNull();
+});
+
+it('leads with the wave and the chart of a failed wave check', async () => {
+  const check: WaveCheck = {
+    name: 'refused',
+    kind: 'prometheus',
+    state: 'failed',
+    condition: 'value <= 0.1',
+    threshold: 0.1,
+    passes: 0,
+    passesNeeded: 3,
+    text: '3.2 is not <= 0.1',
+    samples: [{ at: AT, value: 3.2, verdict: 'fail' }],
+  };
+  const checks = [{ ...check, name: 'other' }, check];
+  const { state } = await show(PAUSED, ({ waves }) => ({
+    waves: waves.map((wave) => (wave.index === 0 ? { ...wave, status: 'failed', checks } : wave)),
+    analysis: analysis([
+      { ...LOSS, id: 'check_failed:refused', code: 'check_failed', hosts: [], series: [] },
+    ]),
+  }));
+  expect(within(state).getByText(/First seen/).textContent).toContain('in wave 1 ("canary")');
+  within(state).getByRole('img', { name: 'refused: limit 0.1, 3.2 at the end' });
 });
 
 it('folds the other signals of a failed component, and no other finding', async () => {

@@ -7,8 +7,7 @@ import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { Time } from '../../shared/ui/Time';
 import { Actions } from './Actions';
 import { PERMISSION } from './actions';
-import { FindingChart } from './FindingChart';
-import { FindingExtent } from './FindingsPanel';
+import { chartOf, FindingExtent } from './FindingsPanel';
 import { HeadlinePanel } from './HeadlinePanel';
 import {
   droppedText,
@@ -48,7 +47,7 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
           {droppedByRestarts && <p>{droppedText(droppedByRestarts)}</p>}
         </>
       }
-      chart={finding && finding.series.length > 0 && <FindingChart finding={finding} />}
+      chart={finding && chartOf(rollout, finding)}
     >
       {isRegression ? <Undo rollout={rollout} /> : <Actions rollout={rollout} finding={finding} />}
       {(status === 'paused' || status === 'failed') && <RunbookLink name="release" />}

@@ -20,7 +20,7 @@ export function WaveChecks({ wave, checks }: { wave: string; checks: readonly Wa
       </p>
     );
   }
-  if (checks.every((check) => check.state === 'passed')) {
+  if (checks.every((check) => checkStatus(check).tone === 'ok')) {
     return (
       <details className={styles.passed}>
         <summary>{plural(checks.length, 'check')} passed</summary>

@@ -5,7 +5,7 @@ import {
   checksUnderWay,
 } from '../../../test-support/fake-api/checks.mjs';
 import type { WaveCheck } from '../../shared/api/types';
-import { checkText, plotOf, shortNumber, worstFirst } from './checks';
+import { checkStatus, checkText, plotOf, shortNumber, worstFirst } from './checks';
 
 const named = (checks: WaveCheck[], name: string) => {
   const found = checks.find((check) => check.name === name);
@@ -18,6 +18,13 @@ const refused: WaveCheck = {
   ...named(checksUnderWay(), 'refused'),
   nextAt: '2026-11-30T12:00:40Z',
 };
+
+it('calls a pass without data unproven', () => {
+  const passed: WaveCheck = { ...refused, state: 'passed' };
+  const samples: WaveCheck['samples'] = [{ at: '2026-11-30T11:59:00Z', verdict: 'no_data' }];
+  expect(checkStatus(passed).word).toBe('Passed');
+  expect(checkStatus({ ...passed, samples }).word).toBe('Unproven');
+});
 
 describe('the text of a check', () => {
   it('counts the passes and the seconds until it asks again', () => {

@@ -17,7 +17,9 @@ export function checkStatus({ state, samples }: WaveCheck): StatusWord {
     case 'checking':
       return { tone: 'progressing', word: 'Checking' };
     case 'passed':
-      return { tone: 'ok', word: 'Passed' };
+      return samples.at(-1)?.verdict === 'no_data'
+        ? { tone: 'unknown', word: 'Unproven' }
+        : { tone: 'ok', word: 'Passed' };
     case 'failed':
       return { tone: 'failed', word: 'Failed' };
     case 'overridden':
