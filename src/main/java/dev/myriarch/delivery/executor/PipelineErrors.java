@@ -1,13 +1,17 @@
 package dev.myriarch.delivery.executor;
 
-import dev.myriarch.delivery.rollout.ChangedPipelines;
 import dev.myriarch.delivery.rollout.CheckFacts;
 import dev.myriarch.delivery.rollout.CheckFacts.NewError;
 import dev.myriarch.delivery.rollout.CheckReply;
+import dev.myriarch.delivery.rollout.CheckState;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.analysis.ChangeScopes;
+import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.fleet.agent.ShortCause;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Wave;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.HashSet;
 import java.util.List;
@@ -17,8 +21,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Counts the agents of a wave whose components report errors that are new, as far as the change
- * touches their pipelines. Thread-safe.
+ * Counts the agents of a wave and of earlier ones whose components report errors that are new, as
+ * far as the change touches their pipelines. Thread-safe.
  *
  * @param rendered the text of a configuration that the server rendered
  */
@@ -30,12 +34,7 @@ record PipelineErrors(
     private static final int TOLD = 3;
 
     CheckReply of(Rollout rollout, int wave) {
-        List<NewError> errors = facts.newErrors(rollout.id(), wave);
-        if (errors.isEmpty() && facts.reporting(rollout.id(), wave) == 0) {
-            // A collector that has died reports no errors either.
-            return new CheckReply.Nothing(
-                    "no agent in the wave is connected and reporting pipeline health");
-        }
+        List<NewError> errors = facts.newErrors(rollout.id(), firstWave(rollout, wave), wave);
         if (!errors.isEmpty()
                 && rollout.change().kind() == RolloutKind.CONFIG
                 && !rollout.isRestart()) {
@@ -47,26 +46,53 @@ record PipelineErrors(
                                             .orElse(true))
                             .toList();
         }
+        if (errors.isEmpty() && facts.reporting(rollout.id(), wave) == 0) {
+            // A collector that has died reports no errors either.
+            return new CheckReply.Nothing(
+                    "no agent in the wave is connected and reporting pipeline health");
+        }
         Set<String> agents = new HashSet<>();
         errors.forEach(error -> agents.addAll(error.agents()));
         String text =
                 errors.stream()
                         .limit(TOLD)
-                        .map(PipelineErrors::words)
+                        .map(error -> words(error, wave))
                         .collect(Collectors.joining("; "));
         int more = errors.size() - TOLD;
         return new CheckReply.Measured(
                 agents.size(), more > 0 ? "%s; and %d more".formatted(text, more) : text);
     }
 
-    private static String words(NewError error) {
+    /** An operator who skips a pipeline check accepts the errors of all waves that it covers. */
+    private static int firstWave(Rollout rollout, int wave) {
+        List<Wave> declared = PolicyJson.read(rollout.policy()).waves();
+        for (int index = wave - 1; index >= 0; index--) {
+            List<String> skipped =
+                    rollout.waves().get(index).checks().stream()
+                            .filter(state -> state.standing() == CheckState.Standing.OVERRIDDEN)
+                            .map(CheckState::name)
+                            .toList();
+            if (declared.get(index).checks().stream()
+                    .anyMatch(check ->
+                            check.question() instanceof Question.Pipeline
+                                    && skipped.contains(check.name()))) {
+                return index + 1;
+            }
+        }
+        return 0;
+    }
+
+    private static String words(NewError error, int wave) {
         String cause = ShortCause.of(error.example());
-        return "%s in pipeline %s reports errors on %d %s%s"
+        return "%s in pipeline %s reports errors on %d %s%s%s"
                 .formatted(
                         error.component(),
                         error.pipeline(),
                         error.agents().size(),
                         error.agents().size() == 1 ? "agent" : "agents",
+                        error.firstWave() < wave
+                                ? ", starting in wave " + (error.firstWave() + 1)
+                                : "",
                         cause.isEmpty() ? "" : " (" + cause + ")");
     }
 
@@ -80,7 +106,7 @@ record PipelineErrors(
                             .flatMap(before ->
                                     text(change.refs().to())
                                             .flatMap(after ->
-                                                    ChangedPipelines.between(before, after)));
+                                                    ChangeScopes.changedPipelines(before, after)));
             if (some.isEmpty()) {
                 return Optional.empty();
             }

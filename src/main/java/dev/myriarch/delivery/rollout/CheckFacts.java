@@ -27,10 +27,11 @@ public interface CheckFacts {
     }
 
     /**
-     * Errors that agents of the wave report and did not report when it began, or before another
-     * change that was never completed.
+     * Errors that agents report and did not report when their wave began, or before another change
+     * that was never completed. Of the waves from {@code firstWave} until before {@code wave}, only
+     * connected agents that have succeeded count.
      */
-    List<NewError> newErrors(RolloutId rollout, int wave);
+    List<NewError> newErrors(RolloutId rollout, int firstWave, int wave);
 
     /** Agents of the wave that have the change and say now how their pipelines are. */
     int reporting(RolloutId rollout, int wave);
@@ -42,8 +43,10 @@ public interface CheckFacts {
      * @param component kind and name, such as {@code exporter:otlp_http}
      * @param agents by identity
      * @param example what one of them says, may be empty
+     * @param firstWave the lowest index of their waves
      */
-    record NewError(String pipeline, String component, List<String> agents, String example) {
+    record NewError(
+            String pipeline, String component, List<String> agents, String example, int firstWave) {
         public NewError {
             agents = List.copyOf(agents);
         }

@@ -350,6 +350,33 @@ final class WaveChecksPgTest {
         assertThat(check("errors").standing()).isEqualTo(CheckState.Standing.PASSED);
     }
 
+    /** The canary is offline during the second change, so it still has the first. */
+    @Test
+    void aChangeThatNeverReachedTheAgentDoesNotExcuseAnEarlierOnesError() {
+        Value ill = health("StatusPermanentError", "StatusRecoverableError");
+        changeCanary(OTHER_PIPELINE, ill);
+        awaitSamples("volume", 1);
+        awaitSamples("errors", 1);
+        fleet.disconnect(1);
+        fleet.clock().advance(Duration.ofSeconds(1));
+        fleet.activateConfig("r3", CONFIG.formatted("3s", ""));
+        fleet.run();
+
+        fleet.clock().advance(Duration.ofSeconds(1));
+        fleet.activateConfig("r4", CONFIG.formatted("4s", ""));
+        fleet.run();
+        fleet.reconnect(1);
+        fleet.run();
+        fleet.applied(1);
+        fleet.health(1, ill);
+        fleet.run();
+        fleet.clock().advance(Duration.ofSeconds(31));
+        fleet.run();
+        awaitSamples("errors", 1);
+
+        assertThat(check("errors").last().orElseThrow().value()).contains(1.0);
+    }
+
     @Test
     void aPrometheusThatHangsHoldsUpNoOtherCheck() {
         prometheus.behave(_ -> FakePrometheus.never());

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Derives a {@link ChangeScope} from two configurations. Confined to that call. */
-final class ChangeScopes {
+public final class ChangeScopes {
     /** Receivers that listen, or share partitions, without a setting that says so. */
     private static final Set<String> SHARED_TYPES =
             Set.of(
@@ -74,6 +74,35 @@ final class ChangeScopes {
             kind = isOwnTelemetry ? Kind.TELEMETRY : Kind.CONFIGURATION;
         }
         return new ChangeScopes(before, after, kind).scope();
+    }
+
+    /**
+     * The names of the pipelines that have other members or settings than before, and of those that
+     * they feed through connectors. A pipeline of an unknown signal counts as changed.
+     *
+     * @return empty if {@code after} is no configuration
+     */
+    public static Optional<Set<String>> changedPipelines(byte[] before, byte[] after) {
+        var change = new ChangeScopes(Topology.of(before), Topology.of(after), Kind.CONFIGURATION);
+        List<Pipeline> kept = new ArrayList<>(change.after.pipelines());
+        kept.retainAll(change.before.pipelines());
+        kept.removeIf(each -> each.members().stream().anyMatch(one -> change.differs(one, one)));
+        Set<ComponentRef> fed = new HashSet<>();
+        do {
+            change.after.pipelines().stream()
+                    .filter(each -> !kept.contains(each))
+                    .forEach(each -> fed.addAll(each.outputs()));
+        } while (kept.removeIf(each -> !Collections.disjoint(each.inputs(), fed)));
+        Set<String> names =
+                new HashSet<>(
+                        change.after
+                                .config()
+                                .at("service")
+                                .at("pipelines")
+                                .entriesOrEmpty()
+                                .keySet());
+        kept.forEach(each -> names.remove(each.name()));
+        return change.after.pipelines().isEmpty() ? Optional.empty() : Optional.of(names);
     }
 
     static boolean isTelemetry(String path) {

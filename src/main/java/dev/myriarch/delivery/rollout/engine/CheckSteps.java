@@ -12,6 +12,7 @@ import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.CheckAnswered;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,9 +27,14 @@ final class CheckSteps {
 
     private CheckSteps() {}
 
-    /** Before the first agent of a wave is changed. */
+    /** Before the first agent of a wave is changed. A later wave's pipeline check covers it too. */
     static void prepare(RolloutDraft draft) {
-        if (!declared(draft).isEmpty()) {
+        boolean isCheckedLater =
+                draft.context().policy().waves().stream()
+                        .skip(draft.currentWave() + 1L)
+                        .flatMap(wave -> wave.checks().stream())
+                        .anyMatch(check -> check.question() instanceof Question.Pipeline);
+        if (isCheckedLater || !declared(draft).isEmpty()) {
             draft.change(new RolloutChange.NoteBefore(draft.currentWave()));
         }
     }

@@ -37,16 +37,22 @@ public final class CheckFactsPg implements CheckFacts {
     }
 
     @Override
-    public List<NewError> newErrors(RolloutId rollout, int wave) {
+    public List<NewError> newErrors(RolloutId rollout, int firstWave, int wave) {
         return database.list(
                 CheckSql.NEW_ERRORS,
-                parameters -> parameters.uuid(rollout.uuid()).integer(wave),
+                parameters ->
+                        parameters
+                                .uuid(rollout.uuid())
+                                .integer(firstWave)
+                                .integer(wave)
+                                .integer(wave),
                 row ->
                         new NewError(
                                 row.text("pipeline"),
                                 row.text("component"),
                                 Json.read(row.text("agents")).textsOrEmpty(),
-                                row.text("example")));
+                                row.text("example"),
+                                row.integer("first_wave")));
     }
 
     @Override

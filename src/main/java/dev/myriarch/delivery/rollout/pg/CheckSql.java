@@ -35,7 +35,10 @@ final class CheckSql {
                     + DRAWN
                     + " WHERE w.rollout_id = ? AND w.wave = ?";
 
-    /** An error that came with a change that was never completed is not one from before. */
+    /**
+     * An error that came with a change that was never completed is not one from before. An
+     * unfinished rollout that never reached the agent does not hide that change.
+     */
     private static final String NOTE_ERRORS =
             """
             UPDATE rollout_targets t SET errors_before = COALESCE((
@@ -44,12 +47,13 @@ final class CheckSql {
                     + TROUBLED
                     + """
                        AND NOT COALESCE((
-                        SELECT e.status IN ('superseded', 'aborted') AND o.started_at IS NOT NULL
+                        SELECT e.status IN ('superseded', 'aborted')
                           AND p.key || ' ' || c.key <> ALL (o.errors_before)
                         FROM rollout_targets o JOIN rollouts e ON e.id = o.rollout_id
                         JOIN rollouts r ON r.id = t.rollout_id
                         WHERE o.agent_id = t.agent_id AND o.rollout_id <> t.rollout_id AND e.kind = r.kind
                     AND split_part(e.fleet, '/', 2) = split_part(r.fleet, '/', 2)
+                          AND (o.started_at IS NOT NULL OR o.attempt > 0 OR e.status = 'completed')
                         ORDER BY o.created_at DESC LIMIT 1), false)), '{}')
                       FROM agents a WHERE t.rollout_id = ? AND t.wave = ? AND a.id = t.agent_id
                         AND t.agent_id BETWEEN ? AND ?
@@ -81,7 +85,7 @@ final class CheckSql {
     static final String NEW_ERRORS =
             """
             SELECT e.pipeline, e.component, jsonb_agg(t.agent_id ORDER BY t.agent_id)::text AS agents,
-              max(e.error) AS example
+              max(e.error) AS example, min(t.wave) AS first_wave
             FROM rollout_targets t JOIN agents a ON a.id = t.agent_id
             CROSS JOIN LATERAL (
               SELECT substr(p.key, 10) AS pipeline, c.key AS component,
@@ -91,7 +95,8 @@ final class CheckSql {
                     + TROUBLED
                     + """
                     ) e
-                    WHERE t.rollout_id = ? AND t.wave = ? AND t.errors_before IS NOT NULL
+                    WHERE t.rollout_id = ? AND t.wave BETWEEN ? AND ? AND t.errors_before IS NOT NULL
+                      AND (t.wave = ? OR t.status = 'succeeded' AND a.online)
                       AND e.name <> ALL (t.errors_before)
                     GROUP BY e.pipeline, e.component
                     ORDER BY count(*) DESC, e.pipeline, e.component
