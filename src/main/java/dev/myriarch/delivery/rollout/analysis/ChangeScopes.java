@@ -350,8 +350,8 @@ public final class ChangeScopes {
 
     private boolean closesAddress(ComponentSignal receiver) {
         Set<Listener> kept = addresses(after.settings(receiver.component()));
-        return keys(receiver).stream()
-                .filter(earlier::contains)
+        return earlier.stream()
+                .filter(keys(receiver)::contains)
                 .anyMatch(old -> !kept.containsAll(addresses(before.settings(old.component()))));
     }
 

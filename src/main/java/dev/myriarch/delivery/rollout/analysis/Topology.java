@@ -130,8 +130,22 @@ final class Topology {
         return config.at(component.kind().text() + "s").at(component.id());
     }
 
-    /** The extensions that a component names in its settings, such as its authenticator. */
+    /**
+     * The extensions that a component names, such as its authenticator, and those that they name.
+     */
     List<ComponentRef> extensionsOf(ComponentRef component) {
+        List<ComponentRef> all = new ArrayList<>(namedExtensions(component));
+        for (int index = 0; index < all.size(); index++) {
+            for (ComponentRef further : namedExtensions(all.get(index))) {
+                if (!all.contains(further)) {
+                    all.add(further);
+                }
+            }
+        }
+        return all;
+    }
+
+    private List<ComponentRef> namedExtensions(ComponentRef component) {
         Set<String> known = config.at("extensions").entriesOrEmpty().keySet();
         return leaves(settings(component)).values().stream()
                 .flatMap(each ->

@@ -711,6 +711,17 @@ final class JudgeTest {
 
         assertThat(judge(4, _ -> steady(100)).shown())
                 .containsExactly("pipeline logs to otlp_http");
+
+        previous =
+                previous.replace("authenticator: bearertokenauth", "authenticator: headers_setter")
+                        .replace(
+                                "extensions: {",
+                                "extensions: {headers_setter: {additional_auth: bearertokenauth}, ");
+        next = previous.replace("old", "new");
+
+        assertThat(judge(4, _ -> steady(100)).shown())
+                .as("through another extension")
+                .containsExactly("pipeline logs to otlp_http");
     }
 
     @Test
