@@ -53,6 +53,7 @@ record ChangeScope(
      *     ones of its type, which may take its items over
      * @param disconnected receivers that no longer feed this exporter and feed no new one
      * @param delay how long processors and its queue may hold items back
+     * @param flushTimeout how long an exporter's own batch may wait in its queue
      * @param isShared a receiver whose senders can move to another host
      * @param closesAddress a receiver that gives up an address on which it listened
      * @param hasNewSource an exporter that a receiver feeds only after the change
@@ -65,6 +66,7 @@ record ChangeScope(
             Set<ComponentSignal> related,
             Set<ComponentSignal> disconnected,
             Duration delay,
+            Duration flushTimeout,
             boolean isShared,
             boolean closesAddress,
             boolean hasNewSource,
@@ -133,6 +135,7 @@ record ChangeScope(
                 inputs,
                 Set.of(),
                 Duration.ZERO,
+                Duration.ZERO,
                 isReceiver,
                 false,
                 false,
@@ -144,12 +147,12 @@ record ChangeScope(
     }
 
     /**
-     * Whether a batch explains that an exporter's queue has filled for this long. Collectors before
-     * 0.152 do not report that a batch is still filling.
+     * Whether a batch may explain that an exporter's queue has filled for this long. Collectors
+     * before 0.152 do not report that a batch is still filling.
      */
     boolean mayBeBatch(ComponentSignal exporter, Series.Period period, long interval) {
-        long delay = endpoint(exporter).map(each -> each.delay().toMillis()).orElse(0L);
-        return delay > interval && period.to() - period.from() < delay + interval;
+        long timeout = endpoint(exporter).map(each -> each.flushTimeout().toMillis()).orElse(0L);
+        return timeout > interval && period.to() - period.from() < timeout + interval;
     }
 
     /** The names of a component before and after the change. */

@@ -48,12 +48,7 @@ record LossRules(RoundInput round, ControlGroup control) {
         List<Symptom> symptoms = new ArrayList<>();
         for (ComponentSignal key : seen.after().endpoints()) {
             Optional<Symptom> loss =
-                    problem(key, seen.after(), 0)
-                            .filter(each ->
-                                    each.reason() != Dropping.Reason.QUEUE_STALLED
-                                            || !seen.scope()
-                                                    .mayBeBatch(key, period(each), round.millis(1)))
-                            .map(problem -> loss(seen, key, problem));
+                    problem(key, seen.after(), 0).map(problem -> loss(seen, key, problem));
             loss.ifPresent(symptoms::add);
             if (loss.filter(
                             each ->
@@ -103,6 +98,10 @@ record LossRules(RoundInput round, ControlGroup control) {
                         earlier, seen.after().series(SeriesKey.items(keys)).over(period).amount());
         if (problem.share() <= explained) {
             return fault.graded(Grade.BEFORE, "it did so before the change");
+        }
+        if (problem.reason() == Dropping.Reason.QUEUE_STALLED
+                && seen.scope().mayBeBatch(key, period, round.millis(1))) {
+            return fault.graded(Grade.SUSPECTED, "a batch may still be filling");
         }
         if (seen.baseline().isEmpty() && seen.scope().kind() == ChangeScope.Kind.TELEMETRY) {
             return fault.graded(Grade.BEFORE, "the change alters no pipeline");

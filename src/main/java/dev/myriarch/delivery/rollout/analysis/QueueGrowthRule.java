@@ -41,11 +41,7 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
         SeriesKey metric = SeriesKey.of(SeriesKey.Field.QUEUE, keys);
         Series queue = seen.after().series(metric);
         Series run = risingRun(withoutIdleReports(seen.after(), metric));
-        // The run starts with the report before the growth.
-        if (run.points().size() < 2
-                || seen.scope()
-                        .mayBeBatch(
-                                key, run.withoutFirst(round.millis(1)).period(), round.millis(1))) {
+        if (run.points().size() < 2) {
             return Optional.empty();
         }
         Series before = seen.before().series(metric);
@@ -83,6 +79,11 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
             return Optional.of(fault.graded(Grade.SUSPECTED, ""))
                     .filter(_ -> keepsRising || hasJumped);
         }
+        // The run starts with the report before the growth.
+        if (seen.scope()
+                .mayBeBatch(key, run.withoutFirst(round.millis(1)).period(), round.millis(1))) {
+            return Optional.of(fault.graded(Grade.SUSPECTED, "a batch may still be filling"));
+        }
         if (isBacklog(
                 risingRun(withoutIdleReports(seen.before(), metric)),
                 seen.before().inFlight(keys))) {
@@ -97,8 +98,7 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
                                 peer -> growsToo(peer.stable(), metric, period, steps));
         ControlGroup.Shared shared = growingIn.apply(GROWTH_STEPS);
         // An outage that has just begun is one jump on other agents.
-        if (shared == ControlGroup.Shared.NO
-                && growingIn.apply(2) == ControlGroup.Shared.UNCHANGED) {
+        if (shared == ControlGroup.Shared.NO && growingIn.apply(2) != ControlGroup.Shared.NO) {
             return Optional.of(fault.graded(Grade.SUSPECTED, ""));
         }
         return Optional.of(

@@ -206,7 +206,7 @@ final class Topology {
         return Collections.min(List.of(longest, MAX_DELAY));
     }
 
-    private Duration delay(ComponentRef component) {
+    Duration delay(ComponentRef component) {
         Duration longest = Duration.ZERO;
         for (Map.Entry<String, Value> leaf : leaves(settings(component)).entrySet()) {
             String key = leaf.getKey().substring(leaf.getKey().lastIndexOf(':') + 1);

@@ -658,6 +658,18 @@ final class JudgeTest {
     }
 
     @Test
+    void aStallHoldsTheAgentDuringTheFlushTimeoutAndNoProcessorsDelayExplainsIt() {
+        IntFunction<FlowFigures> stall =
+                report -> report < 1 ? steady(100) : queuedItems(0, 3_000 * report, false);
+
+        next = PLAIN.replace("otlp_http: {}", LONG_BATCHES);
+        assertThat(judge(4, stall).result()).isEqualTo(CheckResult.PENDING);
+
+        next = FILTERED.replace("filter: {}", "filter: {timeout: 5m}").replace("filter", "batch");
+        assertThat(judge(4, stall).result()).isEqualTo(CheckResult.FAILED);
+    }
+
+    @Test
     void aBatchThatAnOldCollectorIsFillingIsNoStallAndNoBacklog() {
         next = PLAIN.replace("otlp_http: {}", LONG_BATCHES);
 
