@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,20 @@ final class PipelineErrorsPgTest {
 
         fleet.disconnect(1);
         assertThat(reply()).as("its last report may be stale").isEqualTo(NO_ERRORS);
+    }
+
+    @Test
+    void anOutageThatBeganBeforeAWaveDoesNotCountOnEarlierWaves() {
+        changeTwoWaves(OTHER_TOKEN);
+        IntStream.rangeClosed(1, 3).forEach(agent -> fleet.health(agent, ILL));
+        Effect.AskCheck due = asked.getLast();
+        runner.answered(
+                due.rollout(),
+                new CheckAnswered(1, due.check(), due.due(), NO_ERRORS, Optional.empty(), ""));
+        succeed(3);
+
+        assertThat(asked.getLast().wave()).isEqualTo(2);
+        assertThat(reply()).isEqualTo(NO_ERRORS);
     }
 
     @Test

@@ -45,6 +45,8 @@ public final class CheckFactsPg implements CheckFacts {
                                 .uuid(rollout.uuid())
                                 .integer(firstWave)
                                 .integer(wave)
+                                .integer(wave)
+                                .uuid(rollout.uuid())
                                 .integer(wave),
                 row ->
                         new NewError(

@@ -81,7 +81,10 @@ final class CheckSql {
                 AND d.status IN ('completed', 'rolled_back'))
             """;
 
-    /** Of agents that came later, nobody knows what they reported before. */
+    /**
+     * What agents that came later reported before is unknown. An error that the latest wave had
+     * before its change is an outage, also on earlier waves.
+     */
     static final String NEW_ERRORS =
             """
             SELECT e.pipeline, e.component, jsonb_agg(t.agent_id ORDER BY t.agent_id)::text AS agents,
@@ -96,7 +99,9 @@ final class CheckSql {
                     + """
                     ) e
                     WHERE t.rollout_id = ? AND t.wave BETWEEN ? AND ? AND t.errors_before IS NOT NULL
-                      AND (t.wave = ? OR t.status = 'succeeded' AND a.online)
+                      AND (t.wave = ? OR t.status = 'succeeded' AND a.online AND e.name <> ALL (ARRAY(
+                        SELECT DISTINCT unnest(o.errors_before) FROM rollout_targets o
+                        WHERE o.rollout_id = ? AND o.wave = ?)))
                       AND e.name <> ALL (t.errors_before)
                     GROUP BY e.pipeline, e.component
                     ORDER BY count(*) DESC, e.pipeline, e.component

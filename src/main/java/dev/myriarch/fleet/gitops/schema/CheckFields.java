@@ -54,7 +54,7 @@ final class CheckFields {
                             optional(
                                     "pipeline",
                                     object(),
-                                    "Passes as long as the changed pipelines report no new errors since the wave started."),
+                                    "Passes as long as the changed pipelines report no new errors, on the agents of this wave and of earlier ones."),
                             optional(
                                     "passWhen",
                                     text(TextForm.CONDITION),
