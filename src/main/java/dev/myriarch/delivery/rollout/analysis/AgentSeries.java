@@ -176,7 +176,7 @@ final class AgentSeries {
     }
 
     /** The size of a queue, unless it only holds a batch that is still filling. */
-    private static double backlog(ComponentFigures figures) {
+    static double backlog(ComponentFigures figures) {
         return figures.isBatching() ? 0 : figures.queueSize();
     }
 

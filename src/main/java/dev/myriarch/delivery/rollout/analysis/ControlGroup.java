@@ -51,6 +51,14 @@ final class ControlGroup {
             return stable.samples().size() < all.samples().size();
         }
 
+        /**
+         * Whether its latest process started after this time, as it does with an earlier change.
+         */
+        boolean hasRestartedSince(long millis) {
+            return !stable.isEmpty()
+                    && stable.samples().getLast().processStart().toEpochMilli() > millis;
+        }
+
         /** A changed agent, as the unchanged one that it was until then. */
         Peer beforeChange() {
             List<FlowSample> samples = all.samples();
@@ -78,7 +86,9 @@ final class ControlGroup {
          */
         NO,
         UNCHANGED,
-        /** No unchanged agent is comparable, and agents that had passed have it too. */
+        /**
+         * No unchanged agent is comparable, and agents that had worked with the change have it too.
+         */
         PASSED
     }
 
@@ -120,6 +130,13 @@ final class ControlGroup {
      * @param has empty for a peer that is not comparable
      */
     Shared shares(Observation seen, List<?> question, Function<Peer, Optional<Boolean>> has) {
+        return shares(!seen.isFirstJudgement(), question, has);
+    }
+
+    /**
+     * @param hasWorked the agent has worked with the change before it had the problem
+     */
+    Shared shares(boolean hasWorked, List<?> question, Function<Peer, Optional<Boolean>> has) {
         Optional<Double> control =
                 remembered(List.of("unchanged", question), () -> share(unchanged(), has));
         if (control.isPresent()) {
@@ -134,7 +151,7 @@ final class ControlGroup {
         // A succeeded target is among the passed agents, and may be the only one.
         return remembered(List.of("passed", question), () -> share(passed(), has))
                         .map(share -> share >= 0.5)
-                        .orElse(!seen.isFirstJudgement())
+                        .orElse(hasWorked)
                 ? Shared.PASSED
                 : Shared.NO;
     }
@@ -176,6 +193,7 @@ final class ControlGroup {
         Series.Period since = new Series.Period(own.before().to(), own.after().to());
         return median(
                 untilChanged().stream()
+                        .filter(peer -> !peer.hasRestartedSince(since.from()))
                         .map(peer -> peer.stable().series(metric))
                         .filter(each -> each.over(since).covers(APART * grain))
                         .flatMap(

@@ -107,11 +107,17 @@ record ListenerSum(
                 majority > 0 && isBeyondRange);
     }
 
-    /** An agent that was at this level before its own change has followed the fleet's traffic. */
+    /**
+     * An agent that was at this level before its own change has followed the fleet's traffic,
+     * unless it ran an earlier change then.
+     */
     private static boolean hasSteppedSinceItsChange(
             ControlGroup.Peer peer, Series series, Series after, Deviation own) {
         if (peer.stable().isEmpty()) {
             return false;
+        }
+        if (peer.beforeChange().hasRestartedSince(own.before().to())) {
+            return true;
         }
         long changedAt = peer.stable().samples().getFirst().from().toEpochMilli();
         long length = own.before().to() - own.before().from();

@@ -112,7 +112,12 @@ record LossRules(RoundInput round, ControlGroup control) {
                 List.of(metric, control.key(period), before.map(control::key), Math.round(own));
         Function<ControlGroup.Peer, Optional<Boolean>> loses =
                 peer -> losesToo(peer.stable(), metric, before, period, own / PEER_MARGIN);
-        ControlGroup.Shared shared = control.shares(seen, question, loses);
+        // A rejection is no outage, however well the exporter has worked before.
+        boolean hasWorked =
+                isRejected(seen, key)
+                        ? !seen.isFirstJudgement()
+                        : seen.hasWorked(key, problem.since());
+        ControlGroup.Shared shared = control.shares(hasWorked, question, loses);
         boolean hasOwnError =
                 shared == ControlGroup.Shared.UNCHANGED
                         && !sharesError(seen, key.component(), period, question, loses);

@@ -4,16 +4,20 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.ComponentError;
+import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.ErrorCause;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -66,6 +70,28 @@ record Observation(
 
     boolean isFirstJudgement() {
         return target.status() == TargetStatus.VERIFYING;
+    }
+
+    /**
+     * Whether the agent has passed, or an exporter has kept up in its first two reports with items,
+     * and lost none until this time.
+     */
+    boolean hasWorked(ComponentSignal key, Instant until) {
+        List<ComponentFigures> earlier =
+                after.samplesWithTraffic(key).stream()
+                        .filter(each -> !each.to().isAfter(until))
+                        .map(each -> each.figures().of(key))
+                        .toList();
+        double inFlight = after.inFlight(Set.of(key));
+        return !isFirstJudgement()
+                || (earlier.stream()
+                                        .limit(2)
+                                        .filter(each ->
+                                                each.sent() > 0
+                                                        && AgentSeries.backlog(each) <= inFlight)
+                                        .count()
+                                == 2
+                        && earlier.stream().allMatch(each -> each.lost() == 0));
     }
 
     /** Whether its current process has reported for this long. */

@@ -370,6 +370,9 @@ record Provers(
     }
 
     private String noTraffic(String change, List<AnalyzedTarget> targets) {
+        if (undecided.contains(change)) {
+            return "no changed agent has shown yet that it works";
+        }
         return targets.stream()
                         .filter(each -> each.status() == TargetStatus.FAILED)
                         .anyMatch(each -> changes.of(each.configs()).key().equals(change))

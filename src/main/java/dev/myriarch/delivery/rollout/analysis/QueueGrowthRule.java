@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -93,7 +94,8 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
         IntFunction<ControlGroup.Shared> growingIn =
                 steps ->
                         control.shares(
-                                seen,
+                                seen.hasWorked(
+                                        key, Instant.ofEpochMilli(run.points().getFirst().to())),
                                 List.of(metric, control.key(period), steps),
                                 peer -> growsToo(peer.stable(), metric, period, steps));
         ControlGroup.Shared shared = growingIn.apply(GROWTH_STEPS);

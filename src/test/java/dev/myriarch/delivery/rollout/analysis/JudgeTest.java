@@ -220,6 +220,28 @@ final class JudgeTest {
     }
 
     @Test
+    void withoutAControlGroupAnOutageDuringTheBakeTimeFailsNoAgentThatHasWorked() {
+        IntFunction<IntFunction<FlowFigures>> stallingFrom =
+                first ->
+                        report ->
+                                report < first
+                                        ? steady(100)
+                                        : queuedItems(0, 3_000 * (report - first + 1), false);
+
+        assertThat(certain(judge(3, stallingFrom.apply(0))))
+                .containsExactly("FAIL queue_stalled:exporter:otlp_http:logs");
+        assertThat(certain(judge(6, stallingFrom.apply(3))))
+                .noneMatch(each -> each.startsWith("FAIL"));
+        assertThat(certain(judge(7, stallingFrom.apply(3))))
+                .contains("PAUSE queue_stalled:exporter:otlp_http:logs")
+                .noneMatch(each -> each.startsWith("FAIL"));
+
+        unchanged = List.of(peer(6, _ -> steady(100)));
+        assertThat(certain(judge(6, stallingFrom.apply(3))))
+                .contains("FAIL queue_stalled:exporter:otlp_http:logs");
+    }
+
+    @Test
     void withoutAControlGroupAnOutageThatHasEndedPausesNothing() {
         status = TargetStatus.SUCCEEDED;
 

@@ -429,6 +429,17 @@ final class RoundTest {
         assertThat(analysis.release().agents()).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"HTTP Status Code 401, FAIL", "HTTP Status Code 503, PAUSE"})
+    void theOnlyHostFailsForALateLossOnlyIfTheBackendRejectsItsItems(
+            String error, String severity) {
+        fleet.add(0, VERIFYING, CHANGE, losingFrom(3)).error =
+                Optional.of("Exporting failed. " + error);
+
+        assertThat(findings(fleet.round(7, 0)))
+                .containsExactly(severity + " exports_fail:exporter:otlp_http:logs");
+    }
+
     @Test
     void aSilentHostDoesNotUseUpTheTimeThatALaterLossHoldsTheNextWave() {
         fleet.add(0, VERIFYING, CHANGE, STEADY).silentFrom = 4;
