@@ -114,6 +114,11 @@ final class PipelineErrorsPgTest {
 
         assertThat(asked.getLast().wave()).isEqualTo(2);
         assertThat(reply()).isEqualTo(NO_ERRORS);
+
+        fleet.disconnect(3);
+        assertThat(((CheckReply.Measured) reply()).value())
+                .as("its report may be stale")
+                .isEqualTo(2);
     }
 
     @Test

@@ -82,8 +82,8 @@ final class CheckSql {
             """;
 
     /**
-     * What agents that came later reported before is unknown. An error that the latest wave had
-     * before its change is an outage, also on earlier waves.
+     * What agents that came later reported before is unknown. An error that a quarter of the latest
+     * wave had before its change is an outage, also on earlier waves.
      */
     static final String NEW_ERRORS =
             """
@@ -100,8 +100,11 @@ final class CheckSql {
                     ) e
                     WHERE t.rollout_id = ? AND t.wave BETWEEN ? AND ? AND t.errors_before IS NOT NULL
                       AND (t.wave = ? OR t.status = 'succeeded' AND a.online AND e.name <> ALL (ARRAY(
-                        SELECT DISTINCT unnest(o.errors_before) FROM rollout_targets o
-                        WHERE o.rollout_id = ? AND o.wave = ?)))
+                        WITH latest AS (
+                          SELECT o.errors_before FROM rollout_targets o JOIN agents b ON b.id = o.agent_id
+                          WHERE o.rollout_id = ? AND o.wave = ? AND b.online)
+                        SELECT old FROM latest, unnest(latest.errors_before) old
+                        GROUP BY old HAVING 4 * count(*) >= (SELECT count(*) FROM latest))))
                       AND e.name <> ALL (t.errors_before)
                     GROUP BY e.pipeline, e.component
                     ORDER BY count(*) DESC, e.pipeline, e.component
