@@ -289,7 +289,7 @@ public final class ChangeScopes {
                 inputs,
                 disconnected,
                 delay,
-                after.delay(name.component()),
+                after.flushTimeout(name.component()),
                 false,
                 false,
                 hasNewSource,

@@ -197,7 +197,7 @@ record Judge(RoundInput round, ControlGroup control) {
     }
 
     private static boolean isLoss(Symptom symptom) {
-        return symptom.subject().code().compareTo(FindingCode.REPORTS_STOPPED) <= 0;
+        return symptom.subject().code().isLoss();
     }
 
     private static boolean isUnclear(Observation seen, Symptom symptom) {

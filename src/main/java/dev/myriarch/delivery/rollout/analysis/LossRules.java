@@ -116,7 +116,7 @@ record LossRules(RoundInput round, ControlGroup control) {
         boolean hasWorked =
                 isRejected(seen, key)
                         ? !seen.isFirstJudgement()
-                        : seen.hasWorked(key, problem.since());
+                        : seen.hasWorked(key, problem.since(), round);
         ControlGroup.Shared shared = control.shares(hasWorked, question, loses);
         boolean hasOwnError =
                 shared == ControlGroup.Shared.UNCHANGED

@@ -1,12 +1,14 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.ComponentError;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.DroppingRule;
 import dev.myriarch.fleet.dataflow.ErrorCause;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowHistory;
@@ -73,25 +75,30 @@ record Observation(
     }
 
     /**
-     * Whether the agent has passed, or an exporter has kept up in its first two reports with items,
-     * and lost none until this time.
+     * Whether the agent has passed, or a component has kept up in its first two reports with items,
+     * before this time. Those reports are merged with later ones, so a pause for that component's
+     * problem counts as their record.
      */
-    boolean hasWorked(ComponentSignal key, Instant until) {
-        List<ComponentFigures> earlier =
-                after.samplesWithTraffic(key).stream()
-                        .filter(each -> !each.to().isAfter(until))
-                        .map(each -> each.figures().of(key))
-                        .toList();
+    boolean hasWorked(ComponentSignal key, Instant until, RoundInput round) {
         double inFlight = after.inFlight(Set.of(key));
+        List<FlowSample> clean =
+                after.samplesWithTraffic(key).stream()
+                        .takeWhile(each ->
+                                !each.to().isAfter(until)
+                                        && keepsUp(each.figures().of(key), inFlight))
+                        .toList();
         return !isFirstJudgement()
-                || (earlier.stream()
-                                        .limit(2)
-                                        .filter(each ->
-                                                each.sent() > 0
-                                                        && AgentSeries.backlog(each) <= inFlight)
-                                        .count()
-                                == 2
-                        && earlier.stream().allMatch(each -> each.lost() == 0));
+                || new AgentSeries(clean).series(SeriesKey.CPU).covers(round.millis(2))
+                || round.previous().findings().stream()
+                        .filter(each -> each.severity() == CheckFinding.Severity.PAUSE)
+                        .filter(each -> each.subject().code().isLoss())
+                        .filter(each ->
+                                each.subject().component().equals(Optional.of(key.component())))
+                        .anyMatch(each -> each.extent().affected().contains(target.agent()));
+    }
+
+    private static boolean keepsUp(ComponentFigures figures, double inFlight) {
+        return DroppingRule.heldShare(figures) == 0 && AgentSeries.backlog(figures) <= inFlight;
     }
 
     /** Whether its current process has reported for this long. */

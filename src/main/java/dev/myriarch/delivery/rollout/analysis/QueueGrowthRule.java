@@ -95,7 +95,9 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
                 steps ->
                         control.shares(
                                 seen.hasWorked(
-                                        key, Instant.ofEpochMilli(run.points().getFirst().to())),
+                                        key,
+                                        Instant.ofEpochMilli(run.points().getFirst().to()),
+                                        round),
                                 List.of(metric, control.key(period), steps),
                                 peer -> growsToo(peer.stable(), metric, period, steps));
         ControlGroup.Shared shared = growingIn.apply(GROWTH_STEPS);

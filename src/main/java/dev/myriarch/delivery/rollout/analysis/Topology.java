@@ -21,6 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The pipelines of one collector configuration, followed through connectors. Immutable. */
@@ -206,14 +207,24 @@ final class Topology {
         return Collections.min(List.of(longest, MAX_DELAY));
     }
 
-    Duration delay(ComponentRef component) {
+    /** How long an exporter's own batch may wait in its queue. */
+    Duration flushTimeout(ComponentRef exporter) {
+        return Collections.min(List.of(longest(exporter, "flush_timeout"::equals), MAX_DELAY));
+    }
+
+    private Duration delay(ComponentRef component) {
+        return longest(
+                component,
+                key ->
+                        DELAYS.contains(key)
+                                || (key.equals("timeout") && type(component.id()).equals("batch")));
+    }
+
+    private Duration longest(ComponentRef component, Predicate<String> isSetting) {
         Duration longest = Duration.ZERO;
         for (Map.Entry<String, Value> leaf : leaves(settings(component)).entrySet()) {
             String key = leaf.getKey().substring(leaf.getKey().lastIndexOf(':') + 1);
-            boolean isDelay =
-                    DELAYS.contains(key)
-                            || (key.equals("timeout") && type(component.id()).equals("batch"));
-            if (isDelay && leaf.getValue() instanceof Value.Text(String text)) {
+            if (isSetting.test(key) && leaf.getValue() instanceof Value.Text(String text)) {
                 Duration delay =
                         GoDuration.parse(text).map(GoDuration::toDuration).orElse(Duration.ZERO);
                 longest = Collections.max(List.of(longest, delay));

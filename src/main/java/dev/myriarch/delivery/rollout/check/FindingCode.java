@@ -32,4 +32,9 @@ public enum FindingCode {
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }
+
+    /** Whether items or reports do not arrive; those codes come first. */
+    public boolean isLoss() {
+        return compareTo(REPORTS_STOPPED) <= 0;
+    }
 }

@@ -18,6 +18,7 @@ import dev.myriarch.fleet.dataflow.FlowFigures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -438,6 +439,21 @@ final class RoundTest {
 
         assertThat(findings(fleet.round(7, 0)))
                 .containsExactly(severity + " exports_fail:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void aPauseForAnOutageOfTheOnlyHostDoesNotBecomeAFailureWhenItsCleanReportsAreMerged() {
+        AtomicInteger firstLoss = new AtomicInteger(3);
+        WrittenFleet.Host host =
+                fleet.add(
+                        0, VERIFYING, CHANGE, report -> losingFrom(firstLoss.get()).apply(report));
+        fleet.round(7, 0);
+        fleet.round(20, 0);
+        firstLoss.set(0);
+
+        assertThat(findings(fleet.round(21, 0)))
+                .containsExactly("PAUSE exports_fail:exporter:otlp_http:logs");
+        assertThat(host.status).isEqualTo(VERIFYING);
     }
 
     @Test
