@@ -28,6 +28,7 @@
     <!-- The release workflow sets it to the URL of its repository, whose signatures servers trust. -->
     <brand.repository>local</brand.repository>
     <skipUi>false</skipUi>
+    <uiDirectory>${project.basedir}/web/dist</uiDirectory>
     <testForks>3</testForks>
   </properties>
 
@@ -243,7 +244,7 @@
         <targetPath>META-INF/api</targetPath>
       </resource>
       <resource>
-        <directory>${project.basedir}/web/dist</directory>
+        <directory>${uiDirectory}</directory>
         <targetPath>META-INF/ui</targetPath>
       </resource>
     </resources>
@@ -318,6 +319,8 @@
               <arguments>
                 <!-- The generator logs nothing, so it needs no warning about a missing logger. -->
                 <argument>-Dslf4j.internal.verbosity=ERROR</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>${project.basedir}/src/build/java/Generate.java</argument>
@@ -357,7 +360,12 @@
             <!-- The compiler is done before optimizing it would pay. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-XX:InitialRAMPercentage=5</arg>
+            <arg>-J-XX:InitialRAMPercentage=10</arg>
+            <arg>-J-XX:ReservedCodeCacheSize=160m</arg>
+            <!-- Huge pages make it faster where Linux offers them; elsewhere the option is ignored. -->
+            <arg>-J-XX:+UseTransparentHugePages</arg>
+            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+            <arg>-J-Xlog:pagesize=off</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -367,7 +375,7 @@
         <version>3.6.1</version>
         <configuration>
           <!-- Most code runs a few times, so the slower compiler does not pay. -->
-          <argLine>-Duser.timezone=UTC -Dfile.encoding=UTF-8 -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>-Duser.timezone=UTC -Dfile.encoding=UTF-8 -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions -Xlog:pagesize=off --enable-native-access=ALL-UNNAMED</argLine>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <!-- Test classes run side by side, each fork with a PostgreSQL of its own: scenarios mostly
                wait. -->
@@ -493,6 +501,9 @@
                 <arg>-J-XX:ReservedCodeCacheSize=160m</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-XX:InitialRAMPercentage=10</arg>
+                <arg>-J-XX:+UseTransparentHugePages</arg>
+                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                <arg>-J-Xlog:pagesize=off</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
