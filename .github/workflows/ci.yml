@@ -12,9 +12,47 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  check:
+  # Both commands of the README, with the oldest and the newest Node, under a path with a space.
+  readme:
     strategy:
       fail-fast: false
+      matrix:
+        include:
+          - {os: macos-15, node: latest}
+          - {os: ubuntu-24.04, node: latest}
+          - {os: ubuntu-24.04-arm, node: "20.19"}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 40
+    defaults:
+      run:
+        working-directory: my checkout
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+          path: my checkout
+      - uses: actions/setup-java@de7274f081f381c8f8158605e0321c36c376e2e6 # v6.0.1
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: ${{ matrix.node }}
+      - run: scripts/checks/dev
+      - run: scripts/test
+      - if: failure()
+        uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        with:
+          name: reports-readme-${{ matrix.os }}
+          path: |
+            my checkout/target/surefire-reports
+            my checkout/target/*-logs
+          if-no-files-found: ignore
+
+  check:
+    strategy:
       matrix:
         stage: [test, error-prone, lint, packages, integration, scenarios]
     runs-on: ubuntu-24.04
@@ -33,6 +71,12 @@ jobs:
         with:
           go-version-file: src/test/go/go.mod # the runner's own Go is too old for the collector
           cache: false
+      - name: Real collectors of an earlier run
+        if: contains(fromJSON('["integration", "scenarios"]'), matrix.stage)
+        uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: ~/.cache/myriarch/peers
+          key: peers-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('scripts/tools/peers*') }}
       - name: Programs that the tests talk to
         if: contains(fromJSON('["lint", "integration", "scenarios"]'), matrix.stage)
         run: |
