@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestPlan;
@@ -31,7 +31,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** The groups of {@code scripts/tools/list-tests}, which the stages of the check run. */
 final class TestGroupsTest {
     private static final Path CLASSES = Path.of("target/test-classes");
-    private static final List<String> GROUPS = List.of("test", "integration", "scenarios");
+    private static final List<String> GROUPS = List.of("fast", "long", "integration", "scenarios");
 
     @Test
     void everyTestClassThatJunitFindsIsInExactlyOneGroup() {
@@ -63,17 +63,26 @@ final class TestGroupsTest {
         for (String group : GROUPS) {
             assertThat(scripts).containsOnlyOnce("run_java_tests " + group + " ");
         }
-        String stages = scripts.split("selection=\" \\$\\{\\*:-", 2)[1].split("}", 2)[0];
-        assertThat(stages.split(" ")).containsAll(GROUPS);
+        String stages = scripts.split("selection=\" \\$\\{selection:-", 2)[1].split("}", 2)[0];
+        assertThat(stages.split(" ")).contains("test", "integration", "scenarios");
         assertThat(workflow).contains("stage: [" + stages.replace(" ", ", ") + "]");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {".ci/integration-tests", ".ci/slow-tests"})
-    void listsNameOnlyExistingClasses(String file) throws IOException {
+    @CsvSource({".ci/integration-tests, integration", ".ci/slow-tests, integration", ".ci/long-unit-tests, long"})
+    void listsNameOnlyExistingClasses(String file, String group) throws IOException {
         assertThat(Files.readAllLines(Path.of(file)))
                 .filteredOn(line -> !line.isBlank() && !line.startsWith("#"))
-                .isSubsetOf(list("integration"));
+                .isSubsetOf(list(group));
+    }
+
+    @Test
+    void documentsAndGoldenFilesAreCheckedFirstAlsoWhereThatNeedsPostgresql() {
+        assertThat(list("fast"))
+                .map(name -> name.substring(name.lastIndexOf('.') + 1))
+                .contains("ApiReferenceTest", "DocumentationTest", "ManualExamplesTest",
+                        "MetricsReferencePgTest", "ReleasedInterfacesPgTest", "UncalledMethodsTest")
+                .doesNotContain("AgentStorePgTest", "DevFleetScenarioTest");
     }
 
     /** scripts/test installs nothing, so a test that needs a program would never run there. */
