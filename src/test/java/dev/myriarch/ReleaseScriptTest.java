@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.testing.ProcessUnderTest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code scripts/release VERSION} changes nothing on a machine where it could not finish. */
+/** {@code scripts/release VERSION} tags a release, or changes nothing if it could not finish. */
 final class ReleaseScriptTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Map<String, String> WITHOUT_USER_CONFIGURATION =
@@ -27,6 +28,7 @@ final class ReleaseScriptTest {
                 List.of(
                         "scripts/release",
                         "scripts/lib.sh",
+                        "scripts/tools/toolchain.sh",
                         "pom.xml",
                         "deploy/charts/myriarch/Chart.yaml",
                         "deploy/compose/compose.yaml")) {
@@ -39,6 +41,7 @@ final class ReleaseScriptTest {
                                 """
                                 chmod +x scripts/release scripts/tools/record-release
                                 git init -q
+                                git config core.excludesFile /dev/null
                                 git config user.name test
                                 git config user.email test@example.com
                                 git add .
@@ -64,6 +67,30 @@ final class ReleaseScriptTest {
                 .asString()
                 .contains("set user.name and user.email");
         assertUnchanged();
+    }
+
+    @Test
+    void tagsTheVersionAndBeginsTheNext() throws IOException {
+        write(
+                "scripts/tools/record-release",
+                """
+                #!/bin/sh
+                [ "$1" != --check ] || exit 0
+                mkdir -p src/test/resources/released
+                echo "$1" | tee .previous-release >src/test/resources/released/record
+                """);
+
+        assertThat(shell("git commit -qam second; scripts/release 9.0.0; git status --porcelain"))
+                .containsExactly("v9.0.0 is tagged. Publish it: git push origin HEAD v9.0.0");
+        assertThat(shell("git grep -cF 9.0.1-SNAPSHOT"))
+                .containsExactly(
+                        "deploy/charts/myriarch/Chart.yaml:2",
+                        "deploy/compose/compose.yaml:1",
+                        "pom.xml:1");
+        assertThat(shell("git show v9.0.0:pom.xml")).containsOnlyOnce("  <version>9.0.0</version>");
+        assertThat(repository.resolve("CHANGELOG.md"))
+                .content(StandardCharsets.UTF_8)
+                .matches("## Unreleased\n\n## 9.0.0 \\([0-9-]{10}\\)\n\n- A change.\n");
     }
 
     private void assertUnchanged() {
