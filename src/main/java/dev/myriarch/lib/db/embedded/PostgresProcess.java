@@ -48,10 +48,8 @@ final class PostgresProcess implements AutoCloseable {
 
     /** Starts {@code command}; both outputs go to the file {@code log}, which is emptied first. */
     static PostgresProcess start(List<String> command, Path log) throws IOException {
-        List<String> line = new ArrayList<>();
-        // A session of its own: Ctrl-C in a terminal reaches the JVM, which then stops the server
-        // when it has written what it still has to write.
-        Commands.find("setsid").ifPresent(setsid -> line.add(setsid.toString()));
+        // Ctrl-C must reach only the JVM, which stops the server after its last writes.
+        List<String> line = new ArrayList<>(ProcessGroup.launcher());
         line.addAll(List.of("/bin/sh", "-c", WATCHDOG, "sh"));
         line.addAll(command);
         ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
