@@ -54,7 +54,7 @@ final class VerifyBundleCommand implements Callable<Integer> {
     private boolean help;
 
     @ArgGroup(multiplicity = "1")
-    private final Subject subject = new Subject();
+    private Subject subject = new Subject();
 
     @Option(
             names = "--bundle",
