@@ -76,6 +76,9 @@ public final class GitRepository {
                         "user.email=test@example.org",
                         "commit.gpgsign=false",
                         "core.autocrlf=false",
+                        // Git reads these two from the home directory even without a setting.
+                        "core.excludesFile=/dev/null",
+                        "core.attributesFile=/dev/null",
                         "core.hooksPath=/dev/null")) {
             command.addAll(List.of("-c", setting));
         }
@@ -88,6 +91,8 @@ public final class GitRepository {
         Map<String, String> environment = builder.environment();
         environment.keySet().removeIf(name -> name.startsWith("GIT_"));
         environment.put("GIT_CONFIG_NOSYSTEM", "1");
+        environment.put("GIT_CONFIG_GLOBAL", "/dev/null");
+        environment.put("LC_ALL", "C");
         try {
             Files.createDirectories(folder);
             Process process = builder.start();

@@ -39,9 +39,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EndpointsPgTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** The only address whose forwarded headers count; another one than that of the clients. */
-    private static final String PROXY = "127.0.0.2";
-
     private static final String CLIENT = "192.0.2.7";
     private static final int MAX_BODY = 2048;
     private static final int FAILURES = 3;
@@ -58,10 +55,16 @@ class EndpointsPgTest {
 
     @BeforeAll
     static void start() throws IOException {
-        Path repository = QuickstartCopy.in(folder.resolve("repository")).folder();
+        server = startServer(DATABASE, "127.0.0.1");
+    }
+
+    private static DevServer startServer(TestDatabase database, String trustedProxy)
+            throws IOException {
+        Path directory = Files.createDirectory(folder.resolve(trustedProxy));
+        Path repository = QuickstartCopy.in(directory.resolve("repository")).folder();
         Path file =
                 Files.writeString(
-                        folder.resolve("myriarchd.yaml"),
+                        directory.resolve("myriarchd.yaml"),
                         """
                         server:
                           metricsListenAddr: ""
@@ -72,11 +75,11 @@ class EndpointsPgTest {
                         auth: {loginRatePerIp: %d}
                         """
                                 .formatted(
-                                        PROXY,
+                                        trustedProxy,
                                         MAX_BODY,
-                                        MigrateCommandPgTest.dsn(DATABASE.url()),
+                                        MigrateCommandPgTest.dsn(database.url()),
                                         FAILURES));
-        server = ServerInTest.start(file, repository);
+        return ServerInTest.start(file, repository);
     }
 
     @AfterAll
@@ -88,7 +91,7 @@ class EndpointsPgTest {
 
     @BeforeEach
     void connect() throws IOException {
-        client = from("127.0.0.1");
+        client = connectTo(server);
     }
 
     @AfterEach
@@ -96,10 +99,9 @@ class EndpointsPgTest {
         client.close();
     }
 
-    private static RawClient from(String address) throws IOException {
+    private static RawClient connectTo(DevServer target) throws IOException {
         Socket socket = new Socket();
-        socket.bind(new InetSocketAddress(address, 0));
-        socket.connect(new InetSocketAddress(server.url().getHost(), server.url().getPort()));
+        socket.connect(new InetSocketAddress(target.url().getHost(), target.url().getPort()));
         socket.setSoTimeout(Math.toIntExact(SOON.toMillis()));
         return new RawClient(socket);
     }
@@ -225,7 +227,7 @@ class EndpointsPgTest {
     }
 
     private static double value(String series) {
-        try (RawClient other = from("127.0.0.1")) {
+        try (RawClient other = connectTo(server)) {
             return other.send("GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n")
                     .read()
                     .body()
@@ -267,13 +269,16 @@ class EndpointsPgTest {
         String request =
                 "GET /healthz HTTP/1.1\r\nHost: localhost\r\nX-Forwarded-For: %s\r\nX-Forwarded-Proto: https\r\n\r\n"
                         .formatted(CLIENT);
-        RawClient.Answer direct = client.send(request).read();
-        assertThat(message(direct)).contains(" client=127.0.0.1 ");
-        assertThat(direct.header("Strict-Transport-Security")).isEmpty();
-        try (RawClient proxy = from(PROXY)) {
-            RawClient.Answer forwarded = proxy.send(request).read();
-            assertThat(message(forwarded)).contains(" client=" + CLIENT + " ");
-            assertThat(forwarded.header("Strict-Transport-Security")).isPresent();
+        RawClient.Answer forwarded = client.send(request).read();
+        assertThat(message(forwarded)).contains(" client=" + CLIENT + " ");
+        assertThat(forwarded.header("Strict-Transport-Security")).isPresent();
+        // A second server, because macOS has no second loopback address to connect from.
+        try (TestDatabase database = TestDatabase.create();
+                DevServer other = startServer(database, "192.0.2.1");
+                RawClient untrusted = connectTo(other)) {
+            RawClient.Answer direct = untrusted.send(request).read();
+            assertThat(message(direct)).contains(" client=127.0.0.1 ");
+            assertThat(direct.header("Strict-Transport-Security")).isEmpty();
         }
     }
 
@@ -296,7 +301,7 @@ class EndpointsPgTest {
                                         + body)
                         .read();
         assertThat(unknown.status()).isEqualTo(401);
-        try (RawClient agent = from("127.0.0.1")) {
+        try (RawClient agent = connectTo(server)) {
             RawClient.Answer poll =
                     agent.send(
                                     "POST /v1/opamp HTTP/1.1\r\nHost: localhost\r\n"
@@ -305,7 +310,7 @@ class EndpointsPgTest {
                             .read();
             assertThat(poll.status()).isEqualTo(401);
         }
-        try (RawClient foreign = from("127.0.0.1")) {
+        try (RawClient foreign = connectTo(server)) {
             RawClient.Answer misled =
                     foreign.send(
                                     "POST /api/v1/auth/dev-login HTTP/1.1\r\nHost: evil.example\r\n"
@@ -317,7 +322,7 @@ class EndpointsPgTest {
 
     @Test
     void guessesAreCountedByClientAndAnsweredLikeAnyOtherRequest() throws IOException {
-        try (RawClient proxy = from(PROXY)) {
+        try (RawClient proxy = connectTo(server)) {
             List<String> fields =
                     List.of(
                             "Host: localhost",

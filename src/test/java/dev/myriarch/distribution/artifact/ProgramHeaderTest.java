@@ -2,6 +2,7 @@ package dev.myriarch.distribution.artifact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.lib.base.names.LocalPlatform;
 import dev.myriarch.testing.ReleaseMirror;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +21,7 @@ final class ProgramHeaderTest {
         try (InputStream in = Files.newInputStream(java)) {
             assertThat(ProgramHeader.of(in.readNBytes(ProgramHeader.BYTES)))
                     .map(ProgramHeader::arch)
-                    .contains(System.getProperty("os.arch").replace("aarch64", "arm64"));
+                    .contains(LocalPlatform.arch());
         }
     }
 

@@ -2,6 +2,7 @@ package dev.myriarch.lib.template;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The entries of the reference page by heading: data, logic, collections and numbers. */
@@ -63,7 +64,10 @@ final class FunctionEntries {
                 FunctionEntry.of(
                                 "list [A…]",
                                 "A list of the arguments.",
-                                "More than %,d arguments.".formatted(TemplateLimits.LIST_ELEMENTS))
+                                String.format(
+                                        Locale.ROOT,
+                                        "More than %,d arguments.",
+                                        TemplateLimits.LIST_ELEMENTS))
                         .gives("[[ list \"a\" 2 true ]]", "[[ list ]]"),
                 FunctionEntry.of(
                                 "dict [KEY VALUE…]",
@@ -75,8 +79,10 @@ final class FunctionEntries {
                                 "concat LIST [LIST…]",
                                 "The elements of all lists in one. Null counts as a list without"
                                         + " elements.",
-                                "An argument is no list, or more than %,d elements."
-                                        .formatted(TemplateLimits.LIST_ELEMENTS))
+                                String.format(
+                                        Locale.ROOT,
+                                        "An argument is no list, or more than %,d elements.",
+                                        TemplateLimits.LIST_ELEMENTS))
                         .gives(
                                 "[[ concat .params.hosts (list \"c\") ]]",
                                 "[[ concat .params.nothing .params.hosts ]]")
@@ -114,7 +120,10 @@ final class FunctionEntries {
 
     private static List<FunctionEntry> conversions() {
         String digits =
-                " A string has at most %,d characters.".formatted(TemplateLimits.NUMBER_LENGTH);
+                String.format(
+                        Locale.ROOT,
+                        " A string has at most %,d characters.",
+                        TemplateLimits.NUMBER_LENGTH);
         return List.of(
                 FunctionEntry.of(
                                 "int V",

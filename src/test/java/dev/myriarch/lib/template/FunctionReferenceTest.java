@@ -6,6 +6,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.GoldenFiles;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -134,69 +135,70 @@ final class FunctionReferenceTest {
     }
 
     private static String head() throws TemplateException {
-        return """
-        # Template functions
+        return String.format(
+                Locale.ROOT,
+                """
+                # Template functions
 
-        What can stand between `[[` and `]]` in a [blueprint](../concepts/blueprints.md). The language is that of
-        Go's text/template: conditions, `range`, `with`, variables, pipelines (`X | f A` is `f A X`), trim markers.
-        `define`, `template`, `block`, `html`, `js` and `call` do not exist. A key that is not there is an error.
+                What can stand between `[[` and `]]` in a [blueprint](../concepts/blueprints.md). The language is that of
+                Go's text/template: conditions, `range`, `with`, variables, pipelines (`X | f A` is `f A X`), trim markers.
+                `define`, `template`, `block`, `html`, `js` and `call` do not exist. A key that is not there is an error.
 
-        <!-- Made from FunctionEntries by FunctionReferenceTest with -Dgolden.update=true; edit there. -->
+                <!-- Made from FunctionEntries by FunctionReferenceTest with -Dgolden.update=true; edit there. -->
 
-        Values are strings, integers of 64 bits, floats (doubles), booleans, null, lists and maps. Nothing is
-        converted silently: `eq 1 1.0` and `upper 5` are errors. Null, false, 0 and what is empty are not true. In a
-        text, a list, a map or null is an error; a text that is one expression keeps the type of its result.
+                Values are strings, integers of 64 bits, floats (doubles), booleans, null, lists and maps. Nothing is
+                converted silently: `eq 1 1.0` and `upper 5` are errors. Null, false, 0 and what is empty are not true. In a
+                text, a list, a map or null is an error; a text that is one expression keeps the type of its result.
 
-        A wrong number of arguments is an error for every function, found when the file is read; every error has
-        the issue code [`template_error`](issue-codes.md#template_error) and names its file and line. Of foreign
-        texts, messages quote %d characters at most.
+                A wrong number of arguments is an error for every function, found when the file is read; every error has
+                the issue code [`template_error`](issue-codes.md#template_error) and names its file and line. Of foreign
+                texts, messages quote %d characters at most.
 
-        ## Bounds
+                ## Bounds
 
-        | What | At most |
-        | --- | --- |
-        | one string, one result of a function, the output of a template | %d KiB |
-        | all results of functions in one evaluation | %d MiB |
-        | elements that `list`, `dict` and `split` make | %,d |
-        | elements that all `range` of one evaluation visit | %,d |
-        | `range` inside each other | %d |
-        | parentheses and blocks inside each other | %d |
-        | lists and maps inside each other | %d |
-        | variables at one place | %,d |
-        | length of a template | %d MiB |
-        | time of one evaluation | %d s |
+                | What | At most |
+                | --- | --- |
+                | one string, one result of a function, the output of a template | %d KiB |
+                | all results of functions in one evaluation | %d MiB |
+                | elements that `list`, `dict` and `split` make | %,d |
+                | elements that all `range` of one evaluation visit | %,d |
+                | `range` inside each other | %d |
+                | parentheses and blocks inside each other | %d |
+                | lists and maps inside each other | %d |
+                | variables at one place | %,d |
+                | length of a template | %d MiB |
+                | time of one evaluation | %d s |
 
-        ## Data of the examples
+                ## Data of the examples
 
-        Results are written as JSON, so that their type shows. The examples see:
+                Results are written as JSON, so that their type shows. The examples see:
 
-        | Name | Value |
-        | --- | --- |
-        | `.agent.id` | `%s` |
-        | `.agent.attributes` | `%s` |
-        | `.fleet.name` | `%s` |
-        | `.fleet.labels` | `%s` |
-        | `.blueprint.name` | `%s` |
-        | `.params` | `%s` |
-        """
-                .formatted(
-                        TemplateLimits.QUOTED_CHARACTERS,
-                        TemplateLimits.TEXT_BYTES >> 10,
-                        TemplateLimits.ALL_RESULTS_BYTES >> 20,
-                        TemplateLimits.LIST_ELEMENTS,
-                        TemplateLimits.RANGE_ELEMENTS,
-                        TemplateLimits.RANGE_NESTING,
-                        TemplateLimits.NESTING,
-                        TemplateLimits.VALUE_NESTING,
-                        TemplateLimits.VARIABLES,
-                        TemplateLimits.TEMPLATE_LENGTH >> 20,
-                        TemplateLimits.COMPUTE_TIME.toSeconds(),
-                        json("[[ .agent.id ]]"),
-                        json("[[ .agent.attributes ]]"),
-                        json("[[ .fleet.name ]]"),
-                        json("[[ .fleet.labels ]]"),
-                        json("[[ .blueprint.name ]]"),
-                        json("[[ .params ]]"));
+                | Name | Value |
+                | --- | --- |
+                | `.agent.id` | `%s` |
+                | `.agent.attributes` | `%s` |
+                | `.fleet.name` | `%s` |
+                | `.fleet.labels` | `%s` |
+                | `.blueprint.name` | `%s` |
+                | `.params` | `%s` |
+                """,
+                TemplateLimits.QUOTED_CHARACTERS,
+                TemplateLimits.TEXT_BYTES >> 10,
+                TemplateLimits.ALL_RESULTS_BYTES >> 20,
+                TemplateLimits.LIST_ELEMENTS,
+                TemplateLimits.RANGE_ELEMENTS,
+                TemplateLimits.RANGE_NESTING,
+                TemplateLimits.NESTING,
+                TemplateLimits.VALUE_NESTING,
+                TemplateLimits.VARIABLES,
+                TemplateLimits.TEMPLATE_LENGTH >> 20,
+                TemplateLimits.COMPUTE_TIME.toSeconds(),
+                json("[[ .agent.id ]]"),
+                json("[[ .agent.attributes ]]"),
+                json("[[ .fleet.name ]]"),
+                json("[[ .fleet.labels ]]"),
+                json("[[ .blueprint.name ]]"),
+                json("[[ .params ]]"));
     }
 
     private static String json(String template) throws TemplateException {

@@ -1,6 +1,7 @@
 package dev.myriarch.lib.template;
 
 import java.util.List;
+import java.util.Locale;
 
 /** The entries of the reference page about texts. */
 final class TextFunctionEntries {
@@ -56,8 +57,10 @@ final class TextFunctionEntries {
                         .fails("[[ hasSuffix \"2\" 42 ]]"),
                 FunctionEntry.of(
                                 "split SEPARATOR S",
-                                "The parts of S between the separators, at most %,d. An empty"
-                                                .formatted(TemplateLimits.LIST_ELEMENTS)
+                                String.format(
+                                                Locale.ROOT,
+                                                "The parts of S between the separators, at most %,d. An empty",
+                                                TemplateLimits.LIST_ELEMENTS)
                                         + " SEPARATOR splits into characters.",
                                 "An argument is no string, or there are more parts.")
                         .gives("[[ split \",\" \"a,b,\" ]]", "[[ split \"\" \"né\" ]]")

@@ -3,11 +3,13 @@ package dev.myriarch.updater.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.lib.base.names.LocalPlatform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +19,7 @@ class SystemdTest {
 
     private Systemd systemd(String script, Duration limit) throws IOException {
         Path program = folder.resolve("systemctl");
-        Files.writeString(program, "#!/bin/sh\necho \"$*\" >> $0.log\n" + script + "\n");
+        Files.writeString(program, "#!/bin/sh\necho \"$*\" >> \"$0.log\"\n" + script + "\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         return new Systemd(program.toString(), "otelcol-supervisor", limit);
     }
@@ -32,7 +34,12 @@ class SystemdTest {
         assertThat(systemd.find())
                 .hasValueSatisfying(identity -> {
                     assertThat(identity.account()).isEqualTo("otel");
-                    assertThat(identity.environment()).contains(System.getenv());
+                    // Only Linux has /proc, where the environment of a process is read.
+                    assertThat(identity.environment())
+                            .isEqualTo(
+                                    LocalPlatform.os().equals("linux")
+                                            ? Optional.of(System.getenv())
+                                            : Optional.empty());
                 });
         assertThat(systemd.problem()).isEmpty();
     }
