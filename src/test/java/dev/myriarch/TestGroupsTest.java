@@ -87,9 +87,9 @@ final class TestGroupsTest {
 
     /** scripts/test installs nothing, so a test that needs a program would never run there. */
     @Test
-    void noClassOfScriptsTestCanSkip() throws IOException {
+    void noClassOfScriptsTestCanSkipOrNeedsHelm() throws IOException {
         Map<String, Set<String>> references = references();
-        Set<String> skipping = new HashSet<>(Set.of(Skip.class.getName()));
+        Set<String> skipping = new HashSet<>(Set.of(Skip.class.getName(), "dev.myriarch.delivery.catalogue.RenderedChart"));
         for (int before = 0; before < skipping.size(); ) {
             before = skipping.size();
             references.forEach((name, used) -> {
@@ -104,7 +104,7 @@ final class TestGroupsTest {
 
         assertThat(list("test").stream().filter(skipping::contains))
                 .as(
-                        "classes that use Skip, also through a fixture; add them to .ci/integration-tests")
+                        "classes that use Skip or Helm, also through a fixture; add them to .ci/integration-tests")
                 .isEmpty();
     }
 
