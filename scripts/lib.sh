@@ -157,13 +157,12 @@ ensure_built() {
   need_build_tools
   mkdir -p "$root/target"
   (
-    ! command -v flock >/dev/null || flock 9
+    # portable: macOS has Perl, but no flock
+    if command -v flock >/dev/null; then flock 9; elif command -v perl >/dev/null; then perl -e 'flock STDIN, 2' <&9; fi
     if outdated; then
       started=$(mktemp)
-      case "$(uname -s)" in
-        MINGW* | MSYS* | CYGWIN*) ;; # Windows gets only the updater, which has no UI.
-        *) build_step "building the web UI" "$root/scripts/tools/build-web" ;;
-      esac
+      # Windows gets only the updater, which has no UI.
+      is_windows || build_step "building the web UI" "$root/scripts/tools/build-web"
       build_step "compiling the server (a minute or two)" \
         maven -q package -DskipUi=true -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}"
       mv "$started" "$root/target/.built"
