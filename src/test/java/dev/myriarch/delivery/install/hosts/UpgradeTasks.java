@@ -57,7 +57,7 @@ final class UpgradeTasks implements HostTasks {
                 """
                         .formatted(
                                 lab.shared(),
-                                Files.readAllLines(Path.of(".previous-release")).getLast(),
+                                Objects.requireNonNull(System.getenv("CHECK_PREVIOUS_COMMIT")),
                                 previousJar()));
     }
 
