@@ -35,6 +35,11 @@ record AcceptedBreaks(List<String> breaks) {
         return read(release.directory().resolve("changed-results.txt"));
     }
 
+    /** The same for {@link ServerRecording#responses()}. */
+    static AcceptedBreaks ofResponses(ServerRecording recording) {
+        return read(recording.directory().resolve("changed-results.txt"));
+    }
+
     private static AcceptedBreaks read(Path file) {
         return parse(Files.exists(file) ? Release.read(file) : "");
     }

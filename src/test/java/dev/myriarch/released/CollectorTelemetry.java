@@ -18,9 +18,18 @@ record CollectorTelemetry(AgentId agent, Instant start, Instant now) {
     private static final int CUMULATIVE = 2;
     private static final int WARN = 13;
 
-    byte[] metrics(int exportedPercent) {
+    /** The exporter loses every record after {@code failingSince}. */
+    byte[] metrics(int exportedPercent, Instant failingSince) {
         long millis = Duration.between(start, now).toMillis();
         long received = millis * RECORDS_PER_SECOND / 1000;
+        long lost =
+                now.isAfter(failingSince)
+                        ? received
+                                - Duration.between(start, failingSince).toMillis()
+                                        * RECORDS_PER_SECOND
+                                        / 1000
+                        : 0;
+        UnknownFieldSet exporter = attribute(7, "exporter", "otlp_grpc");
         return request(
                 join(
                         counter("process_uptime", join(), millis / 1000),
@@ -30,8 +39,11 @@ record CollectorTelemetry(AgentId agent, Instant start, Instant now) {
                                 received),
                         counter(
                                 "exporter_sent_log_records",
-                                attribute(7, "exporter", "otlp_grpc"),
-                                received * exportedPercent / 100)));
+                                exporter,
+                                (received - lost) * exportedPercent / 100),
+                        lost == 0
+                                ? join()
+                                : counter("exporter_send_failed_log_records", exporter, lost)));
     }
 
     byte[] warning(String text) {

@@ -58,6 +58,8 @@ final class DatabaseDump {
                         DriverManager.getConnection(address, url.user(), url.password().reveal());
                 Statement statement = connection.createStatement()) {
             statement.setEscapeProcessing(false);
+            // A dump creates functions before the tables that they read.
+            statement.execute("SET check_function_bodies = false");
             statement.execute(dump);
         }
     }

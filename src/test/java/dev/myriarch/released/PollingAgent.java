@@ -4,10 +4,13 @@ import static dev.myriarch.testing.AgentMessages.attribute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
+import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.UuidV7;
+import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.lib.proto.AgentConfigFile;
 import dev.myriarch.lib.proto.AgentRemoteConfig;
 import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.PackageStatus;
 import dev.myriarch.lib.proto.RemoteConfigStatuses;
 import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.platform.domain.AgentId;
@@ -25,19 +28,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A fake of a supervisor with a healthy collector, over OpAMP's HTTP transport. Its whole state is
- * the message that it sends, so that a recording can store it beside the database. A collector
- * whose configuration has a sampler also reports its data flow. Not thread-safe.
+ * A fake of a supervisor with a healthy collector, or of an updater, over OpAMP's HTTP transport.
+ * Its whole state is the message that it sends, so that a recording can store it beside the
+ * database. A collector whose configuration has a sampler also reports its data flow. Not
+ * thread-safe.
  */
 final class PollingAgent {
     /** Reports status, health and both configurations, and accepts remote configuration. */
     private static final long CAPABILITIES = 0x1 | 0x2 | 0x4 | 0x800 | 0x1000;
+
+    /** Reports status, health and packages, and accepts packages. */
+    private static final long UPDATER_CAPABILITIES = 0x1 | 0x8 | 0x10 | 0x800;
 
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
     private static final Pattern SAMPLING = Pattern.compile("sampling_percentage: (\\d+)");
 
     private final AgentToServer.Builder state;
     private Instant nextTelemetryAt = Instant.MIN;
+    private Instant failingSince = Instant.MAX;
 
     private PollingAgent(AgentToServer.Builder state) {
         this.state = state;
@@ -102,6 +110,38 @@ final class PollingAgent {
         return new PollingAgent(twin.setAgentDescription(state.getAgentDescription()));
     }
 
+    /** The updater of this collector's host. It accepts host secrets, and has none. */
+    PollingAgent updater(String hostName, Instant now) {
+        AgentToServer.Builder updater =
+                create("", "", now).state.setCapabilities(UPDATER_CAPABILITIES);
+        updater.getAgentDescriptionBuilder()
+                .clear()
+                .addIdentifyingAttributes(attribute("service.name", Brand.UPDATER_SERVICE_NAME))
+                .addNonIdentifyingAttributes(attribute("host.name", hostName))
+                .addNonIdentifyingAttributes(attribute("host.arch", "amd64"))
+                .addNonIdentifyingAttributes(attribute("os.type", "linux"))
+                .addNonIdentifyingAttributes(
+                        attribute(Brand.COLLECTOR_UID_ATTRIBUTE, id().toString()))
+                .addNonIdentifyingAttributes(attribute(HostPackage.ACCEPTED_ATTRIBUTE, "secrets"));
+        updater.getPackageStatusesBuilder()
+                .putPackages(
+                        "secrets",
+                        PackageStatus.newBuilder()
+                                .setName("secrets")
+                                .setAgentHasVersion("none")
+                                .build());
+        return new PollingAgent(updater);
+    }
+
+    /** The message that it sends with each report. */
+    AgentToServer.Builder state() {
+        return state;
+    }
+
+    void failExportsSince(Instant time) {
+        failingSince = time;
+    }
+
     /** The configuration that it runs; empty before the first. */
     String config() {
         return state.getEffectiveConfig().getConfigMap().getConfigMapMap().values().stream()
@@ -112,6 +152,13 @@ final class PollingAgent {
 
     /** Reports its state, and returns the configuration that the server offers. */
     Optional<AgentRemoteConfig> report(ServerProcess server, String token) {
+        return exchange(server, token)
+                .filter(ServerToAgent::hasRemoteConfig)
+                .map(ServerToAgent::getRemoteConfig);
+    }
+
+    /** Reports its state, and returns the response; empty if it was rate limited. */
+    Optional<ServerToAgent> exchange(ServerProcess server, String token) {
         HttpResponse<byte[]> response =
                 post(server, "/v1/opamp", token, state.build().toByteArray());
         if (response.statusCode() == 429) {
@@ -120,8 +167,7 @@ final class PollingAgent {
         assertThat(response.statusCode()).as("the response to agent %s", id()).isEqualTo(200);
         state.setSequenceNum(state.getSequenceNum() + 1);
         try {
-            ServerToAgent message = ServerToAgent.parser().parseFrom(response.body());
-            return Optional.of(message.getRemoteConfig()).filter(_ -> message.hasRemoteConfig());
+            return Optional.of(ServerToAgent.parser().parseFrom(response.body()));
         } catch (IOException e) {
             throw new AssertionError("the response is no OpAMP message", e);
         }
@@ -155,7 +201,8 @@ final class PollingAgent {
         Instant now = server.now();
         if (now.isAfter(nextTelemetryAt)) {
             nextTelemetryAt = now.plus(REPORT_INTERVAL);
-            byte[] request = telemetry(now).metrics(Integer.parseInt(sampling.group(1)));
+            byte[] request =
+                    telemetry(now).metrics(Integer.parseInt(sampling.group(1)), failingSince);
             assertThat(post(server, "/otlp/v1/metrics", token, request).statusCode())
                     .isEqualTo(200);
         }
@@ -176,7 +223,7 @@ final class PollingAgent {
                         .POST(HttpRequest.BodyPublishers.ofByteArray(message)));
     }
 
-    private void startCollector(Instant now) {
+    void startCollector(Instant now) {
         nextTelemetryAt = now.plus(REPORT_INTERVAL);
         long nanos = Duration.between(Instant.EPOCH, now).toNanos();
         state.getHealthBuilder()

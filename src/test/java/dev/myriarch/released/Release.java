@@ -19,6 +19,10 @@ record Release(String commit) {
         return read(Path.of(".previous-release")).lines().map(Release::new).toList();
     }
 
+    static List<Release> withPromotionAndHostPackages() {
+        return all().stream().filter(Release::hasPromotionAndHostPackages).toList();
+    }
+
     Path directory() {
         return RECORDINGS.resolve(toString());
     }
@@ -40,16 +44,28 @@ record Release(String commit) {
     }
 
     boolean hasUpdater() {
-        return snapshot().contains("command myriarch-updater");
+        return hasInterface("command myriarch-updater");
     }
 
     boolean hasRollouts() {
-        return snapshot().contains("api GET /rollouts");
+        return hasInterface("api GET /rollouts");
     }
 
     /** Reverts, pins and the data flow check came in one release. */
     boolean hasRevertsAndDataFlow() {
-        return snapshot().contains("api POST /rollouts/{id}/actions/accept-volume-drop");
+        return hasInterface("api POST /rollouts/{id}/actions/accept-volume-drop");
+    }
+
+    /** Promotion, host packages and credentials, taps and signed exports came in one release. */
+    boolean hasPromotionAndHostPackages() {
+        return hasInterface("api GET /fleets/{name}/promotion");
+    }
+
+    private boolean hasInterface(String name) {
+        String withAttributes = name + "\t";
+        return read(snapshotFile())
+                .lines()
+                .anyMatch(line -> line.equals(name) || line.startsWith(withAttributes));
     }
 
     static String read(Path file) {

@@ -69,6 +69,10 @@ record ReleaseRecorder(Release release, Build build, Path work) {
         if (release.hasUpdater()) {
             recordUpdater();
         }
+        if (release.hasPromotionAndHostPackages()) {
+            new PromotionRecorder(release, build, work.resolve("promotion")).record();
+            new PackageHost(build, work.resolve("host")).record(PackageHost.recordingOf(release));
+        }
     }
 
     /** Replays twice, because a result that the release itself does not repeat is of no use. */
@@ -111,9 +115,10 @@ record ReleaseRecorder(Release release, Build build, Path work) {
                     .isEqualTo("failed");
             assertThat(updater.terminate(Build.TIMEOUT)).isZero();
         }
-        host.saveTo(recording);
+        HostFiles.save(host.directory(), UpdaterHost.STORED, recording);
         Files.writeString(
-                recording.resolve(UpdaterHost.STATUS), Json.write(host.installed()) + "\n");
+                recording.resolve(UpdaterHost.STATUS),
+                Json.write(host.status().at("installed")) + "\n");
         try (OfferingServer server = new OfferingServer(host.directory());
                 ProcessUnderTest _ = host.start(server)) {
             Files.writeString(

@@ -1,5 +1,6 @@
 package dev.myriarch.released;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
@@ -16,11 +17,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,9 +29,6 @@ import java.util.stream.Stream;
 final class ServerProcess implements AutoCloseable {
     static final String MAIN = "dev.myriarch.app.Myriarchd";
     static final String OBJECTS = "repository/objects.yaml";
-
-    /** Keeps polling agents below the server's message rate limit. */
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final ProcessUnderTest process;
@@ -73,6 +69,19 @@ final class ServerProcess implements AutoCloseable {
 
     HttpResponse<byte[]> get(String path) {
         return send(path, ServerFiles.ADMIN_TOKEN, HttpRequest.newBuilder());
+    }
+
+    void download(String path, Path file) throws IOException {
+        HttpResponse<byte[]> response = get(path);
+        assertThat(response.statusCode()).as(path).isEqualTo(200);
+        ServerRecording.write(file, new String(response.body(), UTF_8));
+    }
+
+    HttpResponse<byte[]> post(String path, String token, String body) {
+        return send(
+                path,
+                token,
+                HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
     HttpResponse<byte[]> send(String path, String token, HttpRequest.Builder request) {
@@ -158,7 +167,7 @@ final class ServerProcess implements AutoCloseable {
                 .collect(Collectors.joining(", ", "it and its targets are: ", ""));
     }
 
-    private void approve(Value rollout, int wave) {
+    void approve(Value rollout, int wave) {
         assertThat(act(rollout, "approve", "{\"wave\": %d}".formatted(wave))).isEqualTo(200);
     }
 
@@ -166,14 +175,9 @@ final class ServerProcess implements AutoCloseable {
         await(() -> what, condition);
     }
 
-    private void await(Supplier<String> what, BooleanSupplier condition) {
-        Await.patiently(
-                () -> what.get() + "; log: " + process.errors(),
-                Build.TIMEOUT,
-                () -> {
-                    LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-                    return condition.getAsBoolean();
-                });
+    /** Its pause between polls keeps agents below the server's message rate limit. */
+    void await(Supplier<String> what, BooleanSupplier condition) {
+        Await.patiently(() -> what.get() + "; log: " + process.errors(), Build.TIMEOUT, condition);
     }
 
     /** Stops the server, which must have logged no error. */

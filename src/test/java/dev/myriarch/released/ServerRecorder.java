@@ -9,7 +9,6 @@ import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,26 +102,21 @@ final class ServerRecorder {
                 work.resolve(ServerProcess.OBJECTS),
                 OBJECTS + (release.hasRevertsAndDataFlow() ? RevertsAndDataFlow.OBJECTS : ""));
         try (TestDatabase database = TestDatabase.createEmpty()) {
-            Path settings = ServerFiles.write(work, "", Build.dsn(database), release.snapshot());
-            write(recording.settings(), Files.readString(settings));
+            Path _ = ServerFiles.write(work, "", Build.dsn(database), release.snapshot());
             try (ServerProcess server = ServerProcess.start(build, work, database)) {
                 server.awaitReady();
                 fill(server);
                 server.stop();
                 values.put(ServerRecording.DUMPED_AT, server.now().toString());
             }
-            write(recording.dump(), DatabaseDump.dump(database));
-            write(recording.objects(), Files.readString(work.resolve(ServerProcess.OBJECTS)));
+            recording.save(work, database, agents);
             recording.writeValues(values);
-            for (Map.Entry<String, PollingAgent> agent : agents.entrySet()) {
-                write(recording.agent(agent.getKey()), agent.getValue().text());
-            }
             if (release.hasRollouts()) {
                 finishRollouts(database);
             }
         }
         for (Map.Entry<String, PollingAgent> agent : agents.entrySet()) {
-            write(recording.finalConfig(agent.getKey()), agent.getValue().config());
+            ServerRecording.write(recording.finalConfig(agent.getKey()), agent.getValue().config());
         }
     }
 
@@ -138,12 +132,11 @@ final class ServerRecorder {
             }
             server.commit("{timeout: 1s, memoryPercent: 80}", "{timeout: 3s, memoryPercent: 80}");
             stopInSecondWave(server);
-            download(
-                    server,
+            server.download(
                     "/api/v1/rollouts/" + ApiClient.text(finished, "id") + "/evidence",
                     recording.evidence());
-            download(server, "/.well-known/myriarch-signing-key.pem", recording.publicKey());
-            download(server, "/api/v1/audit?format=ndjson", recording.auditExport());
+            server.download("/.well-known/myriarch-signing-key.pem", recording.publicKey());
+            server.download("/api/v1/audit?format=ndjson", recording.auditExport());
         } else {
             awaitConfig(server, "stores-", "timeout: 2s");
             String resync = "/agents/" + agents.values().iterator().next().id() + "/actions/resync";
@@ -230,16 +223,5 @@ final class ServerRecorder {
                                         HttpRequest.newBuilder().DELETE())
                                 .statusCode())
                 .isEqualTo(204);
-    }
-
-    private static void download(ServerProcess server, String path, Path file) throws IOException {
-        HttpResponse<byte[]> response = server.get(path);
-        assertThat(response.statusCode()).as(path).isEqualTo(200);
-        Files.write(file, response.body());
-    }
-
-    private static void write(Path file, String text) throws IOException {
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -17,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files that {@link ServerRecorder} writes for a release. */
+/** The files that {@link ServerRecorder} or {@link PromotionRecorder} writes for a release. */
 record ServerRecording(Path directory) {
     /** The fleet whose rollout has finished, in a release that has rollouts. */
     static final String STORES = "stores";
@@ -45,6 +46,21 @@ record ServerRecording(Path directory) {
 
     static ServerRecording of(Release release) {
         return new ServerRecording(release.directory().resolve("server"));
+    }
+
+    static ServerRecording ofPromotion(Release release) {
+        return new ServerRecording(release.directory().resolve("promotion"));
+    }
+
+    static List<ServerRecording> all(Release release) {
+        return release.hasPromotionAndHostPackages()
+                ? List.of(of(release), ofPromotion(release))
+                : List.of(of(release));
+    }
+
+    /** What the API returned just before the dump. */
+    Path responses() {
+        return directory.resolve("responses.txt");
     }
 
     Path dump() {
@@ -115,9 +131,30 @@ record ServerRecording(Path directory) {
     }
 
     Optional<String> value(String key) throws IOException {
+        return Optional.ofNullable(values().get(key));
+    }
+
+    Map<String, String> values() throws IOException {
         Properties values = new Properties();
         values.load(new StringReader(Files.readString(valuesFile())));
-        return Optional.ofNullable(values.getProperty(key));
+        return values.stringPropertyNames().stream()
+                .collect(Collectors.toMap(key -> key, values::getProperty));
+    }
+
+    /** Saves the state of a stopped server that ran in {@code work}, and that of its agents. */
+    void save(Path work, TestDatabase database, Map<String, PollingAgent> agents)
+            throws IOException {
+        write(settings(), Files.readString(work.resolve(ServerFiles.SETTINGS)));
+        write(objects(), Files.readString(work.resolve(ServerProcess.OBJECTS)));
+        write(dump(), DatabaseDump.dump(database));
+        for (Map.Entry<String, PollingAgent> agent : agents.entrySet()) {
+            write(agent(agent.getKey()), agent.getValue().text());
+        }
+    }
+
+    static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
     }
 
     void writeValues(Map<String, String> values) throws IOException {

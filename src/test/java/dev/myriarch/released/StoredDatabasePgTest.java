@@ -4,6 +4,7 @@ import static dev.myriarch.released.ServerRecording.GATEWAYS;
 import static dev.myriarch.released.ServerRecording.STORES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.app.cli.CommandRun;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Migrations;
@@ -15,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +46,18 @@ class StoredDatabasePgTest {
     @ParameterizedTest
     @MethodSource("dev.myriarch.released.Release#all")
     void migrationsKeepEveryRowAndValue(Release release) throws Exception {
-        ServerRecording.of(release).restore(database, Duration.ZERO);
+        List<String> losses = new ArrayList<>();
+        for (ServerRecording recording : ServerRecording.all(release)) {
+            try (TestDatabase empty = TestDatabase.createEmpty()) {
+                losses.addAll(lossesOfMigrations(recording, empty));
+            }
+        }
+        assertThat(AcceptedBreaks.ofData(release).problems(losses)).isEmpty();
+    }
+
+    private static List<String> lossesOfMigrations(ServerRecording recording, TestDatabase database)
+            throws Exception {
+        recording.restore(database, Duration.ZERO);
         Map<String, List<Value>> before = DatabaseDump.rows(database);
         for (String table :
                 List.of("agents", "agent_events", "audit_events", "enrollment_tokens")) {
@@ -52,8 +66,7 @@ class StoredDatabasePgTest {
 
         new Migrations(database.url(), InstantSource.system()).prepare(true);
 
-        List<String> losses = DatabaseDump.losses(before, DatabaseDump.rows(database));
-        assertThat(AcceptedBreaks.ofData(release).problems(losses)).isEmpty();
+        return DatabaseDump.losses(before, DatabaseDump.rows(database));
     }
 
     @Test
@@ -114,8 +127,11 @@ class StoredDatabasePgTest {
         }
         assertThat(DatabaseDump.losses(history, DatabaseDump.rows(database)))
                 .isSubsetOf(AcceptedBreaks.ofData(release).breaks());
-        Build.CURRENT.run(
-                directory, ServerProcess.MAIN, "audit", "verify", "--config", ServerFiles.SETTINGS);
+        Path settings =
+                ServerFiles.write(
+                        directory, directory + "/", Build.dsn(database), release.snapshot());
+        CommandRun verified = CommandRun.of("audit", "verify", "--config", settings.toString());
+        assertThat(verified.code()).as("%s", verified).isZero();
     }
 
     private static void assertApiTokensKeepTheirState(
@@ -143,14 +159,21 @@ class StoredDatabasePgTest {
             Map<String, PollingAgent> agents,
             String token)
             throws IOException {
+        Map<PollingAgent, String> twins = new LinkedHashMap<>();
         for (Map.Entry<String, PollingAgent> agent : agents.entrySet()) {
             String expected = Files.readString(recording.finalConfig(agent.getKey()));
             assertThat(agent.getValue().report(server, token)).as(agent.getKey()).isEmpty();
             assertThat(agent.getValue().config()).isEqualTo(expected);
             PollingAgent twin = agent.getValue().twin(server.now());
-            server.await("a configuration for a new agent", () -> twin.poll(server, token));
-            assertThat(twin.config()).isEqualTo(expected);
+            twin.poll(server, token);
+            twins.put(twin, expected);
         }
+        twins.forEach((twin, expected) -> {
+            server.await(
+                    "a configuration for a new agent",
+                    () -> !twin.config().isEmpty() || twin.poll(server, token));
+            assertThat(twin.config()).isEqualTo(expected);
+        });
     }
 
     /**

@@ -1,18 +1,26 @@
 package dev.myriarch.released;
 
-import static dev.myriarch.released.Build.MYRCTL;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.myrctl.pipeline.PipelineCase;
+import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
+import dev.myriarch.myrctl.pipeline.SampleReplay;
+import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.updater.OfferingServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,12 +79,9 @@ class StoredFilesTest {
         ServerRecording recording = ServerRecording.of(release);
         String key = "--key=" + recording.publicKey();
         String evidence = recording.evidence().toString();
-        assertThat(
-                        String.join(
-                                "\n",
-                                Build.CURRENT.run(
-                                        HERE, MYRCTL, "verify", "evidence", evidence, key)))
-                .contains(ServerRecording.STORES, "completed");
+        CommandRun verified = CommandRun.in(HERE, "verify", "evidence", evidence, key);
+        assertThat(verified.exitCode()).as(verified.err()).isZero();
+        assertThat(verified.out()).contains(ServerRecording.STORES, "completed");
         String payload =
                 ((Value.Text) Json.read(Files.readString(recording.evidence())).at("payload"))
                         .value();
@@ -90,21 +95,99 @@ class StoredFilesTest {
     void updaterKeepsItsIdentityItsCollectorAndItsLastAttempt(Release release) throws IOException {
         Path recording = UpdaterHost.recordingOf(release);
         UpdaterHost host = new UpdaterHost(Build.CURRENT, directory.toRealPath());
-        host.restoreFrom(recording);
+        HostFiles.restore(recording, directory);
         try (OfferingServer server = new OfferingServer(directory);
                 ProcessUnderTest updater = host.start(server)) {
-            assertThat(UpdaterHost.storedParts(server))
-                    .isEqualTo(
-                            TextFormat.parse(
-                                    Files.readString(recording.resolve(UpdaterHost.FIRST_MESSAGE)),
-                                    AgentToServer.class));
+            assertThat(UpdaterHost.storedParts(server)).isEqualTo(firstMessage(recording));
             assertThat(updater.terminate(Build.TIMEOUT)).as("%s", updater.errors()).isZero();
         }
         assertContains(
-                host.installed(),
+                host.status().at("installed"),
                 Json.read(Files.readString(recording.resolve(UpdaterHost.STATUS))));
         assertThat(Files.readSymbolicLink(directory.resolve("collector/current")))
                 .hasFileName(UpdaterHost.INSTALLED_VERSION);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.myriarch.released.Release#withPromotionAndHostPackages")
+    void signedAuditExportVerifiesUnlessItIsCutOrHasAnotherName(Release release)
+            throws IOException {
+        ServerRecording recording = ServerRecording.ofPromotion(release);
+        Path export = recording.auditExport();
+        String key = "--key=" + recording.publicKey();
+        List<String> lines = Files.readAllLines(export);
+        CommandRun verified = CommandRun.in(HERE, "audit", "verify", export.toString(), key);
+        assertThat(verified.exitCode()).as(verified.transcript()).isZero();
+        assertThat(verified.out())
+                .contains("entries: %d, the whole log".formatted(lines.size() - 1));
+        // The hash chain reveals neither change.
+        Path cut = changed(export, lines.getFirst() + "\n", "");
+        assertThat(myrctl("audit", "verify", cut.toString(), key)).isEqualTo(1);
+        Path renamed = changed(export, "\"actorName\":\"", "\"actorName\":\"other ");
+        assertThat(myrctl("audit", "verify", renamed.toString(), key)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.myriarch.released.Release#withPromotionAndHostPackages")
+    void savedSampleKeepsItsRecordsAndIsNotProcessedTwice(Release release) throws IOException {
+        Path tests = SampleRecorder.recordingOf(release);
+        PipelineCase test = new PipelineCaseFiles(tests, "tests").read("saved.yaml");
+        assertThat(test.warnings()).isEmpty();
+        assertThat(test.setup().sample()).isEqualTo("lab");
+        assertThat(test.inputs()).hasSize(1);
+        var sample = (PipelineCase.Input.Tapped) test.inputs().getFirst();
+        assertThat(sample.host()).isEqualTo(SampleRecorder.HOST);
+        assertThat(sample.pipeline()).isEqualTo("logs");
+        assertThat(sample.isProcessed()).isTrue();
+        assertThat(sample.recordsPerSecond()).isPresent();
+        assertThat(sample.requests())
+                .containsExactly(Json.read(Files.readString(tests.resolve("saved.json"))));
+        assertThat(sample.requests().toString()).contains("order placed in Zürich", "REDACTED");
+
+        String rendered =
+                Files.readString(
+                        ServerRecording.ofPromotion(release).finalConfig(SampleRecorder.HOST));
+        Value config = YamlReader.read(rendered, YamlLimits.defaults()).getFirst().toValue();
+        Value replayed = new SampleReplay(sample, config, config, Set.of()).withoutApplied(config);
+        assertThat(ApiClient.at(replayed, "service.pipelines.logs.processors"))
+                .contains(Value.ofTexts(List.of("batch")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.myriarch.released.Release#withPromotionAndHostPackages")
+    void updaterKeepsItsHostPackagesAndRollsBackWithoutADownload(Release release)
+            throws IOException {
+        Path recording = PackageHost.recordingOf(release);
+        PackageHost host = new PackageHost(Build.CURRENT, directory.toRealPath());
+        host.restoreFrom(recording);
+        try (OfferingServer server = new OfferingServer(directory);
+                ProcessUnderTest updater = host.start(server)) {
+            assertThat(UpdaterHost.storedParts(server)).isEqualTo(firstMessage(recording));
+            assertContains(
+                    host.attempts(),
+                    Json.read(Files.readString(recording.resolve(UpdaterHost.STATUS))));
+            assertThat(directory.resolve("connection/current/credential"))
+                    .hasContent(PackageHost.RENEWED_CREDENTIAL);
+            assertThat(directory.resolve("secrets/current/key")).hasContent("test-1.2.0");
+            for (String name : List.of("secrets", "supervisor")) {
+                PackageHost.awaitInstalled(server, name, server.offerKept(name, "1.1.0"));
+            }
+            server.offerKept("updater", "1.1.0");
+            assertThat(updater.awaitEnd(Build.TIMEOUT)).as("%s", updater.errors()).isZero();
+        }
+        for (String file :
+                List.of(
+                        "secrets/current/key",
+                        "supervisor/current/opampsupervisor",
+                        "updater/bin/myriarch-updater")) {
+            assertThat(directory.resolve(file)).content(UTF_8).contains("1.1.0");
+        }
+    }
+
+    private static AgentToServer firstMessage(Path recording) throws IOException {
+        return TextFormat.parse(
+                Files.readString(recording.resolve(UpdaterHost.FIRST_MESSAGE)),
+                AgentToServer.class);
     }
 
     /** Objects may have gained fields. */
@@ -123,8 +206,6 @@ class StoredFilesTest {
     }
 
     private static int myrctl(String... arguments) {
-        try (ProcessUnderTest process = Build.CURRENT.start(HERE, MYRCTL, arguments)) {
-            return process.awaitEnd(Build.TIMEOUT);
-        }
+        return CommandRun.in(HERE, arguments).exitCode();
     }
 }

@@ -21,7 +21,15 @@ record VaryingValues(String storedData, Instant start) {
     /** A release may reword a sentence in these fields, but not a single word, which is a code. */
     private static final Set<String> SENTENCE_FIELDS =
             Set.of(
-                    "because", "cause", "detail", "message", "next", "reason", "reasons", "text",
+                    "because",
+                    "cause",
+                    "detail",
+                    "message",
+                    "next",
+                    "reason",
+                    "reasons",
+                    "regression",
+                    "text",
                     "title");
 
     private static final Duration LONGEST_REPLAY = Duration.ofMinutes(30);

@@ -1,5 +1,7 @@
 package dev.myriarch.updater;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpExchange;
 import dev.myriarch.lib.base.Brand;
@@ -92,12 +94,7 @@ public final class OfferingServer implements WebSocketHandler, AutoCloseable {
     public ComponentHealth offer(String version, byte[] content) {
         archive = content;
         ByteString hash = ByteString.copyFrom(HexFormat.of().parseHex(Sha256.hex(content)));
-        DownloadableFile file =
-                DownloadableFile.newBuilder()
-                        .setDownloadUrl(server.uri("/api/v1/artifacts/1.tar.gz").toString())
-                        .setContentHash(hash)
-                        .setSignature(ByteString.copyFrom(signer.sign(content, version)))
-                        .build();
+        DownloadableFile file = file(content, signer.sign(content, version));
         PackageAvailable offered =
                 PackageAvailable.newBuilder()
                         .setVersion("v" + version)
@@ -118,11 +115,37 @@ public final class OfferingServer implements WebSocketHandler, AutoCloseable {
     }
 
     /** Offers a version of a host package that the host has kept, and returns the offer's hash. */
-    ByteString offerKept(String name, String version) {
-        ByteString hash = ByteString.copyFrom(HexFormat.of().parseHex(Sha256.hex(version)));
+    public ByteString offerKept(String name, String version) {
+        return offerHostPackage(name, version, PackageAvailable.newBuilder());
+    }
+
+    /** The same for a package that is no file. Every HTTP route then returns {@code json}. */
+    public ByteString offerContent(String name, String version, String json) {
+        archive = json.getBytes(UTF_8);
+        return offerKept(name, version);
+    }
+
+    /** The same for a file, which the workflow with this URL signs at the version's tag. */
+    public ByteString offerProgram(String name, String version, byte[] content, String workflow) {
+        archive = content;
+        byte[] signature = signer.signAs(workflow + "@refs/tags/v" + version, content);
+        return offerHostPackage(
+                name, version, PackageAvailable.newBuilder().setFile(file(content, signature)));
+    }
+
+    private DownloadableFile file(byte[] content, byte[] signature) {
+        return DownloadableFile.newBuilder()
+                .setDownloadUrl(server.uri("/api/v1/artifacts/1.tar.gz").toString())
+                .setContentHash(ByteString.copyFrom(Sha256.digest(content)))
+                .setSignature(ByteString.copyFrom(signature))
+                .build();
+    }
+
+    private ByteString offerHostPackage(
+            String name, String version, PackageAvailable.Builder offer) {
+        ByteString hash = ByteString.copyFrom(HexFormat.of().parseHex(Sha256.hex(name + version)));
         PackageAvailable offered =
-                PackageAvailable.newBuilder()
-                        .setType(PackageType.PackageType_Addon)
+                offer.setType(PackageType.PackageType_Addon)
                         .setVersion(version)
                         .setHash(hash)
                         .build();
@@ -183,7 +206,12 @@ public final class OfferingServer implements WebSocketHandler, AutoCloseable {
     public void text(String message) {}
 
     @Override
-    public void closed(CloseCause cause) {}
+    public void closed(CloseCause cause) {
+        // The trial of a connection change is newer than the connection that gets the responses.
+        if (sockets.size() > 1) {
+            sockets.removeIf(socket -> !socket.isOpen());
+        }
+    }
 
     @Override
     public void close() {

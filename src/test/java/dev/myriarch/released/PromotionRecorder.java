@@ -1,0 +1,108 @@
+package dev.myriarch.released;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.myriarch.testing.ApiClient;
+import dev.myriarch.testing.TestDatabase;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Records a second database of a release, with {@link WaitingRevisions} and a {@link
+ * SecretRotation}. The first has the same fleets in every release, for {@link ReplayInputs}.
+ */
+record PromotionRecorder(Release release, Build build, Path work) {
+    private static final Path OBJECTS = Release.RECORDINGS.resolve("promotion-objects.yaml");
+
+    void record() throws IOException {
+        ServerRecording recording = ServerRecording.ofPromotion(release);
+        Map<String, PollingAgent> agents = new TreeMap<>();
+        Map<String, String> values = new HashMap<>();
+        ServerRecording.write(work.resolve(ServerProcess.OBJECTS), Files.readString(OBJECTS));
+        SecretRotation.writeFiles(work, SecretRotation.OLD_VALUE);
+        try (TestDatabase database = TestDatabase.createEmpty()) {
+            Path settings = ServerFiles.write(work, "", Build.dsn(database), release.snapshot());
+            Files.writeString(
+                    settings,
+                    SecretRotation.SETTINGS + "rollouts: {tickInterval: 1s, planInterval: 5s}\n",
+                    StandardOpenOption.APPEND);
+            try (ServerProcess server = ServerProcess.start(build, work, database)) {
+                server.awaitReady();
+                fill(server, new PollingHosts(server, agents, values));
+                server.download("/.well-known/myriarch-signing-key.pem", recording.publicKey());
+                server.download("/api/v1/audit?format=ndjson&signed=true", recording.auditExport());
+                Files.writeString(
+                        recording.responses(),
+                        ReplayResult.text(
+                                requests(server).stream()
+                                        .map(request -> response(server, request))
+                                        .toList()));
+                server.stop();
+                values.put(ServerRecording.DUMPED_AT, server.now().toString());
+            }
+            recording.save(work, database, agents);
+            recording.writeValues(values);
+            try (ServerProcess server = ServerProcess.start(build, work, database)) {
+                server.awaitReady();
+                PollingHosts hosts = new PollingHosts(server, agents, values);
+                new WaitingRevisions(server, hosts).finish();
+                for (String host : hosts.names()) {
+                    ServerRecording.write(recording.finalConfig(host), hosts.agent(host).config());
+                }
+                server.stop();
+            }
+        }
+    }
+
+    private void fill(ServerProcess server, PollingHosts hosts) throws IOException {
+        server.await("the first revision is applied", () -> server.appliedSyncs() > 0);
+        String token =
+                ApiClient.text(
+                        server.api().answer("/enrollment-tokens", "{\"name\": \"test\"}"),
+                        "secret");
+        hosts.values().put(ServerRecording.ENROLLMENT_TOKEN, token);
+        Stream.concat(WaitingRevisions.UPSTREAM.stream(), WaitingRevisions.DOWNSTREAM.stream())
+                .forEach(fleet -> hosts.enroll(fleet + "-1", fleet, token));
+        SecretRotation rotation = new SecretRotation(server, hosts);
+        rotation.enroll();
+        hosts.awaitFirstConfigs();
+        new SampleRecorder(build, hosts, work).record(SampleRecorder.recordingOf(release));
+        rotation.start(work);
+        rotation.assertState();
+        WaitingRevisions revisions = new WaitingRevisions(server, hosts);
+        revisions.start();
+        revisions.assertState();
+    }
+
+    private static List<String> requests(ServerProcess server) {
+        List<String> requests =
+                new ArrayList<>(
+                        List.of(
+                                "GET /commits",
+                                "GET " + PollingHosts.ROLLOUTS,
+                                "GET /host-secrets",
+                                "GET /enrollment-tokens"));
+        WaitingRevisions.DOWNSTREAM.forEach(
+                fleet -> requests.add("GET /fleets/" + fleet + "/promotion"));
+        server.items("/commits")
+                .forEach(commit -> requests.add("GET /commits/" + ApiClient.text(commit, "sha")));
+        server.items("/agents")
+                .forEach(agent ->
+                        requests.add("GET /agents/" + ApiClient.text(agent, "id") + "/credential"));
+        return requests;
+    }
+
+    static ReplayResult response(ServerProcess server, String request) {
+        HttpResponse<byte[]> response = server.get(request.replace("GET ", "/api/v1"));
+        return new ReplayResult(request, response.statusCode(), new String(response.body(), UTF_8));
+    }
+}
