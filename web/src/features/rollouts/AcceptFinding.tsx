@@ -3,7 +3,7 @@ import { useRefusal } from '../../shared/api/permissions';
 import type { AnalysisFinding, Rollout } from '../../shared/api/types';
 import { Button } from '../../shared/ui/Button';
 import { FormDialog, ReasonField } from '../../shared/ui/FormDialog';
-import { PERMISSION, useAcceptFinding } from './actions';
+import { PERMISSION, useAcceptFinding } from './rolloutActions';
 
 /** Accepts one finding that may be intended. The rollout's other findings stay open. */
 export function AcceptFindingButton({

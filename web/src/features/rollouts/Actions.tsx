@@ -11,6 +11,7 @@ import { Menu } from '../../shared/ui/Menu';
 import { AcceptFindingButton } from './AcceptFinding';
 import styles from './Actions.module.css';
 import { ApproveDialog } from './ApproveDialog';
+import { ConfirmDialog } from './ConfirmDialog';
 import {
   ACTIONS,
   ACTIONS_AFTER_FAILURES,
@@ -18,8 +19,7 @@ import {
   LABELS,
   PERMISSION,
   useRolloutAction,
-} from './actions';
-import { ConfirmDialog } from './ConfirmDialog';
+} from './rolloutActions';
 import { answerTo, isOnlyRise } from './verdict';
 
 /**

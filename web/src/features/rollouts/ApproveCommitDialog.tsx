@@ -14,10 +14,10 @@ import { Dialog } from '../../shared/ui/Dialog';
 import { DialogForm, ReasonField } from '../../shared/ui/FormDialog';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { ApprovalSummary, ApprovalWarnings } from './ApprovalSummary';
-import { PERMISSION } from './actions';
 import { released } from './approvals';
 import { Changes } from './Changes';
 import styles from './dialogs.module.css';
+import { PERMISSION } from './rolloutActions';
 
 /** One approval for the waves that were waiting when the dialog opened. */
 export function ApproveCommitDialog({

@@ -9,10 +9,10 @@ import { Dialog } from '../../shared/ui/Dialog';
 import { DialogForm, ReasonField } from '../../shared/ui/FormDialog';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { ApprovalSummary, ApprovalWarnings } from './ApprovalSummary';
-import { useRolloutAction } from './actions';
 import { released } from './approvals';
 import { Changes } from './Changes';
 import styles from './dialogs.module.css';
+import { useRolloutAction } from './rolloutActions';
 
 /** Lets the next wave begin: shows for how many hosts, and what changes on them. */
 export function ApproveDialog({

@@ -22,10 +22,10 @@ import { RolloutList } from '../../shared/ui/RolloutList';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import { ApproveCommitDialog } from './ApproveCommitDialog';
-import { PERMISSION } from './actions';
 import { CanaryResult } from './CanaryResult';
 import { Changes } from './Changes';
 import styles from './RolloutPage.module.css';
+import { PERMISSION } from './rolloutActions';
 import { StagesPanel } from './StagesPanel';
 
 /** Rollouts whose waves are loaded; the server lists the live ones first. */

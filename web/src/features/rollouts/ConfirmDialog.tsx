@@ -3,8 +3,8 @@ import type { Rollout } from '../../shared/api/types';
 import { plural } from '../../shared/lib/numbers';
 import { finalCount } from '../../shared/lib/rollouts';
 import { FormDialog, ReasonField } from '../../shared/ui/FormDialog';
-import { type ActionName, LABELS, useRolloutAction } from './actions';
 import { DataFlowOfLastWave } from './DataFlow';
+import { type ActionName, LABELS, useRolloutAction } from './rolloutActions';
 
 type Asked = Exclude<ActionName, 'approve' | 'pause'>;
 

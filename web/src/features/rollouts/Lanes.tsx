@@ -1,7 +1,7 @@
 import type { Rollout } from '../../shared/api/types';
 import { useNow } from '../../shared/lib/clock';
 import styles from './Lanes.module.css';
-import { lanesOf } from './lanes';
+import { lanesOf } from './waveLanes';
 
 /** Where the time went: a line for each wave. The events below say the same in words. */
 export function Lanes({ rollout }: { rollout: Rollout }) {

@@ -17,7 +17,7 @@ import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { RolloutList } from '../../shared/ui/RolloutList';
 import { Tabs } from '../../shared/ui/Tabs';
 import { ApproveDialog } from './ApproveDialog';
-import { PERMISSION } from './actions';
+import { PERMISSION } from './rolloutActions';
 
 const TABS = ['active', 'approval', 'history'] as const;
 const PAGE_SIZE = 25;

@@ -6,9 +6,9 @@ import { RevertButton } from '../../shared/ui/RevertDialog';
 import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { Time } from '../../shared/ui/Time';
 import { Actions } from './Actions';
-import { PERMISSION } from './actions';
 import { chartOf, FindingExtent } from './FindingsPanel';
 import { HeadlinePanel } from './HeadlinePanel';
+import { PERMISSION } from './rolloutActions';
 import {
   droppedText,
   leadingFinding,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { fakeRollouts } from '../../../test-support/fake-api/rollouts.mjs';
 import type { Rollout } from '../../shared/api/types';
-import { lanesOf } from './lanes';
+import { lanesOf } from './waveLanes';
 
 const at = (minute: number) => new Date(minute * 60_000).toISOString();
 
