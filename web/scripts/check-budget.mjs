@@ -8,7 +8,7 @@ const INITIAL_BUDGET = 130 * KILOBYTE;
 const CHUNK_BUDGET = 25 * KILOBYTE;
 const TOTAL_BUDGET = 330 * KILOBYTE;
 
-const dist = new URL('../dist', import.meta.url).pathname;
+const dist = join(import.meta.dirname, '../dist');
 /** @param {string} name */
 const sizeOf = (name) => gzipSync(readFileSync(join(dist, name)), { level: 9 }).length;
 /** @param {number} bytes */

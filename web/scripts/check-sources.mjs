@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
-const source = new URL('../src', import.meta.url).pathname;
+const source = join(import.meta.dirname, '../src');
 const PALETTE = 'shared/styles/palette.css';
 const LEVELS = ['shared', 'features', 'app'];
 const RAW_COLOUR = /#[0-9a-f]{3,8}\b|\b(?:rgb|rgba|hsl|hsla|hwb|lab|lch|oklab|oklch|color)\(/i;

@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 
 const COMPRESSIBLE = /\.(css|html|js|json|md|svg|txt)$/;
 const SMALLEST_BYTES = 1024;
-const dist = new URL('../dist', import.meta.url).pathname;
+const dist = join(import.meta.dirname, '../dist');
 
 for (const name of readdirSync(dist, { recursive: true, encoding: 'utf8' }).sort()) {
   const path = join(dist, name);
