@@ -138,30 +138,31 @@ function matching(state, query, except) {
   const text = (query.get('q') ?? '').toLowerCase().replace(/^-[\w.]+=\S+$/, '');
   if (text.startsWith('('))
     throw new Problem(400, 'bad_request', 'Bad request', 'the ( at position 1 is not closed');
+  /** @type {Map<string, string[]>} */
+  const wanted = new Map();
+  for (const pair of query.getAll('attr')) {
+    const [key = '', value = ''] = pair.split(/=(.*)/s);
+    wanted.set(key, [...(wanted.get(key) ?? []), value]);
+  }
+  const filters = Object.entries(DIMENSIONS)
+    .filter(([dimension]) => dimension !== except && query.has(dimension))
+    .map(([dimension, [field]]) => ({ field, values: query.getAll(dimension) }));
   return [...state.agents.values()].filter(({ detail }) => {
     const { summary, agent } = detail;
-    const attributes = { ...agent.nonIdentifyingAttributes, ...agent.identifyingAttributes };
+    const attributes = () => ({
+      ...agent.nonIdentifyingAttributes,
+      ...agent.identifyingAttributes,
+    });
     if (text) {
-      const words = [summary.hostname, summary.id, summary.version, ...Object.values(attributes)];
+      const words = [summary.hostname, summary.id, summary.version, ...Object.values(attributes())];
       if (!words.some((word) => word.toLowerCase().includes(text))) return false;
-    }
-    /** @type {Map<string, string[]>} */
-    const wanted = new Map();
-    for (const pair of query.getAll('attr')) {
-      const [key = '', value = ''] = pair.split(/=(.*)/s);
-      wanted.set(key, [...(wanted.get(key) ?? []), value]);
     }
     for (const [key, values] of wanted) {
       if (key === except) continue;
-      const label = key.startsWith('labels.') ? agent.labels[key.slice(7)] : attributes[key];
+      const label = key.startsWith('labels.') ? agent.labels[key.slice(7)] : attributes()[key];
       if (!values.includes(label ?? '')) return false;
     }
-    return Object.entries(DIMENSIONS).every(([dimension, [field]]) => {
-      const values = query.getAll(dimension);
-      return (
-        dimension === except || values.length === 0 || values.includes(fieldOf(field, summary))
-      );
-    });
+    return filters.every(({ field, values }) => values.includes(fieldOf(field, summary)));
   });
 }
 
@@ -221,6 +222,7 @@ function page(state, query) {
   const field = sort.replace(/^-/, '');
   if (!SORTS.includes(field))
     throw new Problem(400, 'bad_request', 'Bad request', `unknown sort ${field}`);
+  const collator = new Intl.Collator('en', { numeric: true });
   const direction = sort.startsWith('-') ? -1 : 1;
   const limit = Number(query.get('limit') ?? 50);
   const offset = Number(query.get('offset') ?? 0);
@@ -228,7 +230,7 @@ function page(state, query) {
     .map(({ detail }) => detail.summary)
     .sort(
       (a, b) =>
-        direction * fieldOf(field, a).localeCompare(fieldOf(field, b), 'en', { numeric: true }) ||
+        direction * collator.compare(fieldOf(field, a), fieldOf(field, b)) ||
         a.id.localeCompare(b.id),
     );
   return {
