@@ -16,10 +16,22 @@ export default defineConfig({
     proxy: { '/api': process.env.API ?? 'http://127.0.0.1:8090' },
   },
   test: {
-    environment: 'jsdom',
-    include: ['src/**/*.test.{ts,tsx}', 'test-support/**/*.test.ts'],
+    // A worker loads jsdom and React once. The setup files reset the state that test files share.
+    isolate: false,
     setupFiles: ['test-support/setup.ts'],
     restoreMocks: true,
     testTimeout: 30_000,
+    projects: [
+      { extends: true, test: { name: 'node', include: ['{src,test-support}/**/*.test.ts'] } },
+      {
+        extends: true,
+        test: {
+          name: 'dom',
+          include: ['{src,test-support}/**/*.test.tsx'],
+          environment: 'jsdom',
+          setupFiles: ['test-support/setupDom.ts'],
+        },
+      },
+    ],
   },
 });

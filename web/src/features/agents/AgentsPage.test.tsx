@@ -2,7 +2,7 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { startApi } from '../../../test-support/api';
 import { currentAddress, renderPage } from '../../../test-support/render';
-import { showPhone } from '../../../test-support/setup';
+import { showPhone } from '../../../test-support/setupDom';
 import { get } from '../../shared/api/client';
 import { rememberCsrfToken } from '../../shared/api/session';
 import AgentsPage from './AgentsPage';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { startApi } from '../../../test-support/api';
 import { graphOf } from '../../../test-support/fake-api/flow.mjs';
 import { currentAddress, renderPage } from '../../../test-support/render';
-import { showPhone } from '../../../test-support/setup';
+import { showPhone } from '../../../test-support/setupDom';
 import { get } from '../api/client';
 import type { AgentSummary } from '../api/types';
 import {

@@ -1,6 +1,6 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { it } from 'vitest';
-import { showPhone } from '../../../test-support/setup';
+import { showPhone } from '../../../test-support/setupDom';
 import { LongText } from './LongText';
 
 it('leaves out the middle of a long error on a phone, and keeps its cause', () => {
