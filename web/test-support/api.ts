@@ -1,4 +1,5 @@
 import type { AddressInfo } from 'node:net';
+import { setImmediate } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
 import { createFakeApi } from './fake-api/server.mjs';
 
@@ -26,7 +27,11 @@ export async function startApi(
   await new Promise<void>((done) => {
     fake.server.listen(0, '127.0.0.1', done);
   });
-  onTestFinished(() => {
+  const aborts: AbortController[] = [];
+  onTestFinished(async () => {
+    // Work that outlives its page, such as a bulk action, must not reach the next test's API.
+    for (const abort of aborts) abort.abort(new TypeError('fetch failed'));
+    await setImmediate();
     fake.server.closeAllConnections();
     fake.server.close();
   });
@@ -56,6 +61,7 @@ export async function startApi(
     if (found) return problemResponse(found.status, found.body);
     // jsdom has its own AbortSignal, which the fetch of Node does not take.
     const abort = new AbortController();
+    aborts.push(abort);
     init.signal?.addEventListener('abort', () => abort.abort());
     const headers = { ...(init.headers as Record<string, string>), cookie };
     const response = await realFetch(url, { ...init, headers, signal: abort.signal });
