@@ -94,6 +94,7 @@ $StatusOf = @{
     archive_invalid = 32
     sigstore_verifier_missing = 33
     signature_invalid = 34
+    sigstore_verifier_failed = 35
     supervisor_missing = 40
     acl_failed = 41
     service_failed = 42
@@ -987,6 +988,26 @@ function Get-File([string]$Url, [string]$Grant, [string]$File, [long]$Limit) {
     Stop-Install 'download_failed' "$(Split-Path -Leaf $File) could not be downloaded: $($answer.Status) $($answer.Reason)"
 }
 
+# The exit code is not enough: a Java that cannot start also exits with 1.
+function Assert-Signature([string]$Name, [string[]]$Arguments) {
+    # Windows PowerShell would take the first line on standard error for an exception.
+    $ErrorActionPreference = 'Continue'
+    try {
+        $lines = @(& (Join-Path $UpdaterCopy 'myriarch-updater.exe') @Arguments 2>&1 | ForEach-Object { "$_" })
+        if ($LASTEXITCODE -eq 0 -and @($lines -clike 'verified: *').Count -gt 0) { return }
+        $outcome = "exited with $LASTEXITCODE"
+    } catch {
+        $lines = @($_.Exception.Message -split '\r?\n' | Select-Object -First 1)
+        $outcome = 'did not start'
+    }
+    $refusals = @($lines -clike 'refused: *')
+    if ($refusals.Count -gt 0) { Stop-Install 'signature_invalid' "$Name has no valid signature: $($refusals[0])" }
+    $advice = "check that the archive is for this host's architecture, that App Control and antivirus software allow myriarch-updater.exe, and free memory and JAVA_TOOL_OPTIONS"
+    if (@($lines -clike 'myriarch-updater: *').Count -gt 0) { $advice = 'correct what the verifier reports, and run the installer again' }
+    $output = @($lines | Select-Object -First 4) -join ' '
+    Stop-Install 'sigstore_verifier_failed' "the signature of $Name was not checked, so it was not installed: $advice. The verifier ${outcome}: $output"
+}
+
 # Returns the path of a file whose hash and signature are right. The identity is put together here: no
 # server says who has to have signed.
 function Get-Package([string]$Url, [string]$Grant, [string]$Version, [string]$Workflow) {
@@ -1015,7 +1036,7 @@ function Get-Package([string]$Url, [string]$Grant, [string]$Version, [string]$Wo
     }
     if ($Workflow -eq 'own' -and $KeyCopy -ne '') { $arguments = @('--public-key', $KeyCopy) }
     $arguments = @('verify-bundle', '--artifact', $file, '--bundle', "$file.sigstore.json", '--version', $Version) + $arguments
-    Invoke-Program 'signature_invalid' (Join-Path $UpdaterCopy 'myriarch-updater.exe') $arguments | Out-Null
+    Assert-Signature $name $arguments
     Write-Host "verified $name"
     return $file
 }

@@ -32,6 +32,7 @@ status_of() {
     archive_invalid) echo 32 ;;
     sigstore_verifier_missing) echo 33 ;;
     signature_invalid) echo 34 ;;
+    sigstore_verifier_failed) echo 35 ;;
     supervisor_missing) echo 40 ;;
     service_failed) echo 42 ;;
     installer_failed) echo 43 ;;

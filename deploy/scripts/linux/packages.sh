@@ -75,8 +75,9 @@ installed_version() {
 take_updater() {
   local source=${verifier:-$bundle/myriarch-updater} manifest
   manifest=$(dirname "$source")/MANIFEST.sha256
+  # By its mode: test -x is false on a noexec mount such as /tmp, and only the copy runs.
   [ -d "$source" ] && [ ! -L "$source" ] && [ -f "$source/bin/myriarch-updater" ] &&
-    [ -x "$source/bin/myriarch-updater" ] || fail sigstore_verifier_missing \
+    [ -n "$(find "$source/bin/myriarch-updater" -perm -0100)" ] || fail sigstore_verifier_missing \
     "there is no program $source/bin/myriarch-updater, which verifies signatures: unpack the whole archive, or name its folder with --verifier"
   [ -f "$manifest" ] || fail sigstore_verifier_missing "$manifest is missing: unpack the whole archive"
   [ -z "$(find "$source" ! -type f ! -type d | head -n 1)" ] ||
@@ -129,7 +130,7 @@ transfer() {
 
 # The identity is put together here: no server says who has to have signed.
 verify() {
-  local file=$1 release=$2 signer=$3 name=$4 mirror='' whom="the release workflow for v$2"
+  local file=$1 release=$2 signer=$3 name=$4 mirror='' code=0 refusal whom="the release workflow for v$2"
   # The server mirrors Sigstore's keys. A verifier from another bundle may not know that.
   [ -n "$trusted_root$verifier" ] || mirror=$server
   set -- ${mirror:+--tuf-cache "$work/tuf" --server "$mirror" ${ca_file:+--ca-file "$ca_file"} ${proxy:+--proxy "$proxy"}} \
@@ -146,10 +147,34 @@ verify() {
     whom="the identity of $own_distribution"
     set -- "$@" --any-tag --issuer "$distribution_issuer" --identity-regexp "$distribution_identity"
   fi
-  "$work/myriarch-updater/bin/myriarch-updater" verify-bundle --artifact "$file" \
-    --bundle "$file.sigstore.json" --version "$release" "$@" >"$work/verdict" 2>&1 ||
-    fail signature_invalid "$name was not signed by $whom: $(tail -n 1 "$work/verdict" | cut -c1-300)"
+  # The braces also capture what the shell says about a killed program.
+  {
+    "$work/myriarch-updater/bin/myriarch-updater" verify-bundle --artifact "$file" \
+      --bundle "$file.sigstore.json" --version "$release" "$@" || code=$?
+  } >"$work/verdict" 2>&1
+  # The exit code is not enough: the dynamic linker and Java also exit with 1.
+  refusal=$(sed -n '/^refused: /{p;q;}' "$work/verdict" | cut -c1-300)
+  [ -z "$refusal" ] || fail signature_invalid "$name was not signed by $whom: $refusal"
+  [ "$code" = 0 ] && grep -q '^verified: ' "$work/verdict" || fail sigstore_verifier_failed \
+    "the signature of $name was not checked, so nothing was installed: $(verifier_advice "$code"). The verifier exited with $code: $(head -n 4 "$work/verdict" | tr '\n' ' ' | cut -c1-600)"
   say "verified $name"
+}
+
+# What to do about a verifier that exited with $1 and gave no result.
+verifier_advice() {
+  local needs host
+  needs=$(head -n 1 "$(dirname "${verifier:-$bundle/myriarch-updater}")/REQUIREMENTS" 2>/dev/null || :)
+  host="$(uname -m), $(getconf GNU_LIBC_VERSION 2>/dev/null || echo unknown C library)${needs:+; $needs}"
+  case $1:$(head -n 20 "$work/verdict") in
+    '1:myriarch-updater: '*) echo "correct what the verifier reports, and run the installer again" ;;
+    *GLIBC* | *'cannot open shared object'*)
+      echo "the verifier needs other system libraries than this host has ($host); use an archive that was built with Temurin 25" ;;
+    126:*'Permission denied'* | 126:*'not permitted'* | *'failed to map segment'*)
+      echo "allow programs to run in $home; check for a noexec mount, SELinux and fapolicyd" ;;
+    12[67]:* | *'Syntax error'*) echo "use the archive for the architecture and C library of this host ($host)" ;;
+    137:* | 143:*) echo "the verifier was killed; check free memory and the kernel log, and run the installer again" ;;
+    *) echo "check free memory, ulimit and JAVA_TOOL_OPTIONS, and that the archive is for this host ($host)" ;;
+  esac
 }
 
 # Only the program, as a stream: an archive decides neither where a file goes nor what it is. The

@@ -145,8 +145,9 @@ class InstallerScriptsTest {
         assertInOrder(
                 function("Get-Package"),
                 "checksum_mismatch",
-                "signature_invalid",
+                "Assert-Signature",
                 "return $file\n");
+        assertInOrder(function("Assert-Signature"), "$LASTEXITCODE -eq 0 -and", "'verified: *'", "'refused: *'", "signature_invalid", "sigstore_verifier_failed");
         assertInOrder(function("Register-Supervisor"), "Close-RegistryKey $key", "-Value ($others");
         assertThat(function("Send-Request")).contains("AllowAutoRedirect = $false");
     }

@@ -90,7 +90,11 @@ final class LinuxInstaller {
 
     /** Replaces the verifier, which saves a JVM for each file in tests of other steps. */
     void acceptAnySignature() throws IOException {
-        Path program = Files.writeString(updater().resolve("bin/myriarch-updater"), "#!/bin/sh\n");
+        replaceVerifier("#!/bin/sh\necho 'verified: any'\n");
+    }
+
+    void replaceVerifier(String content) throws IOException {
+        Path program = Files.writeString(updater().resolve("bin/myriarch-updater"), content);
         Files.writeString(
                 bundle.resolve("MANIFEST.sha256"),
                 Sha256.hex(Files.readAllBytes(program))
@@ -112,6 +116,22 @@ final class LinuxInstaller {
         String ca = always.get(always.indexOf("--ca-file") + 1);
         List<String> command = List.of("dash", "-c", script, "sh", credential, url, ca);
         try (ProcessUnderTest process = ProcessUnderTest.start(command, bundle, Map.of())) {
+            int status = process.awaitEnd(Duration.ofMinutes(2));
+            return new Result(status, process.output(), process.errors());
+        }
+    }
+
+    /** Runs only the check of one signature. */
+    Result verify(String shell) {
+        String script =
+                """
+                set -eu
+                for part in common options packages; do . "deploy/scripts/linux/$part.sh"; done
+                read_options --site-id 0042
+                work=. bundle=. home=/opt/myriarch
+                verify file 1.0.0 base-release file
+                """;
+        try (ProcessUnderTest process = ProcessUnderTest.start(List.of(shell, "-c", script), bundle, Map.of("LC_ALL", "C"))) {
             int status = process.awaitEnd(Duration.ofMinutes(2));
             return new Result(status, process.output(), process.errors());
         }

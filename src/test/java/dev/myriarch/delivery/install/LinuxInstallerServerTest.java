@@ -326,6 +326,22 @@ class LinuxInstallerServerTest {
         refused("an updater with more than it had", "checksum_mismatch", 31);
     }
 
+    @Test
+    void verifierThatCannotRunIsNotReportedAsABadSignature() throws IOException {
+        Files.writeString(installer.updater().resolveSibling("REQUIREMENTS"), "needs glibc 2.99\n");
+        for (BrokenVerifier verifier : BrokenVerifier.values()) {
+            installer.replaceVerifier(verifier.program);
+            for (String shell : List.of("dash", "bash")) {
+                Result result = installer.verify(shell);
+
+                assertRefused(verifier + " in " + shell, result, "sigstore_verifier_failed", 35);
+                assertThat(result.text()).contains(verifier.advice).doesNotContain("not signed");
+            }
+        }
+        installer.replaceVerifier(BrokenVerifier.OLD_GLIBC.program);
+        refused("a whole installation", "sigstore_verifier_failed", 35);
+    }
+
     private void refused(String name, String code, int status, InstallServer.Answer... answers) {
         server.next(answers);
         assertRefused(name, installer.install("dash"), code, status);

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.install;
 
 import dev.myriarch.delivery.install.LinuxInstaller.Result;
+import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.testing.ProcessUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +41,12 @@ final class WindowsInstaller {
                 Files.readString(manifest).replace("bin/myriarch-updater", "myriarch-updater.exe"));
         Files.createDirectories(programFiles());
         fake("tar.exe", "exec tar \"$@\"");
+    }
+
+    void replaceVerifier(String content) throws IOException {
+        String name = "myriarch-updater/myriarch-updater.exe";
+        Path program = Files.writeString(bundle.resolve(name), content);
+        Files.writeString(bundle.resolve("MANIFEST.sha256"), Sha256.hex(Files.readAllBytes(program)) + "  " + name + "\n");
     }
 
     Path programFiles() {

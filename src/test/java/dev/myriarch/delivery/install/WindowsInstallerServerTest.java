@@ -241,6 +241,14 @@ class WindowsInstallerServerTest {
     }
 
     @Test
+    void verifierThatCannotRunIsNotReportedAsABadSignature() throws IOException {
+        for (BrokenVerifier verifier : BrokenVerifier.values()) {
+            installer.replaceVerifier(verifier.program);
+            refused("sigstore_verifier_failed", 35);
+        }
+    }
+
+    @Test
     void refusesACollectorWithoutTheExtensionsThatTheHostNeeds() {
         refused(
                 "option_invalid] the distribution otelcol has no opamp",
