@@ -28,6 +28,17 @@ jobs:
           distribution: temurin
           java-version: "25"
       - run: scripts/release --dry-run dist
+      # Packaging goes on without a cache, for example after a timeout on a busy runner.
+      - name: Require the AOT caches
+        run: |
+          shopt -s nullglob
+          for archive in dist/myriarch_*.tar.gz dist/myrctl-*.tar.gz; do
+            case $archive in dist/myrctl-*) cache=myrctl.aot ;; *) cache=myriarchd.aot ;; esac
+            if ! tar -tzf "$archive" | grep "/app/$cache\$"; then
+              echo "::error::$archive has no $cache; see the output of the previous step, and run this job again"
+              exit 1
+            fi
+          done
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: ${{ matrix.runner }}

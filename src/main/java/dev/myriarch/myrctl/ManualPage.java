@@ -1,8 +1,13 @@
 package dev.myriarch.myrctl;
 
+import dev.myriarch.myrctl.cli.CliContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -15,6 +20,16 @@ final class ManualPage {
     private final StringBuilder page = new StringBuilder();
 
     private ManualPage() {}
+
+    /** Writes all pages into the directory {@code args[0]}, so that packaging starts one JVM. */
+    public static void main(String[] args) throws IOException {
+        Path directory = Path.of(args[0]);
+        CommandLine whole = Myrctl.whole(CliContext.ofProcess());
+        Files.writeString(directory.resolve("myrctl.1"), of(whole));
+        for (Map.Entry<String, CommandLine> command : whole.getSubcommands().entrySet()) {
+            Files.writeString(directory.resolve("myrctl-" + command.getKey() + ".1"), of(command.getValue()));
+        }
+    }
 
     static String of(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
