@@ -65,6 +65,23 @@ final class PackagingScriptsTest {
         fake("myriarch-sim", "echo $$ >>pids; exec sleep 600");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void completeRehearsalGivesTheCacheIfTheServerStopsCleanly(int exitCode) throws IOException {
+        fake("curl", "echo '\"total\":1500'");
+        String server =
+                """
+                trap 'exit %d' TERM
+                echo 'url: http://127.0.0.1:0'
+                echo 'ready in 1 s'
+                while :; do sleep 0.1; done
+                """;
+        fake("java", JAVA + server.formatted(exitCode));
+
+        assertThat(run(exitCode, "scripts/package/server dist; tar -tzf dist/*.tar.gz"))
+                .contains(exitCode == 0 ? "myriarchd.aot\n" : "did not end well");
+    }
+
     @Test
     void rehearsalTimeoutGivesArchiveAndImageWithoutCacheAndLeavesNoProcess() throws IOException {
         // Like PostgreSQL, the child is in another session. The server ignores SIGTERM.
