@@ -17,7 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The packagers with a fake JDK, in a path with a space. scripts/checks/archives uses the real JDK. */
+/**
+ * The packagers with a fake JDK, in a path with a space. scripts/checks/archives uses the real JDK.
+ */
 final class PackagingScriptsTest {
     private static final String CHECKOUT =
             """
@@ -56,7 +58,10 @@ final class PackagingScriptsTest {
 
     @BeforeEach
     void createCheckout() throws IOException {
-        Skip.unless(System.getProperty("os.name").equals("Linux"), getClass(), "the server is packaged on Linux only");
+        Skip.unless(
+                System.getProperty("os.name").equals("Linux"),
+                getClass(),
+                "the server is packaged on Linux only");
         Skip.unlessInstalled("objdump", getClass());
         Files.createDirectory(checkout);
         run(0, CHECKOUT);
@@ -85,13 +90,16 @@ final class PackagingScriptsTest {
     @Test
     void rehearsalTimeoutGivesArchiveAndImageWithoutCacheAndLeavesNoProcess() throws IOException {
         // Like PostgreSQL, the child is in another session. The server ignores SIGTERM.
-        fake("java", JAVA + """
-                setsid sleep 600 &
-                printf '%s\\n' $! $$ >>pids
-                trap '' TERM
-                echo 'ready in 1 s'
-                exec sleep 600
-                """);
+        fake(
+                "java",
+                JAVA
+                        + """
+                        setsid sleep 600 &
+                        printf '%s\\n' $! $$ >>pids
+                        trap '' TERM
+                        echo 'ready in 1 s'
+                        exec sleep 600
+                        """);
 
         assertThat(run(0, "scripts/package/server --rehearsal-timeout 5 dist"))
                 .contains("timed out after 5 seconds", "WARNING: the server has no AOT cache");
@@ -103,7 +111,8 @@ final class PackagingScriptsTest {
                 .contains("bin/myriarchd", "myrctl.aot")
                 .doesNotContain("myriarchd.aot");
         assertThat(run(0, "tar -xzOf dist/*.tar.gz ./REQUIREMENTS")).contains("with glibc 2.");
-        assertThat(run(0, "scripts/package/images --only server --packed dist")).contains(".oci.tar");
+        assertThat(run(0, "scripts/package/images --only server --packed dist"))
+                .contains(".oci.tar");
     }
 
     @ParameterizedTest
@@ -111,31 +120,54 @@ final class PackagingScriptsTest {
     void serverThatExitsDuringTheRehearsalGivesNoArchive(int exitCode) throws IOException {
         fake("java", JAVA + "echo out of memory >&2; exit " + exitCode);
 
-        assertThat(run(1, "scripts/package/server dist")).contains("the rehearsal ended before", "out of memory");
+        assertThat(run(1, "scripts/package/server dist"))
+                .contains("the rehearsal ended before", "out of memory");
         assertThat(checkout.resolve("dist")).isEmptyDirectory();
     }
 
     @ParameterizedTest
-    @CsvSource({"myriarch_1, myriarchd.aot, 0", "myriarch_1, myrctl.aot, 1", "myrctl-1, myrctl.aot, 0", "myrctl-1, myriarch.jar, 1", "myriarch-updater_1, myriarch.jar, 0"})
-    void releaseWorkflowRequiresTheCaches(String archive, String file, int exitCode) throws IOException {
+    @CsvSource({
+        "myriarch_1, myriarchd.aot, 0",
+        "myriarch_1, myrctl.aot, 1",
+        "myrctl-1, myrctl.aot, 0",
+        "myrctl-1, myriarch.jar, 1",
+        "myriarch-updater_1, myriarch.jar, 0"
+    })
+    void releaseWorkflowRequiresTheCaches(String archive, String file, int exitCode)
+            throws IOException {
         String workflow = Files.readString(Path.of(".github/workflows/release.yml"));
-        String step = workflow.split("Require the AOT caches\\s+run: \\|", 2)[1].split("\n +- ", 2)[0];
-        run(0, "mkdir app dist; touch app/%s; tar -czf dist/%s.tar.gz ./app".formatted(file, archive));
+        String step =
+                workflow.split("Require the AOT caches\\s+run: \\|", 2)[1].split("\n +- ", 2)[0];
+        run(
+                0,
+                "mkdir app dist; touch app/%s; tar -czf dist/%s.tar.gz ./app"
+                        .formatted(file, archive));
 
         run(exitCode, step);
     }
 
     @ParameterizedTest
-    @CsvSource({"2.17, 2.17, false", "2.28, 2.28, false", "2.34, 2.34, true", "ABI_DT_RELR, 2.36, true"})
-    void reportsTheHighestGlibcAndTheSystemLibraries(String symbol, String glibc, boolean warns) throws IOException {
+    @CsvSource({
+        "2.17, 2.17, false",
+        "2.28, 2.28, false",
+        "2.34, 2.34, true",
+        "ABI_DT_RELR, 2.36, true"
+    })
+    void reportsTheHighestGlibcAndTheSystemLibraries(String symbol, String glibc, boolean warns)
+            throws IOException {
         fake("libjvm.so", "");
-        fake("objdump", """
+        fake(
+                "objdump",
+                """
                 printf '  NEEDED  %s\\n' libz.so.1 libjvm.so libc.so.6
-                printf '    0x0d696919 0x00 02 %s\\n' GLIBC_2.9 GLIBCXX_3.4 GLIBC_PRIVATE GLIBC_""" + symbol);
+                printf '    0x0d696919 0x00 02 %s\\n' GLIBC_2.9 GLIBCXX_3.4 GLIBC_PRIVATE GLIBC_\
+                """
+                        + symbol);
 
         String output = run(0, "scripts/package/requirements myrctl jdk");
 
-        assertThat(output).contains("glibc " + glibc + " or newer", "libraries: libc.so.6 libz.so.1")
+        assertThat(output)
+                .contains("glibc " + glibc + " or newer", "libraries: libc.so.6 libz.so.1")
                 .contains(Files.readAllLines(checkout.resolve("jdk/REQUIREMENTS")));
         assertThat(output.contains("WARNING")).isEqualTo(warns);
     }
@@ -152,7 +184,9 @@ final class PackagingScriptsTest {
     }
 
     private void fake(String name, String script) throws IOException {
-        Path file = Files.writeString(checkout.resolve("jdk/bin/" + name), "#!/bin/sh\n" + script + "\n");
+        Path file =
+                Files.writeString(
+                        checkout.resolve("jdk/bin/" + name), "#!/bin/sh\n" + script + "\n");
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
@@ -160,11 +194,16 @@ final class PackagingScriptsTest {
     private String run(int exitCode, String script) {
         Map<String, String> environment =
                 Map.of(
-                        "SOURCE", Path.of("").toAbsolutePath().toString(),
-                        "CHECKOUT", checkout.toString(),
-                        "JAVA_HOME", checkout + "/jdk",
-                        "PATH", checkout + "/jdk/bin:" + System.getenv("PATH"),
-                        "MYRIARCH_DEV_POSTGRES_BIN", "unused");
+                        "SOURCE",
+                        Path.of("").toAbsolutePath().toString(),
+                        "CHECKOUT",
+                        checkout.toString(),
+                        "JAVA_HOME",
+                        checkout + "/jdk",
+                        "PATH",
+                        checkout + "/jdk/bin:" + System.getenv("PATH"),
+                        "MYRIARCH_DEV_POSTGRES_BIN",
+                        "unused");
         List<String> command = List.of("bash", "-eo", "pipefail", "-c", "exec 2>&1\n" + script);
         try (ProcessUnderTest process = ProcessUnderTest.start(command, checkout, environment)) {
             int actual = process.awaitEnd(Duration.ofMinutes(2));

@@ -27,7 +27,8 @@ final class ManualPage {
         CommandLine whole = Myrctl.whole(CliContext.ofProcess());
         Files.writeString(directory.resolve("myrctl.1"), of(whole));
         for (Map.Entry<String, CommandLine> command : whole.getSubcommands().entrySet()) {
-            Files.writeString(directory.resolve("myrctl-" + command.getKey() + ".1"), of(command.getValue()));
+            Files.writeString(
+                    directory.resolve("myrctl-" + command.getKey() + ".1"), of(command.getValue()));
         }
     }
 

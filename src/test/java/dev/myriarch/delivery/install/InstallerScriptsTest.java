@@ -143,11 +143,14 @@ class InstallerScriptsTest {
                 "ReparsePoint",
                 "Get-ChildItem");
         assertInOrder(
-                function("Get-Package"),
-                "checksum_mismatch",
-                "Assert-Signature",
-                "return $file\n");
-        assertInOrder(function("Assert-Signature"), "$LASTEXITCODE -eq 0 -and", "'verified: *'", "'refused: *'", "signature_invalid", "sigstore_verifier_failed");
+                function("Get-Package"), "checksum_mismatch", "Assert-Signature", "return $file\n");
+        assertInOrder(
+                function("Assert-Signature"),
+                "$LASTEXITCODE -eq 0 -and",
+                "'verified: *'",
+                "'refused: *'",
+                "signature_invalid",
+                "sigstore_verifier_failed");
         assertInOrder(function("Register-Supervisor"), "Close-RegistryKey $key", "-Value ($others");
         assertThat(function("Send-Request")).contains("AllowAutoRedirect = $false");
     }

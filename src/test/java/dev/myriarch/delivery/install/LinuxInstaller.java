@@ -131,7 +131,9 @@ final class LinuxInstaller {
                 work=. bundle=. home=/opt/myriarch
                 verify file 1.0.0 base-release file
                 """;
-        try (ProcessUnderTest process = ProcessUnderTest.start(List.of(shell, "-c", script), bundle, Map.of("LC_ALL", "C"))) {
+        try (ProcessUnderTest process =
+                ProcessUnderTest.start(
+                        List.of(shell, "-c", script), bundle, Map.of("LC_ALL", "C"))) {
             int status = process.awaitEnd(Duration.ofMinutes(2));
             return new Result(status, process.output(), process.errors());
         }

@@ -46,7 +46,9 @@ final class WindowsInstaller {
     void replaceVerifier(String content) throws IOException {
         String name = "myriarch-updater/myriarch-updater.exe";
         Path program = Files.writeString(bundle.resolve(name), content);
-        Files.writeString(bundle.resolve("MANIFEST.sha256"), Sha256.hex(Files.readAllBytes(program)) + "  " + name + "\n");
+        Files.writeString(
+                bundle.resolve("MANIFEST.sha256"),
+                Sha256.hex(Files.readAllBytes(program)) + "  " + name + "\n");
     }
 
     Path programFiles() {
