@@ -163,20 +163,10 @@ final class PortabilityTest {
         assertThat(source).containsPattern(OTHER_LOOPBACK_ADDRESS);
     }
 
-    /** Class files too, because nested and generated classes have no source file of their own. */
+    /** Nested and generated classes have no source file that {@link FileNameCaseTest} would see. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "api",
-                "deploy",
-                "docs",
-                "examples",
-                "scripts",
-                "src",
-                "target/classes/dev",
-                "target/test-classes/dev"
-            })
-    void noPathsDifferOnlyInCase(String directory) throws IOException {
+    @ValueSource(strings = {"target/classes/dev", "target/test-classes/dev"})
+    void noClassFilesDifferOnlyInCase(String directory) throws IOException {
         try (Stream<Path> paths = Files.walk(Path.of(directory))) {
             Set<String> seen = new HashSet<>();
             assertThat(paths.filter(path -> !seen.add(path.toString().toLowerCase(Locale.ROOT))))
