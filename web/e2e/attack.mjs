@@ -1,7 +1,7 @@
 // Reads every page that shows what an agent says, after one has said scripts everywhere, and tries the
 // server from the page of another site. Settings as in ui.mjs, and AGENT, the id of that agent.
 import assert from 'node:assert/strict';
-import { openBrowser, problems, settings } from './browser.mjs';
+import { openBrowser, problems, screenshotFailure, settings } from './browser.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -77,6 +77,7 @@ try {
   problems.length = before; // the browser tells its console that it was refused
 } catch (error) {
   problems.push(String(error));
+  await screenshotFailure(page);
 } finally {
   await browser.close();
 }

@@ -45,10 +45,18 @@ export async function openBrowser() {
       '--disable-background-networking',
       '--disable-component-update',
       '--disable-sync',
+      // A page lives for about a second, too short for V8's optimizing compilers to pay off.
+      '--js-flags=--no-opt --no-maglev --single-threaded-gc',
     ],
   });
   const context = await browser.newContext({ viewport: DESKTOP, reducedMotion: 'reduce' });
   const page = await context.newPage();
+  process.once('uncaughtException', async (error) => {
+    console.error(error, problems);
+    problems.push(String(error));
+    if (!page.isClosed()) await screenshotFailure(page);
+    process.exit(1);
+  });
   let signedIn = false;
   page.on('console', (message) => {
     if (message.type() !== 'error') return;
@@ -67,6 +75,18 @@ export async function openBrowser() {
   return { browser, page, noteSession: (/** @type {boolean} */ there) => (signedIn = there) };
 }
 
+let failureScreenshot = process.env.FAILURE_SCREENSHOT;
+
+/**
+ * Saves the page of the first failure; later failures often follow from it.
+ * @param {import('playwright-core').Page} page
+ */
+export async function screenshotFailure(page) {
+  const path = failureScreenshot;
+  failureScreenshot = undefined;
+  if (path) await page.screenshot({ path, fullPage: true }).catch(console.error);
+}
+
 const ALL_RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
 /** A theme changes only colors, so the second one needs only the rules about those. */
@@ -81,7 +101,20 @@ export async function examineThemes(page, name) {
   await page.emulateMedia({ colorScheme: 'dark' });
   await examine(page, `${name}-dark`, COLOR_RULES);
   await page.emulateMedia({ colorScheme: 'light' });
-  await examine(page, `${name}-light`);
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await check(page, `${name}-light`, ALL_RULES);
+}
+
+/**
+ * Examines the page dark and light on a desktop, and light on a phone.
+ * @param {import('playwright-core').Page} page
+ * @param {string} name
+ */
+export async function examineVariants(page, name) {
+  await examineThemes(page, name);
+  await page.setViewportSize(PHONE);
+  await examine(page, `${name}-phone`);
+  await page.setViewportSize(DESKTOP);
 }
 
 /**
@@ -91,12 +124,21 @@ export async function examineThemes(page, name) {
  */
 export async function examine(page, name, rules = ALL_RULES) {
   await page.evaluate(() => document.fonts.ready);
-  await page.waitForTimeout(200); // until transitions are over; they change contrasts
+  await page.waitForTimeout(200); // until the page has rendered the last action or resize
+  await check(page, name, rules);
+}
+
+/**
+ * @param {import('playwright-core').Page} page
+ * @param {string} name
+ * @param {string[]} rules
+ */
+async function check(page, name, rules) {
   const overflow = await page.evaluate(
     () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
   );
   if (overflow > 0) problems.push(`${name}: the page is ${overflow} px wider than the window`);
-  await page.evaluate(axeSource);
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axeSource);
   /** @type {{id: string, help: string, nodes: {target: string[], failureSummary: string}[]}[]} */
   const violations = await page.evaluate(async (runOnly) => {
     // @ts-expect-error axe was put there above
@@ -109,6 +151,7 @@ export async function examine(page, name, rules = ALL_RULES) {
       problems.push(`${name}: ${violation.id} (${violation.help}) at ${node.target}: ${what}`);
     }
   }
+  if (overflow > 0 || violations.length > 0) await screenshotFailure(page);
   if (settings.screenshots) {
     mkdirSync(settings.screenshots, { recursive: true });
     await page.screenshot({ path: join(settings.screenshots, `${name}.png`), fullPage: true });

@@ -1,7 +1,7 @@
 // Follows one commit from the history of a fleet to its approval for all fleets.
 // Needs the repository that CommitScenarioTest prepares, and the settings of browser.mjs.
 import assert from 'node:assert/strict';
-import { DESKTOP, examine, openBrowser, PHONE, problems, settings } from './browser.mjs';
+import { DESKTOP, examine, examineVariants, openBrowser, problems, settings } from './browser.mjs';
 
 const SUBJECT = 'Check memory less often';
 const INVENTORY = 'Label the spare Windows host';
@@ -31,13 +31,7 @@ async function onFirstScreen(...parts) {
 /** In light, in dark and on a phone. @param {string} name */
 async function examineAll(name) {
   await page.locator('[aria-busy="true"]').first().waitFor({ state: 'detached' });
-  await examine(page, name);
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await examine(page, `${name}-dark`);
-  await page.emulateMedia({ colorScheme: 'light' });
-  await page.setViewportSize(PHONE);
-  await examine(page, `${name}-phone`);
-  await page.setViewportSize(DESKTOP);
+  await examineVariants(page, name);
 }
 
 await page.goto(`${settings.baseUrl}/policies`);

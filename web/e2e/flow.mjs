@@ -1,6 +1,14 @@
 // The data flow pages, fed by a real collector. DataFlowUiScenarioTest starts server and collector.
 import assert from 'node:assert/strict';
-import { DESKTOP, examine, openBrowser, PHONE, problems, settings } from './browser.mjs';
+import {
+  DESKTOP,
+  examine,
+  openBrowser,
+  PHONE,
+  problems,
+  screenshotFailure,
+  settings,
+} from './browser.mjs';
 
 const FAILING = /^exporter otlp_http\/siem, .*100% of logs dropped, 401 Unauthorized/;
 
@@ -138,8 +146,7 @@ try {
   await page.getByRole('img', { name: /^traces over time/ }).waitFor();
   await examine(page, 'flow-overview');
 } catch (error) {
-  await examine(page, 'flow-failure');
-  console.error(problems);
+  await screenshotFailure(page);
   throw error;
 } finally {
   clearInterval(traffic);

@@ -1,7 +1,15 @@
 // The Kubernetes view of the agents, and the page of a read-only collector. KubernetesViewScenarioTest
 // starts it with simulated pods, a simulated Bridge and one real collector.
 import assert from 'node:assert/strict';
-import { DESKTOP, examine, openBrowser, PHONE, problems, settings } from './browser.mjs';
+import {
+  DESKTOP,
+  examine,
+  openBrowser,
+  PHONE,
+  problems,
+  screenshotFailure,
+  settings,
+} from './browser.mjs';
 
 const { browser, page, noteSession } = await openBrowser();
 page.setDefaultTimeout(60_000);
@@ -48,7 +56,7 @@ try {
   await page.getByText('host_metrics').first().waitFor();
 } catch (error) {
   problems.push(error instanceof Error ? String(error.stack) : String(error));
-  if (settings.screenshots) await page.screenshot({ path: `${settings.screenshots}/failed.png` });
+  await screenshotFailure(page);
 } finally {
   await browser.close();
 }

@@ -1,21 +1,10 @@
 // From the overview to a running revert in three clicks; then the pin, the unpin and a restart.
 // Needs the repository that RevertBrowserScenarioTest prepares, and the settings of browser.mjs.
 import assert from 'node:assert/strict';
-import { DESKTOP, examine, openBrowser, PHONE, problems, settings } from './browser.mjs';
+import { examine, examineVariants, openBrowser, problems, settings } from './browser.mjs';
 
 const { browser, page } = await openBrowser();
 page.setDefaultTimeout(60_000);
-
-/** In light, in dark and on a phone. @param {string} name */
-async function examineAll(name) {
-  await examine(page, name);
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await examine(page, `${name}-dark`);
-  await page.emulateMedia({ colorScheme: 'light' });
-  await page.setViewportSize(PHONE);
-  await examine(page, `${name}-phone`);
-  await page.setViewportSize(DESKTOP);
-}
 
 /** @param {string} name */
 const button = (name) => page.getByRole('button', { name, exact: true });
@@ -37,12 +26,12 @@ await dialog
   .first()
   .waitFor();
 await dialog.getByLabel(/^Reason/).fill('the gateway rejects the data');
-await examineAll('revert-dialog');
+await examineVariants(page, 'revert-dialog');
 await dialog.getByRole('button', { name: /^Revert \d+ agents?$/ }).click();
 
 await page.getByRole('heading', { level: 1, name: /^linux-hosts: Revert to \w{7}$/ }).waitFor();
 await pin.getByText(/^git revert /).waitFor();
-await examineAll('revert-rollout');
+await examineVariants(page, 'revert-rollout');
 
 await page.goto(`${settings.baseUrl}/fleets/linux-hosts`);
 await pin.getByRole('button', { name: 'Unpin…' }).click();

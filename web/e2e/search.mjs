@@ -1,7 +1,16 @@
 // Health and sync, the search language, a selection and Ctrl-K, on the quickstart's simulated fleet
 // and one real collector, pay-1, whose backend rejects its data. AgentSearchScenarioTest starts it.
 import assert from 'node:assert/strict';
-import { DESKTOP, examine, openBrowser, PHONE, problems, settings } from './browser.mjs';
+import {
+  DESKTOP,
+  examine,
+  examineVariants,
+  openBrowser,
+  PHONE,
+  problems,
+  screenshotFailure,
+  settings,
+} from './browser.mjs';
 
 const { browser, page, noteSession } = await openBrowser();
 page.setDefaultTimeout(60_000);
@@ -16,13 +25,7 @@ const button = (name) => page.getByRole('button', { name, exact: true });
 /** What the page shows now: light and dark on a desktop, light on a phone. @param {string} name */
 async function examineAll(name) {
   await page.waitForFunction(() => !document.querySelector('[aria-busy="true"]'));
-  await examine(page, `search-${name}-light`);
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await examine(page, `search-${name}-dark`);
-  await page.emulateMedia({ colorScheme: 'light' });
-  await page.setViewportSize(PHONE);
-  await examine(page, `search-${name}-phone`);
-  await page.setViewportSize(DESKTOP);
+  await examineVariants(page, `search-${name}`);
 }
 
 /** The hosts that the list shows for a search. @param {string} text */
@@ -146,7 +149,7 @@ try {
   await searchEverywhere();
 } catch (error) {
   problems.push(error instanceof Error ? String(error.stack) : String(error));
-  if (settings.screenshots) await page.screenshot({ path: `${settings.screenshots}/failed.png` });
+  await screenshotFailure(page);
 } finally {
   await browser.close();
 }

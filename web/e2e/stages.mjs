@@ -1,15 +1,7 @@
 // Examines a held commit, and the fleet that it is held before. The argument is the commit's hash.
 // Needs the state that PromotionScenarioTest prepares, and the settings of browser.mjs.
 import assert from 'node:assert/strict';
-import {
-  DESKTOP,
-  examine,
-  examineThemes,
-  openBrowser,
-  PHONE,
-  problems,
-  settings,
-} from './browser.mjs';
+import { examine, examineVariants, openBrowser, problems, settings } from './browser.mjs';
 
 const { browser, page } = await openBrowser();
 page.setDefaultTimeout(180_000);
@@ -20,10 +12,7 @@ const region = (name) => page.getByRole('region', { name, exact: true });
 /** @param {string} name */
 async function examineAll(name) {
   await page.locator('[aria-busy="true"]').first().waitFor({ state: 'detached' });
-  await examineThemes(page, name);
-  await page.setViewportSize(PHONE);
-  await examine(page, `${name}-phone`);
-  await page.setViewportSize(DESKTOP);
+  await examineVariants(page, name);
 }
 
 await page.goto(`${settings.baseUrl}/commits/${process.argv[2]}`);

@@ -2,7 +2,15 @@
 // Settings besides those of ui.mjs:
 //   PAGES (JSON: name, path, and a pattern of what the page says of the state)
 import assert from 'node:assert/strict';
-import { DESKTOP, examine, openBrowser, PHONE, problems, settings } from './browser.mjs';
+import {
+  DESKTOP,
+  examine,
+  openBrowser,
+  PHONE,
+  problems,
+  screenshotFailure,
+  settings,
+} from './browser.mjs';
 
 /** @type {{name: string, path: string, text: string}[]} */
 const pages = JSON.parse(process.env.PAGES ?? '[]');
@@ -31,11 +39,15 @@ try {
   await page.getByLabel('Password').fill(settings.password);
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
   await page.getByRole('heading', { level: 1, name: 'Rollouts' }).waitFor();
-  for (const each of pages)
-    await look(each).catch((error) => problems.push(`${each.name}: ${error}`));
+  for (const each of pages) {
+    await look(each).catch((error) => {
+      problems.push(`${each.name}: ${error}`);
+      return screenshotFailure(page);
+    });
+  }
 } catch (error) {
   problems.push(String(error));
-  if (settings.screenshots) await page.screenshot({ path: `${settings.screenshots}/failed.png` });
+  await screenshotFailure(page);
 } finally {
   await browser.close();
 }

@@ -7,6 +7,7 @@ import {
   openBrowser,
   PHONE,
   problems,
+  screenshotFailure,
   settings,
 } from './browser.mjs';
 
@@ -71,8 +72,7 @@ try {
   await startByKeyboard();
   await sample();
 } catch (error) {
-  await examine(page, 'tap-failure');
-  console.error(problems);
+  await screenshotFailure(page);
   throw error;
 } finally {
   await browser.close();

@@ -2,6 +2,7 @@
 // Fails on errors of the console, violations of the content security policy, requests to other
 // origins, overflow and everything that axe finds. Settings come from the environment:
 //   BASE_URL, USERNAME, PASSWORD; optional CHROMIUM, SCREENSHOTS (a folder), EXPECT_AGENTS=0,
+//   FAILURE_SCREENSHOT (a file for the page of the first failure),
 //   TWINS (two fleets, as a,b, that match one host with the same priority),
 //   ROLLOUT (a fleet whose rollout waits for an approval: it is approved, paused and aborted)
 import assert from 'node:assert/strict';
@@ -12,6 +13,7 @@ import {
   openBrowser,
   PHONE,
   problems,
+  screenshotFailure,
   settings,
 } from './browser.mjs';
 import { steerRollout } from './rollout.mjs';
@@ -210,9 +212,7 @@ async function step(name, run) {
     return await run(page);
   } catch (error) {
     problems.push(`${name}: ${error}`);
-    if (settings.screenshots && !page.isClosed()) {
-      await page.screenshot({ path: `${settings.screenshots}/failed-${name}.png` });
-    }
+    await screenshotFailure(page);
     return undefined;
   }
 }
@@ -252,7 +252,7 @@ try {
   await signOut(page);
 } catch (error) {
   problems.push(String(error));
-  if (settings.screenshots) await page.screenshot({ path: `${settings.screenshots}/failed.png` });
+  await screenshotFailure(page);
 } finally {
   await browser.close();
 }

@@ -1,7 +1,15 @@
 // The page of a rollout whose canary gets HTTP 401. DataFlowUiScenarioTest starts the server and
 // two real collectors, and makes the change.
 import assert from 'node:assert/strict';
-import { DESKTOP, examine, openBrowser, PHONE, problems, settings } from './browser.mjs';
+import {
+  DESKTOP,
+  examine,
+  openBrowser,
+  PHONE,
+  problems,
+  screenshotFailure,
+  settings,
+} from './browser.mjs';
 
 const { browser, page } = await openBrowser();
 page.setDefaultTimeout(120_000);
@@ -52,8 +60,7 @@ try {
   await state.getByText(/^Rolled back/).waitFor();
   await examine(page, 'verdict-rolled-back');
 } catch (error) {
-  await examine(page, 'verdict-failure');
-  console.error(problems);
+  await screenshotFailure(page);
   throw error;
 } finally {
   await browser.close();
