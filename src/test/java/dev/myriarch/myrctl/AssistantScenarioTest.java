@@ -7,8 +7,10 @@ import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.GitHttpServer;
 import dev.myriarch.testing.GitRepository;
+import dev.myriarch.testing.JavaCommand;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.PythonPackages;
 import dev.myriarch.testing.QuickstartCopy;
@@ -53,23 +55,20 @@ class AssistantScenarioTest {
                     List.of(
                             python.toString(),
                             Path.of("src/test/python/assistant.py").toAbsolutePath().toString(),
-                            mode,
-                            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            "dev.myriarch.myrctl.Myrctl",
-                            "mcp"));
+                            mode));
+            command.addAll(JavaCommand.of(JavaCommand.MYRCTL, List.of("mcp")));
             command.addAll(List.of(options));
             process =
-                    ProcessUnderTest.start(
-                            command,
-                            Path.of("").toAbsolutePath(),
-                            Map.of(
-                                    "MYRCTL_SERVER",
-                                    server.url().toString(),
-                                    "MYRCTL_TOKEN",
-                                    server.apiToken()));
+                    FailureLogs.add(
+                            "mcp-client",
+                            ProcessUnderTest.start(
+                                    command,
+                                    Path.of("").toAbsolutePath(),
+                                    Map.of(
+                                            "MYRCTL_SERVER",
+                                            server.url().toString(),
+                                            "MYRCTL_TOKEN",
+                                            server.apiToken())));
             input = process.process().outputWriter();
         }
 

@@ -8,6 +8,7 @@ import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.Gitea;
+import dev.myriarch.testing.JavaCommand;
 import dev.myriarch.testing.Skip;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +42,7 @@ final class InitCiScenarioTest {
         Files.createDirectories(program.getParent());
         Files.writeString(
                 program,
-                "#!/bin/sh\nexec '%s' -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\"\n"
-                        .formatted(
-                                Path.of(System.getProperty("java.home"), "bin", "java"),
-                                absoluteClassPath(),
-                                Myrctl.class.getName()));
+                "#!/bin/sh\nexec %s \"$@\"\n".formatted(JavaCommand.forShell(JavaCommand.MYRCTL)));
         assertThat(program.toFile().setExecutable(true)).isTrue();
         archive = folder.resolve("myrctl.tar.gz");
         Run packed =
@@ -55,14 +51,6 @@ final class InitCiScenarioTest {
                         "tar -C packed -czf myrctl.tar.gz myrctl-1",
                         new TreeMap<>(System.getenv()));
         assertThat(packed.exitCode()).as(packed.output()).isZero();
-    }
-
-    private static String absoluteClassPath() {
-        return String.join(
-                ":",
-                Arrays.stream(System.getProperty("java.class.path").split(":"))
-                        .map(each -> Path.of(each).toAbsolutePath().toString())
-                        .toList());
     }
 
     @Test

@@ -8,8 +8,8 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.Browser;
 import dev.myriarch.testing.DevServer;
-import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
 import java.io.IOException;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReduceVolumeScenarioTest {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final Duration WINDOW = Duration.ofSeconds(30);
-    private static final Path WEB = Path.of("web").toAbsolutePath();
+
     private static final List<String> HOSTS = List.of("web-1", "web-2");
     private static final String OBJECTS =
             """
@@ -145,7 +145,7 @@ final class ReduceVolumeScenarioTest {
         assertThat(Files.readString(folder.resolve("gitops/samples/tests/web-logs.json")))
                 .contains("password=[REDACTED]")
                 .doesNotContain("zq1secret");
-        browse(server);
+        Browser.run(server, "tap.mjs", Map.of(), LIMIT);
         awaitSteadyFleet(server);
         double before = backendBytesPerDay();
 
@@ -254,20 +254,6 @@ final class ReduceVolumeScenarioTest {
                 "the end of the window", LIMIT, () -> Instant.now().isAfter(start.plus(WINDOW)));
         double seconds = Duration.between(start, Instant.now()).toMillis() / 1e3;
         return (backendBytes.get() - bytes) / seconds * Duration.ofDays(1).toSeconds();
-    }
-
-    private void browse(DevServer server) {
-        Map<String, String> settings =
-                Map.of(
-                        "BASE_URL", server.url().toString(),
-                        "USERNAME", server.username(),
-                        "PASSWORD", server.password(),
-                        "CHROMIUM", System.getenv().getOrDefault("CHROMIUM", "/usr/bin/chromium"),
-                        "SCREENSHOTS", Path.of("target/screenshots").toAbsolutePath().toString());
-        try (ProcessUnderTest walk =
-                ProcessUnderTest.start(List.of("node", "e2e/tap.mjs"), WEB, settings)) {
-            assertThat(walk.awaitExit(LIMIT)).as("%s %s", walk.output(), walk.errors()).isZero();
-        }
     }
 
     private String run(String line) {

@@ -7,6 +7,7 @@ import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.JavaCommand;
 import dev.myriarch.testing.QuickstartCopy;
 import java.io.IOException;
 import java.io.InputStream;
@@ -340,7 +341,8 @@ class ServerCommandsScenarioTest {
                                     "-euo",
                                     "pipefail",
                                     "-c",
-                                    "myrctl() { \"$JAVA\" -cp \"$CLASSES\" dev.myriarch.myrctl.Myrctl"
+                                    "myrctl() { "
+                                            + JavaCommand.forShell(JavaCommand.MYRCTL)
                                             + " \"$@\"; }\n"
                                             + commands)
                             .directory(Files.createDirectory(folder.resolve("auditor")).toFile())
@@ -348,10 +350,6 @@ class ServerCommandsScenarioTest {
             shell.environment()
                     .putAll(
                             Map.of(
-                                    "JAVA",
-                                    ProcessHandle.current().info().command().orElseThrow(),
-                                    "CLASSES",
-                                    System.getProperty("java.class.path"),
                                     "MYRCTL_SERVER",
                                     server.url().toString().replaceAll("/$", ""),
                                     "MYRCTL_TOKEN",

@@ -50,10 +50,12 @@ public final class DebugBackend implements AutoCloseable {
                                 .formatted(protocol, address, port));
         Path collector = Supervisor.folder().orElseThrow().resolve(Supervisor.COLLECTOR);
         return new DebugBackend(
-                ProcessUnderTest.start(
-                        List.of(collector.toString(), "--config", config.toString()),
-                        folder,
-                        Map.of()));
+                FailureLogs.add(
+                        "backend",
+                        ProcessUnderTest.start(
+                                List.of(collector.toString(), "--config", config.toString()),
+                                folder,
+                                Map.of())));
     }
 
     /** Waits until the output has all {@code texts}, and returns it. */

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** {@code myriarchd dev} as a process of its own, on a free port. */
+/**
+ * {@code myriarchd dev} as a process of its own, on a free port. A state directory that does not
+ * exist gets a copy of the {@link PreparedDatabase}; {@link #emptyState} avoids that.
+ */
 public final class DevServer implements AutoCloseable {
     /**
      * A cold JVM, initdb and every migration, while other tests share the processors and the disk.
@@ -19,13 +22,15 @@ public final class DevServer implements AutoCloseable {
     private static final Duration START = Duration.ofMinutes(3);
 
     private final ProcessUnderTest process;
+    private final Path state;
     private final URI url;
     private final String username;
     private final String password;
     private final String apiToken;
     private final String enrollmentToken;
 
-    private DevServer(ProcessUnderTest process) {
+    private DevServer(ProcessUnderTest process, Path state) {
+        this.state = state;
         this.process = process;
         this.url = URI.create(process.awaitLine("url: ", START));
         this.username = process.awaitLine("username: ", START);
@@ -47,17 +52,7 @@ public final class DevServer implements AutoCloseable {
     /** As {@link #start(Path, Path, int)}, with settings in the environment. */
     public static DevServer start(
             Path gitops, Path state, int port, Map<String, String> environment) {
-        letPostgresIn(state);
-        return new DevServer(
-                launch(
-                        List.of(
-                                "--listen",
-                                "127.0.0.1:" + port,
-                                "--gitops",
-                                gitops.toString(),
-                                "--state",
-                                state.toString()),
-                        environment));
+        return startWith(gitops.toString(), state, port, List.of(), environment);
     }
 
     /** As {@link #start(Path, Path, int)} with a simulated fleet of so many agents. */
@@ -76,21 +71,9 @@ public final class DevServer implements AutoCloseable {
     /** The same with settings in the environment. */
     public static DevServer withFleet(
             Path gitops, Path state, int agents, Path profile, Map<String, String> environment) {
-        letPostgresIn(state);
-        return new DevServer(
-                launch(
-                        List.of(
-                                "--listen",
-                                "127.0.0.1:0",
-                                "--gitops",
-                                gitops.toString(),
-                                "--state",
-                                state.toString(),
-                                "--agents",
-                                Integer.toString(agents),
-                                "--profile",
-                                profile.toString()),
-                        environment));
+        List<String> options =
+                List.of("--agents", Integer.toString(agents), "--profile", profile.toString());
+        return startWith(gitops.toString(), state, 0, options, environment);
     }
 
     /** As {@link #withFleet(Path, Path, int)}, with a file of settings. */
@@ -100,28 +83,46 @@ public final class DevServer implements AutoCloseable {
 
     /** The same for a folder or the address of a repository. */
     public static DevServer withSettings(String repository, Path state, int agents, Path settings) {
-        letPostgresIn(state);
-        return new DevServer(
-                launch(
-                        List.of(
-                                "--listen",
-                                "127.0.0.1:0",
-                                "--gitops",
-                                repository,
-                                "--state",
-                                state.toString(),
-                                "--agents",
-                                Integer.toString(agents),
-                                "--config",
-                                settings.toString())));
+        List<String> options =
+                List.of("--agents", Integer.toString(agents), "--config", settings.toString());
+        return startWith(repository, state, 0, options, Map.of());
     }
 
-    /** As root, PostgreSQL runs as nobody, who may not look into a temporary folder of JUnit. */
-    private static void letPostgresIn(Path state) {
+    /**
+     * Creates a state directory in {@code parent} on which the server runs initdb and every
+     * migration, with fsync: for tests of the first start and of restarts, and for benchmarks.
+     */
+    public static Path emptyState(Path parent) {
         try {
+            return Files.createDirectories(parent.resolve("state"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static DevServer startWith(
+            String repository,
+            Path state,
+            int port,
+            List<String> additional,
+            Map<String, String> environment) {
+        prepare(state);
+        List<String> options = new ArrayList<>(List.of("--listen", "127.0.0.1:" + port));
+        options.addAll(List.of("--gitops", repository, "--state", state.toString()));
+        options.addAll(additional);
+        return new DevServer(
+                launch(options, environment, state.resolve("postgres/server.log")), state);
+    }
+
+    private static void prepare(Path state) {
+        try {
+            // As root, PostgreSQL runs as nobody, who may not enter a temporary directory of JUnit.
             Files.setPosixFilePermissions(
                     state.toAbsolutePath().getParent(),
                     PosixFilePermissions.fromString("rwx--x--x"));
+            if (!Files.exists(state)) {
+                PreparedDatabase.copyTo(state);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -132,22 +133,18 @@ public final class DevServer implements AutoCloseable {
         return launch(options, Map.of());
     }
 
-    private static ProcessUnderTest launch(List<String> options, Map<String, String> environment) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(
-                List.of(
-                        // Few processes live long enough for the slower compiler to pay.
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-Xmx256m",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "dev.myriarch.app.Myriarchd",
-                        "dev"));
+    private static ProcessUnderTest launch(
+            List<String> options, Map<String, String> environment, Path... logs) {
+        List<String> command = new ArrayList<>(JavaCommand.of(JavaCommand.SERVER, List.of("dev")));
         command.addAll(options);
-        return ProcessUnderTest.start(command, Path.of("").toAbsolutePath(), environment);
+        return FailureLogs.add(
+                "server",
+                ProcessUnderTest.start(command, Path.of("").toAbsolutePath(), environment),
+                logs);
+    }
+
+    Path state() {
+        return state;
     }
 
     public URI url() {

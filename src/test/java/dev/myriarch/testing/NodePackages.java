@@ -70,6 +70,7 @@ public final class NodePackages {
 
     /** Runs a script of the folder. */
     public static ProcessUnderTest run(String script, Map<String, String> environment) {
-        return ProcessUnderTest.start(List.of("node", script), FOLDER, environment);
+        return FailureLogs.add(
+                script, ProcessUnderTest.start(List.of("node", script), FOLDER, environment));
     }
 }

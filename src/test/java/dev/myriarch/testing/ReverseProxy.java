@@ -56,7 +56,8 @@ public final class ReverseProxy implements AutoCloseable {
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             int own = ListenPorts.next();
             List<String> command = command(kind, program, folder, own, port);
-            ProcessUnderTest process = ProcessUnderTest.start(command, folder, Map.of());
+            ProcessUnderTest process =
+                    FailureLogs.add("proxy", ProcessUnderTest.start(command, folder, Map.of()));
             URI url = URI.create("https://127.0.0.1:" + own);
             if (answers(process, url, authority)) {
                 return new ReverseProxy(process, url);

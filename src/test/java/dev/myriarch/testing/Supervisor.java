@@ -230,13 +230,21 @@ public final class Supervisor implements AutoCloseable {
             Path config = Files.writeString(setup.folder().resolve("supervisor.yaml"), file);
             Path program = setup.peers().resolve(setup.host().versions().supervisorFile());
             List<String> command = List.of(program.toString(), "--config", config.toString());
-            return new Supervisor(
-                    ProcessUnderTest.start(command, setup.folder(), environment),
-                    setup.storage(),
-                    environment);
+            ProcessUnderTest process = ProcessUnderTest.start(command, setup.folder(), environment);
+            addFailureLogs("supervisor", setup, process);
+            return new Supervisor(process, setup.storage(), environment);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Adds a supervisor or its parent to the {@link FailureLogs}, with the collector's files. */
+    public static void addFailureLogs(String program, Setup setup, ProcessUnderTest process) {
+        FailureLogs.add(
+                program + "-" + setup.folder().getFileName(),
+                process,
+                setup.storage().resolve("agent.log"),
+                setup.storage().resolve("effective.yaml"));
     }
 
     /** Creates the files that {@link Setup#yaml} names, and returns the environment for it. */

@@ -1,5 +1,6 @@
 package dev.myriarch.updater;
 
+import dev.myriarch.testing.JavaCommand;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Supervisor;
 import dev.myriarch.testing.SupervisorFile;
@@ -105,10 +106,14 @@ public final class HostUnderTest {
                                         distributions));
         List<String> command = new ArrayList<>(prefix);
         command.addAll(
-                UpdaterRuntime.ownCommand(List.of("container", "--config", settings.toString())));
+                JavaCommand.of(
+                        MyriarchUpdater.class.getName(),
+                        List.of("container", "--config", settings.toString())));
         Map<String, String> environment = new HashMap<>(Supervisor.prepare(agent));
         // As in an image, which has no locale.
         environment.put("LC_ALL", "C");
-        return ProcessUnderTest.start(command, folder, environment);
+        ProcessUnderTest updater = ProcessUnderTest.start(command, folder, environment);
+        Supervisor.addFailureLogs("updater", agent, updater);
+        return updater;
     }
 }

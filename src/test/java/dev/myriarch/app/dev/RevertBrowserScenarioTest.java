@@ -4,19 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
-import dev.myriarch.testing.ProcessUnderTest;
-import dev.myriarch.testing.Skip;
-import java.nio.file.Files;
+import dev.myriarch.testing.Browser;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may revert over the API, and the revert in a browser; web/e2e/revert.mjs has its steps. */
 final class RevertBrowserScenarioTest {
-    private static final Path WEB = Path.of("web").toAbsolutePath();
+
     private static final String REVERT = "/fleets/linux-hosts/actions/revert";
     private static final String EXPEDITED = "{\"reason\":\"test\",\"expedite\":true}";
 
@@ -52,37 +49,9 @@ final class RevertBrowserScenarioTest {
                     .isEqualTo(412);
             assertThat(ApiClient.at(api.get("/fleets/linux-hosts"), "status.pin")).isEmpty();
 
-            browse(fleet, id);
-        }
-    }
-
-    private static void browse(QuickstartInGit fleet, String finished) {
-        String browser = System.getenv("CHROMIUM");
-        Skip.unless(
-                browser != null && Files.exists(WEB.resolve("dist/index.html")),
-                RevertBrowserScenarioTest.class,
-                "needs CHROMIUM (path of a browser) and a built UI; scripts/check sets up both");
-        Map<String, String> environment =
-                Map.of(
-                        "BASE_URL",
-                        fleet.server().url().toString(),
-                        "USERNAME",
-                        fleet.server().username(),
-                        "PASSWORD",
-                        fleet.server().password(),
-                        "CHROMIUM",
-                        String.valueOf(browser),
-                        "FINISHED",
-                        finished,
-                        "SCREENSHOTS",
-                        Path.of(System.getProperty("screenshots", "target/screenshots"))
-                                .toAbsolutePath()
-                                .toString());
-        try (ProcessUnderTest steps =
-                ProcessUnderTest.start(List.of("node", "e2e/revert.mjs"), WEB, environment)) {
-            assertThat(steps.awaitExit(Duration.ofMinutes(6)))
-                    .as("%s %s", steps.output(), steps.errors())
-                    .isZero();
+            Browser.skipUnlessAvailable(getClass());
+            Browser.run(
+                    fleet.server(), "revert.mjs", Map.of("FINISHED", id), Duration.ofMinutes(6));
         }
     }
 }

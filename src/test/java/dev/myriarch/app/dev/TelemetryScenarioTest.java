@@ -8,6 +8,7 @@ import dev.myriarch.sim.Population;
 import dev.myriarch.sim.Profiles;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
@@ -54,7 +55,9 @@ final class TelemetryScenarioTest {
                         peers.orElseThrow().resolve(Supervisor.COLLECTOR).toString(),
                         "--config",
                         collector(port).toString());
-        try (ProcessUnderTest collector = ProcessUnderTest.start(command, folder, Map.of());
+        try (ProcessUnderTest collector =
+                        FailureLogs.add(
+                                "collector", ProcessUnderTest.start(command, folder, Map.of()));
                 TestDatabase database = TestDatabase.create()) {
             Await.until("the collector listens", LIMIT, () -> listens(port));
             HttpResponse<String> answer = useServer(database, port);

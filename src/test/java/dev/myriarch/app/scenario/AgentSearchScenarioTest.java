@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.Browser;
 import dev.myriarch.testing.DevServer;
-import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and finds it in a browser. web/e2e/search.mjs has the steps.
  */
 class AgentSearchScenarioTest {
-    private static final Path WEB = Path.of("web").toAbsolutePath();
+
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private static final String PAYMENTS =
@@ -75,9 +75,7 @@ class AgentSearchScenarioTest {
     @Test
     void dataLossIsNotifiedListedAndFound() throws IOException {
         Skip.unless(
-                Supervisor.folder().isPresent()
-                        && Files.isExecutable(Path.of(String.valueOf(System.getenv("CHROMIUM"))))
-                        && Files.exists(WEB.resolve("dist/index.html")),
+                Supervisor.folder().isPresent() && Browser.isAvailable(),
                 getClass(),
                 "needs MYRIARCH_TEST_PEERS, CHROMIUM and a built UI; scripts/check sets them up");
         HttpServer backend = startBackend();
@@ -98,7 +96,7 @@ class AgentSearchScenarioTest {
             try (Supervisor _ = start(server, "pay-1")) {
                 awaitOne(server, "health%3Doffline");
                 awaitOne(server, "health%3Ddropping_data");
-                browse(server);
+                Browser.run(server, "search.mjs", Map.of(), Duration.ofMinutes(8));
                 Await.until("the notification arrives", LIMIT, () -> !notifications.isEmpty());
                 assertThat(notifications)
                         .singleElement()
@@ -115,20 +113,6 @@ class AgentSearchScenarioTest {
                 search,
                 LIMIT,
                 () -> ApiClient.at(server.api().get("/agents?q=" + search), "items.0").isPresent());
-    }
-
-    private static void browse(DevServer server) {
-        Map<String, String> environment =
-                Map.of(
-                        "BASE_URL", server.url().toString(),
-                        "USERNAME", server.username(),
-                        "PASSWORD", server.password(),
-                        "SCREENSHOTS", Path.of("target/screenshots").toAbsolutePath().toString());
-        try (ProcessUnderTest walk =
-                ProcessUnderTest.start(List.of("node", "e2e/search.mjs"), WEB, environment)) {
-            int code = walk.awaitExit(Duration.ofMinutes(8));
-            assertThat(code).as("walk: %s %s", walk.output(), walk.errors()).isZero();
-        }
     }
 
     private Supervisor start(DevServer server, String host) throws IOException {

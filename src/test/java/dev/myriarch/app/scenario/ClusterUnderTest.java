@@ -8,6 +8,8 @@ import dev.myriarch.lib.db.DatabaseUrl;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.FailureLogs;
+import dev.myriarch.testing.JavaCommand;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
 import java.io.IOException;
@@ -31,20 +33,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     static final Duration SOON = Duration.ofSeconds(90);
     public static final String TOKEN = "myra_" + "t".repeat(32);
 
-    /** The classes of this process. */
-    private static final String CLASS_PATH = System.getProperty("java.class.path");
-
     private static final Path HERE = Path.of("").toAbsolutePath();
-
-    private static final String SERVER = "dev.myriarch.app.Myriarchd";
-
-    /** Options of Java for processes that start fast and do little. */
-    private static final List<String> SMALL =
-            List.of(
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-Xmx256m",
-                    "--enable-native-access=ALL-UNNAMED");
 
     private static final String BASE = "blueprints/base.yaml";
     private static final String INTERVAL = "check_interval: ";
@@ -56,9 +45,9 @@ public final class ClusterUnderTest implements AutoCloseable {
     private final List<Replica> replicas = new ArrayList<>();
     private final HttpClient client = HttpClient.newHttpClient();
     private String interval = "1s";
-    private List<String> java = SMALL;
+    private List<String> java = JavaCommand.options();
     private Optional<Path> packaged = Optional.empty();
-    private String build = CLASS_PATH;
+    private String build = JavaCommand.CLASS_PATH;
     private UnaryOperator<List<String>> wrapper = UnaryOperator.identity();
 
     /** One replica, with the name that it has in the list of replicas. */
@@ -115,7 +104,8 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     static ProcessUnderTest launch(Map<String, String> environment, String... arguments) {
-        return launch(UnaryOperator.identity(), SMALL, SERVER, List.of(arguments), environment);
+        List<String> command = JavaCommand.of(JavaCommand.SERVER, List.of(arguments));
+        return FailureLogs.add("server", ProcessUnderTest.start(command, HERE, environment));
     }
 
     /** Starts a program of this build by the command that {@code wrapper} makes of its own. */
@@ -126,17 +116,16 @@ public final class ClusterUnderTest implements AutoCloseable {
             List<String> arguments,
             Map<String, String> environment) {
         return ProcessUnderTest.start(
-                wrapper.apply(command(CLASS_PATH, options, program, arguments)), HERE, environment);
+                wrapper.apply(
+                        JavaCommand.custom(JavaCommand.CLASS_PATH, options, program, arguments)),
+                HERE,
+                environment);
     }
 
-    private static List<String> command(
-            String classPath, List<String> options, String program, List<String> arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(options);
-        command.addAll(List.of("-cp", classPath, program));
-        command.addAll(arguments);
-        return command;
+    private List<String> serverCommand(List<String> arguments) {
+        return build.equals(JavaCommand.CLASS_PATH) && java.equals(JavaCommand.options())
+                ? JavaCommand.of(JavaCommand.SERVER, arguments)
+                : JavaCommand.custom(build, java, JavaCommand.SERVER, arguments);
     }
 
     /** Replicas that start from now on are started by the command that this makes of theirs. */
@@ -173,7 +162,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     public Replica start(String id, Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
         all.put("MYRIARCH_HA_REPLICA_ID", id);
-        ProcessUnderTest process = serve(all);
+        ProcessUnderTest process = FailureLogs.add("replica-" + id, serve(all));
         open.add(process::close);
         String address = process.awaitLine("listening on: ", SOON);
         String metrics = process.awaitLine("metrics on: ", SOON);
@@ -190,7 +179,7 @@ public final class ClusterUnderTest implements AutoCloseable {
         List<String> arguments = List.of("serve", "--config", config.toString());
         if (packaged.isEmpty()) {
             return ProcessUnderTest.start(
-                    wrapper.apply(command(build, java, SERVER, arguments)), HERE, environment);
+                    wrapper.apply(serverCommand(arguments)), HERE, environment);
         }
         Map<String, String> all = new HashMap<>(environment);
         all.put("JAVA_TOOL_OPTIONS", String.join(" ", java));

@@ -1,13 +1,11 @@
 package dev.myriarch.app.scenario;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.Browser;
 import dev.myriarch.testing.DevServer;
-import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
 import java.io.IOException;
@@ -32,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * web/e2e/verdict.mjs has those for the page of a rollout whose canary loses its data.
  */
 final class DataFlowUiScenarioTest {
-    private static final Path WEB = Path.of("web").toAbsolutePath();
+
     private static final Duration SOON = Duration.ofMinutes(2);
 
     private static final String EDGE =
@@ -128,7 +126,7 @@ final class DataFlowUiScenarioTest {
 
     @Test
     void pagesShowRatesAndTheErrorOfARealCollector() throws IOException {
-        String browser = browserOrSkip();
+        skipWithoutBrowserOrSupervisor();
         HttpServer backend = backend();
         String edge = EDGE.replace(":PORT", ":" + backend.getAddress().getPort());
         Path git = Files.createDirectories(directory.resolve("git"));
@@ -142,7 +140,7 @@ final class DataFlowUiScenarioTest {
                     SOON,
                     () -> ApiClient.text(api.get("/agents"), "items.0.state").equals("ok"));
             replace(git.resolve("edge.yaml"), changed(edge));
-            walk("flow", server, collector, browser);
+            walk("flow", server, collector);
         } finally {
             backend.stop(0);
         }
@@ -150,7 +148,7 @@ final class DataFlowUiScenarioTest {
 
     @Test
     void rolloutPageLeadsWithTheLossOfARealCanary() throws IOException {
-        String browser = browserOrSkip();
+        skipWithoutBrowserOrSupervisor();
         HttpServer backend = backend();
         String edge = CANARY.replace(":PORT", ":" + backend.getAddress().getPort());
         Path git = Files.createDirectories(directory.resolve("git"));
@@ -168,21 +166,17 @@ final class DataFlowUiScenarioTest {
             // Each collector exports once a second, so this takes six of their reports.
             Await.until("the collectors have a baseline", SOON, () -> exports.get() >= 60);
             replace(git.resolve("edge.yaml"), edge.replace("/ok\"", "/denied\""));
-            walk("verdict", server, collector, browser);
+            walk("verdict", server, collector);
         } finally {
             backend.stop(0);
         }
     }
 
-    private static String browserOrSkip() {
-        String browser = System.getenv("CHROMIUM");
+    private static void skipWithoutBrowserOrSupervisor() {
         Skip.unless(
-                browser != null
-                        && Files.exists(WEB.resolve("dist/index.html"))
-                        && Supervisor.folder().isPresent(),
+                Browser.isAvailable() && Supervisor.folder().isPresent(),
                 DataFlowUiScenarioTest.class,
                 "needs CHROMIUM, a built UI and the real supervisor; scripts/check sets them up");
-        return String.valueOf(browser);
     }
 
     private void replace(Path file, String text) throws IOException {
@@ -280,21 +274,8 @@ final class DataFlowUiScenarioTest {
                         .withApplyTimeout(Duration.ofSeconds(10)));
     }
 
-    private static void walk(
-            String script, DevServer server, Supervisor collector, String browser) {
-        Map<String, String> environment =
-                Map.of(
-                        "BASE_URL", server.url().toString(),
-                        "USERNAME", server.username(),
-                        "PASSWORD", server.password(),
-                        "CHROMIUM", browser,
-                        "OTLP_URL", "http://127.0.0.1:" + collector.otlpHttpPort(),
-                        "SCREENSHOTS", Path.of("target/screenshots").toAbsolutePath().toString());
-        try (ProcessUnderTest walk =
-                ProcessUnderTest.start(
-                        List.of("node", "e2e/" + script + ".mjs"), WEB, environment)) {
-            int code = walk.awaitExit(Duration.ofMinutes(8));
-            assertThat(code).as("walk: %s %s", walk.output(), walk.errors()).isZero();
-        }
+    private static void walk(String script, DevServer server, Supervisor collector) {
+        String otlp = "http://127.0.0.1:" + collector.otlpHttpPort();
+        Browser.run(server, script + ".mjs", Map.of("OTLP_URL", otlp), Duration.ofMinutes(8));
     }
 }

@@ -6,6 +6,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.JavaCommand;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.RecordedNames;
@@ -41,7 +42,7 @@ class DevCommandScenarioTest {
 
     @Test
     void sigtermAndCtrlCStopItInOrderWithItsDatabase() throws IOException {
-        Path state = folder.resolve("state");
+        Path state = DevServer.emptyState(folder);
         Path repository = QuickstartCopy.in(folder.resolve("repository")).folder();
         DevServer first = DevServer.start(repository, state, 0);
         List<ProcessHandle> children = first.process().process().descendants().toList();
@@ -76,7 +77,7 @@ class DevCommandScenarioTest {
 
     @Test
     void theDatabaseEndsWithTheServerEvenAfterKillAndTheNextStartWorks() throws IOException {
-        Path state = folder.resolve("state");
+        Path state = DevServer.emptyState(folder);
         Path repository = QuickstartCopy.in(folder.resolve("repository")).folder();
         DevServer first = DevServer.start(repository, state, 0);
         List<ProcessHandle> children = first.process().process().descendants().toList();
@@ -145,14 +146,8 @@ class DevCommandScenarioTest {
         Path ofMyrctl = folder.resolve("names-of-myrctl");
         try (ProcessUnderTest myrctl =
                 ProcessUnderTest.start(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                "dev.myriarch.myrctl.Myrctl",
-                                "validate",
-                                files.folder().toString()),
+                        JavaCommand.of(
+                                JavaCommand.MYRCTL, List.of("validate", files.folder().toString())),
                         folder,
                         Map.of(RecordedNames.VARIABLE, ofMyrctl.toString()))) {
             assertThat(myrctl.awaitExit(SOON)).isZero();
@@ -163,7 +158,7 @@ class DevCommandScenarioTest {
     @Test
     void aStartWithARepositoryThatBrokeMeanwhileGoesOnWithWhatWasActive() throws IOException {
         QuickstartCopy files = QuickstartCopy.in(folder.resolve("repository"));
-        Path state = folder.resolve("state");
+        Path state = DevServer.emptyState(folder);
         String active;
         try (DevServer first = DevServer.start(files.folder(), state, 0)) {
             active = ApiClient.text(first.api().get("/gitops/status"), "appliedCommit.sha");

@@ -25,7 +25,7 @@ class DevFleetScenarioTest {
         QuickstartCopy repository = QuickstartCopy.in(folder.resolve("quickstart"));
         for (String start : new String[] {"first", "second"}) {
             try (DevServer server =
-                    DevServer.withFleet(repository.folder(), folder.resolve("state"), 24)) {
+                    DevServer.withFleet(repository.folder(), DevServer.emptyState(folder), 24)) {
                 ApiClient api = server.api();
                 Await.until(
                         "everybody online and in sync or failed at the " + start + " start",

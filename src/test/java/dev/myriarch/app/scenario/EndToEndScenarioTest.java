@@ -130,7 +130,8 @@ class EndToEndScenarioTest {
 
     private DevServer startServer(int port) {
         DevServer started =
-                DevServer.start(repository.orElseThrow().folder(), folder.resolve("state"), port);
+                DevServer.start(
+                        repository.orElseThrow().folder(), DevServer.emptyState(folder), port);
         server = Optional.of(started);
         return started;
     }

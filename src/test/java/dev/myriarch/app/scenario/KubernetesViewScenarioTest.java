@@ -18,6 +18,7 @@ import dev.myriarch.sim.connection.Target;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.Browser;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
@@ -45,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the steps.
  */
 class KubernetesViewScenarioTest {
-    private static final Path WEB = Path.of("web").toAbsolutePath();
+
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private static final String PROFILE =
@@ -88,9 +89,7 @@ class KubernetesViewScenarioTest {
     @Test
     void agentsAndBridgedCollectorsAreGroupedByWorkload() throws Exception {
         Skip.unless(
-                Supervisor.folder().isPresent()
-                        && Files.isExecutable(Path.of(String.valueOf(System.getenv("CHROMIUM"))))
-                        && Files.exists(WEB.resolve("dist/index.html")),
+                Supervisor.folder().isPresent() && Browser.isAvailable(),
                 getClass(),
                 "needs MYRIARCH_TEST_PEERS, CHROMIUM and a built UI; scripts/check sets them up");
         QuickstartCopy repository = QuickstartCopy.in(folder.resolve("repository"));
@@ -126,16 +125,7 @@ class KubernetesViewScenarioTest {
             assertThat(api.status("/agents/" + bridge + "/effective-config")).isEqualTo(404);
             assertThat(api.post("/agents/" + bridge + "/actions/restart")).isEqualTo(412);
 
-            Map<String, String> environment =
-                    Map.of(
-                            "BASE_URL", server.url().toString(),
-                            "USERNAME", server.username(),
-                            "PASSWORD", server.password(),
-                            "SCREENSHOTS",
-                                    Path.of("target/screenshots").toAbsolutePath().toString());
-            try (ProcessUnderTest walk =
-                    ProcessUnderTest.start(
-                            List.of("node", "e2e/kubernetes.mjs"), WEB, environment)) {
+            try (ProcessUnderTest walk = Browser.start(server, "kubernetes.mjs", Map.of())) {
                 for (int poll = 1;
                         poll < 40 && !walk.process().waitFor(10, TimeUnit.SECONDS);
                         poll++) {

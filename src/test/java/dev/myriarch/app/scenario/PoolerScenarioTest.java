@@ -7,6 +7,7 @@ import dev.myriarch.app.scenario.ClusterUnderTest.Replica;
 import dev.myriarch.lib.db.DatabaseUrl;
 import dev.myriarch.lib.db.PoolerCheck;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.PostgresUnderTest;
 import dev.myriarch.testing.ProcessUnderTest;
@@ -132,7 +133,8 @@ class PoolerScenarioTest {
             command.addAll(List.of("-u", "nobody"));
         }
         command.add(settings.toString());
-        ProcessUnderTest process = ProcessUnderTest.start(command, folder, Map.of());
+        ProcessUnderTest process =
+                FailureLogs.add("pgbouncer", ProcessUnderTest.start(command, folder, Map.of()));
         Await.present(
                 "the pooler listens",
                 SOON,

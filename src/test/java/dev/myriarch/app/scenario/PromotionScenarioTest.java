@@ -9,10 +9,10 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.Browser;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.GitHttpServer;
 import dev.myriarch.testing.GitRepository;
-import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
 import dev.myriarch.testing.TestCertificate;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class PromotionScenarioTest {
     private static final Duration SOON = Duration.ofMinutes(4);
-    private static final Path WEB = Path.of("web").toAbsolutePath();
+
     private static final String FLEETS = "teams/web/fleets.yaml";
 
     /** Such as {@code production-1 gzip}, for each host and compression of a request. */
@@ -73,9 +73,7 @@ final class PromotionScenarioTest {
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void goodChangeReachesProductionAndOneThatLosesDataDuringTheSoakDoesNot() throws IOException {
         Skip.unless(
-                Supervisor.folder().isPresent()
-                        && System.getenv("CHROMIUM") != null
-                        && Files.exists(WEB.resolve("dist/index.html")),
+                Supervisor.folder().isPresent() && Browser.isAvailable(),
                 PromotionScenarioTest.class,
                 "needs MYRIARCH_TEST_PEERS, CHROMIUM and a built UI; scripts/check sets them up");
         String page = Files.readString(Path.of("docs/operate/promote.md"));
@@ -287,18 +285,6 @@ final class PromotionScenarioTest {
     }
 
     private static void browse(DevServer server, String sha) {
-        Map<String, String> environment =
-                Map.of(
-                        "BASE_URL", server.url().toString(),
-                        "USERNAME", server.username(),
-                        "PASSWORD", server.password(),
-                        "CHROMIUM", String.valueOf(System.getenv("CHROMIUM")),
-                        "SCREENSHOTS", Path.of("target/screenshots").toAbsolutePath().toString());
-        try (ProcessUnderTest steps =
-                ProcessUnderTest.start(List.of("node", "e2e/stages.mjs", sha), WEB, environment)) {
-            assertThat(steps.awaitExit(SOON.multipliedBy(3)))
-                    .as("%s %s", steps.output(), steps.errors())
-                    .isZero();
-        }
+        Browser.run(server, "stages.mjs", Map.of(), SOON.multipliedBy(3), sha);
     }
 }

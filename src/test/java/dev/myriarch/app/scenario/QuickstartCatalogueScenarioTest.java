@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.Browser;
 import dev.myriarch.testing.DebugBackend;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.ListenPorts;
@@ -15,7 +16,6 @@ import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuickstartCatalogueScenarioTest {
-    private static final Path WEB = Path.of("web").toAbsolutePath();
+
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final String PREVIEW = "/catalogue/nginx/preview";
 
@@ -136,25 +136,9 @@ class QuickstartCatalogueScenarioTest {
     @Test
     @Order(2)
     void pageShowsThePreviewAndTheCommand() {
-        String browser = System.getenv("CHROMIUM");
-        Skip.unless(
-                browser != null && Files.exists(WEB.resolve("dist/index.html")),
-                getClass(),
-                "needs CHROMIUM (path of a browser) and a built UI; scripts/check sets up both");
-        Path screenshots = Path.of(System.getProperty("screenshots", "target/screenshots"));
-        Map<String, String> environment =
-                Map.of(
-                        "BASE_URL", server.url().toString(),
-                        "USERNAME", server.username(),
-                        "PASSWORD", server.password(),
-                        "CHROMIUM", String.valueOf(browser),
-                        "STATUS_URL", statusUrl,
-                        "SCREENSHOTS", screenshots.toAbsolutePath().toString());
-        try (ProcessUnderTest steps =
-                ProcessUnderTest.start(List.of("node", "e2e/catalogue.mjs"), WEB, environment)) {
-            assertThat(steps.awaitExit(LIMIT)).as("%s %s", steps.output(), steps.errors()).isZero();
-            assertThat(steps.output()).contains(command());
-        }
+        Browser.skipUnlessAvailable(getClass());
+        assertThat(Browser.run(server, "catalogue.mjs", Map.of("STATUS_URL", statusUrl), LIMIT))
+                .contains(command());
     }
 
     @Test

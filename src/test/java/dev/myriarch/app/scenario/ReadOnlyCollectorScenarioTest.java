@@ -6,6 +6,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.Skip;
@@ -155,17 +156,22 @@ class ReadOnlyCollectorScenarioTest {
 
     static ProcessUnderTest start(DevServer server, Path folder) throws IOException {
         Files.writeString(folder.resolve("collector.yaml"), CONFIG);
-        return ProcessUnderTest.start(
-                List.of(
-                        Supervisor.folder().orElseThrow().resolve(Supervisor.COLLECTOR).toString(),
-                        "--config",
-                        "collector.yaml"),
-                folder,
-                Map.of(
-                        "SERVER",
-                        server.url().getAuthority(),
-                        "MYRIARCH_ENROLLMENT_TOKEN",
-                        server.enrollmentToken()));
+        return FailureLogs.add(
+                "collector",
+                ProcessUnderTest.start(
+                        List.of(
+                                Supervisor.folder()
+                                        .orElseThrow()
+                                        .resolve(Supervisor.COLLECTOR)
+                                        .toString(),
+                                "--config",
+                                "collector.yaml"),
+                        folder,
+                        Map.of(
+                                "SERVER",
+                                server.url().getAuthority(),
+                                "MYRIARCH_ENROLLMENT_TOKEN",
+                                server.enrollmentToken())));
     }
 
     /** Settings with a release that changes a component of the collector. */

@@ -1,14 +1,11 @@
 package dev.myriarch.app.scenario;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.Browser;
 import dev.myriarch.testing.DevServer;
-import dev.myriarch.testing.ProcessUnderTest;
-import dev.myriarch.testing.Skip;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -29,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * looks at all of them. web/e2e/states.mjs has the walk.
  */
 class RolloutStatesScenarioTest {
-    private static final Path WEB = Path.of("web").toAbsolutePath();
+
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int HOSTS = 4;
 
@@ -47,11 +44,7 @@ class RolloutStatesScenarioTest {
 
     @Test
     void eachStateOfARolloutIsClearAndAccessible() throws IOException {
-        String browser = System.getenv("CHROMIUM");
-        Skip.unless(
-                browser != null && Files.exists(WEB.resolve("dist/index.html")),
-                RolloutStatesScenarioTest.class,
-                "needs CHROMIUM (path of a browser) and a built UI; scripts/check sets up both");
+        Browser.skipUnlessAvailable(getClass());
         Path profile = Files.writeString(folder.resolve("profile.yaml"), profile());
         Path repository = Files.createDirectories(folder.resolve("repository"));
         declare(Map.of(), "0.149.0");
@@ -69,7 +62,11 @@ class RolloutStatesScenarioTest {
             Value pages = pages(server);
             changed.put("replaced", "8s");
             declare(changed, "0.149.1");
-            walk(server, String.valueOf(browser), pages);
+            Browser.run(
+                    server,
+                    "states.mjs",
+                    Map.of("PAGES", Json.write(pages)),
+                    Duration.ofMinutes(8));
         }
     }
 
@@ -174,30 +171,6 @@ class RolloutStatesScenarioTest {
                         })
                         .map(Value.class::cast)
                         .toList());
-    }
-
-    private void walk(DevServer server, String browser, Value pages) {
-        Map<String, String> environment =
-                Map.of(
-                        "BASE_URL",
-                        server.url().toString(),
-                        "USERNAME",
-                        server.username(),
-                        "PASSWORD",
-                        server.password(),
-                        "CHROMIUM",
-                        browser,
-                        "PAGES",
-                        Json.write(pages),
-                        "SCREENSHOTS",
-                        Path.of(System.getProperty("screenshots", "target/screenshots"))
-                                .toAbsolutePath()
-                                .toString());
-        try (ProcessUnderTest walk =
-                ProcessUnderTest.start(List.of("node", "e2e/states.mjs"), WEB, environment)) {
-            int code = walk.awaitExit(Duration.ofMinutes(8));
-            assertThat(code).as("walk: %s %s", walk.output(), walk.errors()).isZero();
-        }
     }
 
     /**

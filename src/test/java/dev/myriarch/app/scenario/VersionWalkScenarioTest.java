@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.testing.Browser;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * walk.
  */
 class VersionWalkScenarioTest {
-    private static final Path WEB = Path.of("web").toAbsolutePath();
 
     private static final String FRAME =
             """
@@ -69,27 +69,17 @@ class VersionWalkScenarioTest {
         Path profile = Files.writeString(folder.resolve("profile.yaml"), PROFILE);
         HttpServer mirror = mirrorWithOnly("0.162.0");
         try (DevServer server =
-                        DevServer.withFleet(
-                                repository.folder(),
-                                folder.resolve("state"),
-                                3,
-                                profile,
-                                settings(mirror));
-                ProcessUnderTest walk =
-                        ProcessUnderTest.start(
-                                List.of("node", "e2e/versions.mjs"),
-                                WEB,
-                                Map.of(
-                                        "BASE_URL", server.url().toString(),
-                                        "USERNAME", server.username(),
-                                        "PASSWORD", server.password(),
-                                        "REPOSITORY", repository.folder().toString(),
-                                        "SCREENSHOTS",
-                                                Path.of("target/screenshots")
-                                                        .toAbsolutePath()
-                                                        .toString()))) {
-            int code = walk.awaitExit(Duration.ofMinutes(8));
-            assertThat(code).as("walk: %s %s", walk.output(), walk.errors()).isZero();
+                DevServer.withFleet(
+                        repository.folder(),
+                        folder.resolve("state"),
+                        3,
+                        profile,
+                        settings(mirror))) {
+            Browser.run(
+                    server,
+                    "versions.mjs",
+                    Map.of("REPOSITORY", repository.folder().toString()),
+                    Duration.ofMinutes(8));
         } finally {
             mirror.stop(0);
         }

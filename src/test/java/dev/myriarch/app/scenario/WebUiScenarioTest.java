@@ -2,17 +2,14 @@ package dev.myriarch.app.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.Browser;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.NodePackages;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.QuickstartCopy;
-import dev.myriarch.testing.Skip;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -21,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A headless Chromium walks through the UI of a running server; web/e2e has the walk. */
 class WebUiScenarioTest {
-    private static final Path WEB = Path.of("web").toAbsolutePath();
 
     /** One wave for everybody, which a person has to let begin. */
     private static final String POLICY =
@@ -61,22 +57,18 @@ class WebUiScenarioTest {
     @Test
     @Timeout(value = 25, unit = TimeUnit.MINUTES) // longer than the limit of the walk
     void everyPageWorksInABrowserAndIsAccessible() throws IOException {
-        String browser = System.getenv("CHROMIUM");
-        boolean built = Files.exists(WEB.resolve("dist/index.html"));
-        Skip.unless(
-                browser != null && built,
-                WebUiScenarioTest.class,
-                "needs CHROMIUM (path of a browser) and a built UI; scripts/check sets up both");
+        Browser.skipUnlessAvailable(getClass());
         NodePackages.install(WebUiScenarioTest.class);
         QuickstartCopy repository = QuickstartCopy.in(folder.resolve("repository"));
         try (DevServer server = DevServer.start(repository.folder(), folder.resolve("state"), 0);
                 ProcessUnderTest agent = agent(server, "browser-test-host");
                 ProcessUnderTest _ = agent(server, "twin-host")) {
             changeConfigurations(repository);
-            try (ProcessUnderTest walk = walk(server, String.valueOf(browser))) {
-                int code = walk.awaitExit(Duration.ofMinutes(20));
-                assertThat(code).as("walk: %s %s", walk.output(), walk.errors()).isZero();
-            }
+            Browser.run(
+                    server,
+                    "ui.mjs",
+                    Map.of("ROLLOUT", "linux-hosts", "TWINS", "twin-a,twin-b"),
+                    Duration.ofMinutes(20));
             assertThat(agent.process().isAlive()).isTrue();
         }
     }
@@ -104,20 +96,5 @@ class WebUiScenarioTest {
                                 host));
         agent.awaitLine("{\"event\":\"config\",", Duration.ofSeconds(30));
         return agent;
-    }
-
-    private static ProcessUnderTest walk(DevServer server, String browser) {
-        Map<String, String> environment = new HashMap<>();
-        environment.put("BASE_URL", server.url().toString());
-        environment.put("USERNAME", server.username());
-        environment.put("PASSWORD", server.password());
-        environment.put("CHROMIUM", browser);
-        environment.put("ROLLOUT", "linux-hosts");
-        environment.put("TWINS", "twin-a,twin-b");
-        environment.put(
-                "SCREENSHOTS",
-                System.getProperty(
-                        "screenshots", Path.of("target/screenshots").toAbsolutePath().toString()));
-        return ProcessUnderTest.start(List.of("npm", "run", "--silent", "e2e"), WEB, environment);
     }
 }

@@ -6,6 +6,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
@@ -100,16 +101,18 @@ class WebhookExecutorScenarioTest {
         assertThat(command.toFile().setExecutable(true)).isTrue();
         receiver =
                 Optional.of(
-                        ProcessUnderTest.start(
-                                List.of(
-                                        "/usr/bin/python3",
-                                        Path.of("examples/webhook-executor/receiver.py")
-                                                .toAbsolutePath()
-                                                .toString(),
-                                        "0",
-                                        command.toString()),
-                                folder,
-                                Map.of("MYRIARCH_EXEC_HOOK", secret())));
+                        FailureLogs.add(
+                                "receiver",
+                                ProcessUnderTest.start(
+                                        List.of(
+                                                "/usr/bin/python3",
+                                                Path.of("examples/webhook-executor/receiver.py")
+                                                        .toAbsolutePath()
+                                                        .toString(),
+                                                "0",
+                                                command.toString()),
+                                        folder,
+                                        Map.of("MYRIARCH_EXEC_HOOK", secret()))));
     }
 
     private static String secret() {

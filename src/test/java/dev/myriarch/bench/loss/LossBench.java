@@ -61,7 +61,7 @@ public final class LossBench {
                 DevServer server =
                         DevServer.withSettings(
                                 repository.gitops(),
-                                directory.resolve("state"),
+                                DevServer.emptyState(directory),
                                 0,
                                 releases.serverSettings());
                 ExecutorService threads = Executors.newFixedThreadPool(PARALLEL)) {

@@ -88,7 +88,8 @@ public final class VerdictBench {
             for (CaseFiles each : files) {
                 each.write(false);
             }
-            try (DevServer server = DevServer.start(repository, directory.resolve("state"), 0)) {
+            try (DevServer server =
+                    DevServer.start(repository, DevServer.emptyState(directory), 0)) {
                 recorder.start(server.url());
                 return new VerdictBench(
                                 new CaseFleet.Lab(peers, directory, server, recorder), recordings)

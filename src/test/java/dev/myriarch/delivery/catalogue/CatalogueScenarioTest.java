@@ -7,6 +7,7 @@ import dev.myriarch.fleet.blueprint.collector.HostReferences;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DebugBackend;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.NginxStatus;
 import dev.myriarch.testing.ProcessUnderTest;
@@ -381,15 +382,17 @@ final class CatalogueScenarioTest {
         String address = "127.0.0.1:" + ListenPorts.next();
         Path config = Files.writeString(host.folder().resolve("prometheus.conf"), "{}\n");
         host.own(
-                ProcessUnderTest.start(
-                        List.of(
-                                program.toString(),
-                                "--config.file=" + config,
-                                "--storage.tsdb.path=" + host.folder().resolve("tsdb"),
-                                "--web.listen-address=" + address,
-                                "--web.enable-remote-write-receiver"),
-                        host.folder(),
-                        Map.of()));
+                FailureLogs.add(
+                        "prometheus",
+                        ProcessUnderTest.start(
+                                List.of(
+                                        program.toString(),
+                                        "--config.file=" + config,
+                                        "--storage.tsdb.path=" + host.folder().resolve("tsdb"),
+                                        "--web.listen-address=" + address,
+                                        "--web.enable-remote-write-receiver"),
+                                host.folder(),
+                                Map.of())));
         return address;
     }
 

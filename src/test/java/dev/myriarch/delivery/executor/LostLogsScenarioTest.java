@@ -11,6 +11,7 @@ import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.lib.http.net.Cidr;
 import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
@@ -199,8 +200,12 @@ final class LostLogsScenarioTest {
                           pipelines: {logs: {receivers: [%s], exporters: [nop]}}
                         """
                                 .formatted(first, second, metrics, receivers));
-        return ProcessUnderTest.start(
-                List.of(program.toString(), "--config", config.toString()), folder, Map.of());
+        return FailureLogs.add(
+                "collector",
+                ProcessUnderTest.start(
+                        List.of(program.toString(), "--config", config.toString()),
+                        folder,
+                        Map.of()));
     }
 
     private ProcessUnderTest prometheus(Path program) throws IOException {
@@ -215,13 +220,15 @@ final class LostLogsScenarioTest {
                               - {targets: ["127.0.0.1:%d"], labels: {host: host-1}}
                         """
                                 .formatted(metrics));
-        return ProcessUnderTest.start(
-                List.of(
-                        program.toString(),
-                        "--config.file=" + config,
-                        "--storage.tsdb.path=" + folder.resolve("data"),
-                        "--web.listen-address=127.0.0.1:" + port),
-                folder,
-                Map.of());
+        return FailureLogs.add(
+                "prometheus",
+                ProcessUnderTest.start(
+                        List.of(
+                                program.toString(),
+                                "--config.file=" + config,
+                                "--storage.tsdb.path=" + folder.resolve("data"),
+                                "--web.listen-address=127.0.0.1:" + port),
+                        folder,
+                        Map.of()));
     }
 }

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
@@ -109,7 +110,7 @@ class SecretValuesScenarioTest {
         command.add(Supervisor.folder().orElseThrow().resolve(Supervisor.COLLECTOR).toString());
         command.addAll(List.of(arguments));
         command.add("--config=collector.yaml");
-        return ProcessUnderTest.start(command, folder, Map.of());
+        return FailureLogs.add("collector", ProcessUnderTest.start(command, folder, Map.of()));
     }
 
     private String reference(String name, String value) throws IOException {

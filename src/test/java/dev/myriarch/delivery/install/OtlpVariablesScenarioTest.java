@@ -9,6 +9,7 @@ import dev.myriarch.fleet.agent.FailureAdvice;
 import dev.myriarch.fleet.agent.ShortCause;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
@@ -73,7 +74,9 @@ class OtlpVariablesScenarioTest {
         List<String> command = List.of(collector, "--config=" + render(listen(scheme)));
         Map<String, String> environment = environment(scheme);
 
-        try (ProcessUnderTest unprotected = ProcessUnderTest.start(command, folder, environment)) {
+        try (ProcessUnderTest unprotected =
+                FailureLogs.add(
+                        "collector", ProcessUnderTest.start(command, folder, environment))) {
             assertThat(unprotected.awaitEnd(LIMIT)).isEqualTo(1);
             assertThat(FailureAdvice.of(ShortCause.of(unprotected.errors().getLast())).text())
                     .contains("OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_CERTIFICATE");
@@ -83,7 +86,9 @@ class OtlpVariablesScenarioTest {
         List<String> wrapped = new ArrayList<>(command);
         wrapped.addAll(0, List.of("sh", SCRIPT.toAbsolutePath().toString(), collector));
         List<String> wanted = List.of("/backend/v1/metrics", "/otlp/v1/metrics", "/otlp/v1/logs");
-        try (ProcessUnderTest running = ProcessUnderTest.start(wrapped, folder, environment)) {
+        try (ProcessUnderTest running =
+                FailureLogs.add(
+                        "collector", ProcessUnderTest.start(wrapped, folder, environment))) {
             Await.patiently(
                     () -> "data and self-telemetry arrive: " + paths + running.errors(),
                     LIMIT,

@@ -27,7 +27,7 @@ public final class FirstOfferBenchmark {
         Path folder = Files.createTempDirectory("bench-rollouts");
         QuickstartCopy repository = QuickstartCopy.in(folder.resolve("repository"));
         try (DevServer server =
-                DevServer.withFleet(repository.folder(), folder.resolve("state"), 24)) {
+                DevServer.withFleet(repository.folder(), DevServer.emptyState(folder), 24)) {
             ApiClient api = server.api();
             Await.until(
                     "the hosts have their configuration",

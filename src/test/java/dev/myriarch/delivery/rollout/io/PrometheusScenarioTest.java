@@ -8,6 +8,7 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.PrometheusServer;
 import dev.myriarch.lib.http.net.Cidr;
 import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.testing.Await;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.Skip;
@@ -52,7 +53,8 @@ final class PrometheusScenarioTest {
                         "--config.file=" + config,
                         "--storage.tsdb.path=" + folder.resolve("data"),
                         "--web.listen-address=127.0.0.1:" + port);
-        try (ProcessUnderTest _ = ProcessUnderTest.start(command, folder, Map.of())) {
+        try (ProcessUnderTest _ =
+                FailureLogs.add("prometheus", ProcessUnderTest.start(command, folder, Map.of()))) {
             Asker asker = new Asker(port);
             Await.until(
                     "three hosts are up",
