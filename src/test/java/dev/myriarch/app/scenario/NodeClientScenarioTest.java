@@ -35,7 +35,8 @@ class NodeClientScenarioTest {
     void start() throws IOException {
         NodePackages.install(NodeClientScenarioTest.class);
         repository = QuickstartCopy.in(folder.resolve("repository"));
-        server = DevServer.start(repository.folder(), folder.resolve("state"), 0);
+        Map<String, String> settings = Map.of("MYRIARCH_OPAMP_LAST_SEEN_FLUSH_INTERVAL", "1s");
+        server = DevServer.start(repository.folder(), folder.resolve("state"), 0, settings);
     }
 
     @AfterAll
@@ -73,13 +74,15 @@ class NodeClientScenarioTest {
 
             assertThat(ApiClient.text(agent, "cause")).contains("refused: contains hostmetrics");
             // The client polls twice a second: three more polls would bring a second offer.
-            Value before = agent(agent);
-            Await.until(
-                    "three more messages of the client",
-                    SOON,
-                    () ->
-                            !ApiClient.text(agent(agent), "summary.lastSeenAt")
-                                    .equals(ApiClient.text(before, "summary.lastSeenAt")));
+            for (int poll = 0; poll < 3; poll++) {
+                Value before = agent(agent);
+                Await.until(
+                        "another message of the client",
+                        SOON,
+                        () ->
+                                !ApiClient.text(agent(agent), "summary.lastSeenAt")
+                                        .equals(ApiClient.text(before, "summary.lastSeenAt")));
+            }
             assertThat(client.output().stream().filter(l -> l.contains("\"config\"")).count())
                     .isEqualTo(1);
         }
