@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.DebugBackend;
+import dev.myriarch.testing.FailureLogs;
 import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.ProcessUnderTest;
 import java.io.IOException;
@@ -149,7 +150,8 @@ final class CatalogueHost implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(collector.toString()));
         command.addAll(subcommand);
         command.addAll(List.of("--config", config.toString()));
-        return own(ProcessUnderTest.start(command, folder, environment));
+        return own(
+                FailureLogs.add("collector", ProcessUnderTest.start(command, folder, environment)));
     }
 
     /** Closes {@code process} with this host. */
