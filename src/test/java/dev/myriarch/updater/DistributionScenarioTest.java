@@ -80,6 +80,13 @@ class DistributionScenarioTest {
         startHost(server, peers, "plain", "[]");
         awaitHost(api, "own", "0.164.0", "0.164.0");
         awaitHost(api, "plain", "0.164.0", "0.164.0");
+        // A rollout excuses a host whose first configuration missed the supervisor's apply timeout.
+        for (String fleet : fleets.keySet()) {
+            Await.patiently(
+                    () -> fleet + " is healthy: " + Json.write(collector(api, fleet)),
+                    LONG,
+                    () -> ApiClient.text(collector(api, fleet), "state").equals("ok"));
+        }
 
         // The own build lacks a processor of the configuration.
         fleets.put("plain", "{version: 0.164.1}");

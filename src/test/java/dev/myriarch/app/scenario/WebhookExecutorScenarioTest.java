@@ -67,7 +67,10 @@ class WebhookExecutorScenarioTest {
             startSupervisor(host);
         }
         awaitVersions("0.164.0", "0.164.0", "0.164.0");
-        // A host that is unhealthy before its update would be skipped, not failed.
+        // A collector that starts slowly misses the supervisor's apply timeout, and counts as
+        // failed
+        // until it recovers. Such a host would be skipped, not failed, and no rollback would
+        // follow.
         for (String host : HOSTS) {
             Await.until(host + " is healthy", LONG, () -> field(host, "state").equals("ok"));
         }
