@@ -65,8 +65,8 @@ import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DirectBus;
+import dev.myriarch.testing.ReusedDatabase;
 import dev.myriarch.testing.SettableClock;
-import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +95,7 @@ public final class VersionLab implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final TestDatabase test = TestDatabase.create();
+    private final ReusedDatabase test = ReusedDatabase.acquire();
     private final SettableClock clock = new SettableClock(NOW);
     private final DirectBus bus = new DirectBus();
     private final AgentStorePg agents = new AgentStorePg(test.database());

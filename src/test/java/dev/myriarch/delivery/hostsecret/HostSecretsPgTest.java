@@ -12,8 +12,8 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.testing.ReusedDatabase;
 import dev.myriarch.testing.SettableClock;
-import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class HostSecretsPgTest {
     private static final String KEY = "k".repeat(32);
 
     @TempDir private Path folder;
-    private final TestDatabase database = TestDatabase.create();
+    private final ReusedDatabase database = ReusedDatabase.acquire();
     private final SettableClock clock = new SettableClock(Instant.parse("2026-01-01T00:00:00Z"));
     private final SecretUsage usage = new SecretUsagePg(database.database());
     private final Map<String, HostSecrets> replicas = new TreeMap<>();

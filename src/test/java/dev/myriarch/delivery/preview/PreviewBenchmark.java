@@ -20,7 +20,7 @@ final class PreviewBenchmark {
      */
     public static void main(String[] arguments) {
         int agents = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 20_000;
-        try (FleetInDatabase fleet = new FleetInDatabase("maxConcurrent: 50")) {
+        try (FleetInDatabase fleet = FleetInDatabase.onNewDatabase("maxConcurrent: 50")) {
             fleet.activate("r1", "extensions: {}\n");
             AgentPopulation.fill(fleet.database(), agents);
             // Gives all of them what the revision has.

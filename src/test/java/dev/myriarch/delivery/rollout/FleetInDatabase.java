@@ -66,7 +66,7 @@ import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.SettableClock;
-import dev.myriarch.testing.TestDatabase;
+import dev.myriarch.testing.ReusedDatabase;
 import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,16 +85,44 @@ public final class FleetInDatabase implements AutoCloseable {
     public static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
 
     private final String policy;
-    private final TestDatabase test = TestDatabase.create();
+    private final ReusedDatabase test;
     private final SettableClock clock = new SettableClock(NOW);
     private final DirectBus bus = new DirectBus();
-    private final AgentStorePg agents = new AgentStorePg(test.database());
-    private final GitopsStorePg gitops = new GitopsStorePg(test.database());
-    private final ActiveSnapshot snapshot = new ActiveSnapshot(gitops, "https://myriarch.test");
-    private final VersionTargets targets =
+    private final AgentStorePg agents;
+    private final GitopsStorePg gitops;
+    private final ActiveSnapshot snapshot;
+    private final VersionTargets targets;
+    private final RevisionCache revisions;
+    private final AssignmentService assignment;
+    private Optional<String> author = Optional.empty();
+    private final List<String> notices = new ArrayList<>();
+    private Consumer<RuntimeException> promotionFailures =
+            e -> {
+                throw e;
+            };
+    private final List<Effect.Update> updates = new ArrayList<>();
+    private Consumer<Effect.AskCheck> checks = _ -> {};
+    private final List<Effect.AskCheck> rounds = new ArrayList<>();
+    private final RolloutRunner runner;
+    private final AnalysisRounds watch;
+
+    /**
+     * @param policy spec of the policy {@code default}; empty for a repository without one
+     */
+    public FleetInDatabase(String policy) {
+        this(policy, ReusedDatabase.acquire());
+    }
+
+    private FleetInDatabase(String policy, ReusedDatabase test) {
+        this.policy = policy;
+        this.test = test;
+        agents = new AgentStorePg(test.database());
+        gitops = new GitopsStorePg(test.database());
+        snapshot = new ActiveSnapshot(gitops, "https://myriarch.test");
+        targets =
             new VersionTargets(new VersionSelectionStorePg(test.database()));
-    private final RevisionCache revisions = TestRevisions.cache(test.database(), clock);
-    private final AssignmentService assignment =
+        revisions = TestRevisions.cache(test.database(), clock);
+        assignment =
             new AssignmentService(
                     snapshot,
                     new AssignmentService.Stores(
@@ -106,29 +134,19 @@ public final class FleetInDatabase implements AutoCloseable {
                     bus,
                     clock,
                     (_, _) -> {});
-    private Optional<String> author = Optional.empty();
-    private final List<String> notices = new ArrayList<>();
-    private Consumer<RuntimeException> promotionFailures =
-            e -> {
-                throw e;
-            };
-    private final List<Effect.Update> updates = new ArrayList<>();
-    private Consumer<Effect.AskCheck> checks = _ -> {};
-    private final List<Effect.AskCheck> rounds = new ArrayList<>();
-    private final RolloutRunner runner = replica();
-    private final AnalysisRounds watch = analysis(test.database(), clock);
-
-    /**
-     * @param policy spec of the policy {@code default}; empty for a repository without one
-     */
-    public FleetInDatabase(String policy) {
-        this.policy = policy;
+        runner = replica();
+        watch = analysis(test.database(), clock);
         var _ = revisions.follow(bus);
     }
 
     @Override
     public void close() {
         test.close();
+    }
+
+    /** On a database that no test has used, for tests of query plans and for benchmarks. */
+    public static FleetInDatabase onNewDatabase(String policy) {
+        return new FleetInDatabase(policy, ReusedDatabase.acquireNew());
     }
 
     /** Another replica of the same cluster. */

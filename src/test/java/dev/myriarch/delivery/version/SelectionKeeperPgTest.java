@@ -11,8 +11,8 @@ import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.testing.DirectBus;
+import dev.myriarch.testing.ReusedDatabase;
 import dev.myriarch.testing.SettableClock;
-import dev.myriarch.testing.TestDatabase;
 import dev.myriarch.testing.TestRepository;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class SelectionKeeperPgTest {
     private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
 
-    private final TestDatabase test = TestDatabase.create();
+    private final ReusedDatabase test = ReusedDatabase.acquire();
     private final GitopsStorePg gitops = new GitopsStorePg(test.database());
     private final ActiveSnapshot snapshot = new ActiveSnapshot(gitops, "https://myriarch.test");
     private final VersionSelectionStorePg store = new VersionSelectionStorePg(test.database());

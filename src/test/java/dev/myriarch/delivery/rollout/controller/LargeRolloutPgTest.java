@@ -43,7 +43,7 @@ final class LargeRolloutPgTest {
     private static final int AT_ONCE = 1100;
 
     private final FleetInDatabase fleet =
-            new FleetInDatabase("maxConcurrent: " + AT_ONCE + "\nhealthWait: 1m");
+            FleetInDatabase.onNewDatabase("maxConcurrent: " + AT_ONCE + "\nhealthWait: 1m");
 
     private final RowCountingDatabase own = new RowCountingDatabase(fleet.database());
 
@@ -128,7 +128,7 @@ final class LargeRolloutPgTest {
     @Test
     void aTickOfAVersionRolloutReadsNoMoreRowsInALargerFleet() {
         Map<String, Long> small = rowsOfVersionTicks(fleet, 1040);
-        try (FleetInDatabase other = new FleetInDatabase("")) {
+        try (FleetInDatabase other = FleetInDatabase.onNewDatabase("")) {
             Map<String, Long> large = rowsOfVersionTicks(other, 2080);
 
             assertThat(large)

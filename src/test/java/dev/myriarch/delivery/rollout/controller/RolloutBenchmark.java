@@ -51,7 +51,8 @@ final class RolloutBenchmark {
     }
 
     private static void steps(int agents) {
-        try (FleetInDatabase fleet = new FleetInDatabase("maxConcurrent: 50\nhealthWait: 1m");
+        try (FleetInDatabase fleet =
+                        FleetInDatabase.onNewDatabase("maxConcurrent: 50\nhealthWait: 1m");
                 PooledDatabase database = new PooledDatabase(fleet.url(), PATIENT)) {
             fleet.activate("r1", "extensions: {}\n");
             AgentPopulation.fill(database, agents);

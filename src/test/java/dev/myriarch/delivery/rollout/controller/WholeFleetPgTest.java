@@ -42,7 +42,7 @@ final class WholeFleetPgTest {
     private static final RolloutView.Surroundings CALM =
             RolloutView.Surroundings.calm(Duration.ZERO);
 
-    private final FleetInDatabase fleet = new FleetInDatabase("maxConcurrent: 5");
+    private final FleetInDatabase fleet = FleetInDatabase.onNewDatabase("maxConcurrent: 5");
     private final Loads loads = new Loads();
     private final RolloutViewsPg views = new RolloutViewsPg(loads);
     private final RolloutRunner runner = fleet.replica(loads);

@@ -335,7 +335,7 @@ final class DataFlowCheckPgTest {
     @Test
     void aWaveOfThousandsIsJudgedInLimitedRounds() {
         int agents = 2_100;
-        try (FleetInDatabase fleet = new FleetInDatabase("")) {
+        try (FleetInDatabase fleet = FleetInDatabase.onNewDatabase("")) {
             fleet.activate(
                     "r1",
                     TestRepository.empty()

@@ -38,7 +38,7 @@ final class LargeAnalysisPgTest {
     }
 
     private static long rowsOfOneBatch(int agents) {
-        try (FleetInDatabase fleet = new FleetInDatabase("")) {
+        try (FleetInDatabase fleet = FleetInDatabase.onNewDatabase("")) {
             Leader leader = new Leader(fleet, agents);
             leader.runUntilPassed(3 * AT_ONCE);
             fleet.database().update("ANALYZE", Jdbc.Binder.NONE);
