@@ -100,6 +100,14 @@ final class RolloutSql {
             FROM rollout_counts WHERE rollout_id = ANY (?) AND targets > 0
             """;
 
+    /**
+     * PostgreSQL assumes ten elements in an array parameter. For a shorter array it therefore
+     * rejects its cached plan and plans each call, which costs more than the execution.
+     */
+    static final String WAVES_OF_ONE = WAVES.replace("ANY (?)", "?");
+
+    static final String COUNTS_OF_ONE = COUNTS.replace("ANY (?)", "?");
+
     /** Two writes of one microsecond have different times too: they guard updates. */
     private static final String UPDATED =
             "updated_at = GREATEST(?, updated_at + interval '1 microsecond')";

@@ -329,8 +329,8 @@ public final class RolloutStorePg implements RolloutStore {
         Map<WaveKey, TargetCounts> counts = counts(ids);
         Map<UUID, List<Rollout.Wave>> waves = new HashMap<>();
         database.list(
-                        RolloutSql.WAVES,
-                        parameters -> parameters.uuids(ids),
+                        ids.size() == 1 ? RolloutSql.WAVES_OF_ONE : RolloutSql.WAVES,
+                        oneOrArray(ids),
                         row -> {
                             WaveKey key = new WaveKey(row.uuid("rollout_id"), row.integer("wave"));
                             return Map.entry(
@@ -357,9 +357,18 @@ public final class RolloutStorePg implements RolloutStore {
 
     private Map<WaveKey, TargetCounts> counts(List<UUID> ids) {
         Map<WaveKey, TargetCounts> counts = new HashMap<>();
-        database.list(RolloutSql.COUNTS, parameters -> parameters.uuids(ids), StatusCount::read)
+        database.list(
+                        ids.size() == 1 ? RolloutSql.COUNTS_OF_ONE : RolloutSql.COUNTS,
+                        oneOrArray(ids),
+                        StatusCount::read)
                 .forEach(each -> counts.merge(each.wave(), each.counts(), TargetCounts::plus));
         return counts;
+    }
+
+    private static Jdbc.Binder oneOrArray(List<UUID> ids) {
+        return ids.size() == 1
+                ? parameters -> parameters.uuid(ids.getFirst())
+                : parameters -> parameters.uuids(ids);
     }
 
     private record WaveKey(UUID rollout, int wave) {}
