@@ -67,6 +67,14 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     /**
+     * Deletes the rows of these tables in this order, with the usual triggers and cascades. For a
+     * few rows it costs far less than {@link #clear}, and sessions keep their plans.
+     */
+    public void deleteRows(List<String> tables) {
+        tables.forEach(table -> database.update("DELETE FROM " + table, Jdbc.Binder.NONE));
+    }
+
+    /**
      * Moves what {@code clock_timestamp()} says in sessions of this database that begin from now
      * on; those of {@link #database()} begin anew. Each call counts from the real time.
      *

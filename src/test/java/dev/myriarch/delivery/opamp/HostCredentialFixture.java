@@ -37,7 +37,7 @@ final class HostCredentialFixture implements AutoCloseable {
 
     HostCredentialFixture(TestDatabase test) {
         harness = new SessionHarness(test, TestSettings.rebinding("r1", true));
-        test.clear(List.of("enrollment_tokens", "enrolled_hosts"));
+        test.deleteRows(List.of("enrollment_tokens", "enrolled_hosts"));
         tokens =
                 new EnrollmentTokens(
                         test.database()

@@ -128,7 +128,7 @@ public final class SessionHarness implements AutoCloseable {
     }
 
     public SessionHarness(TestDatabase test, OpampSettings settings) {
-        test.clear(TABLES);
+        test.deleteRows(TABLES);
         unwatched = test.database();
         store = new AgentStorePg(unwatched);
         database = new WatchedDatabase(unwatched);
