@@ -117,19 +117,19 @@ final class RevertLab implements AutoCloseable {
     }
 
     void run() {
-        for (int round = 0; round < 3; round++) {
-            fleet.clock().advance(Duration.ofSeconds(1));
-            fleet.run();
-            assertThat(
-                            fleet.database()
-                                    .list(
-                                            "SELECT id FROM rollouts WHERE "
-                                                    + RevisionStorePg.UNRECORDED,
-                                            Jdbc.Binder.NONE,
-                                            row -> row.uuid("id")))
-                    .as("rollouts that their decision did not record")
-                    .isEmpty();
-        }
+        fleet.runForSeconds(3, this::assertRolloutsAreRecorded);
+    }
+
+    private void assertRolloutsAreRecorded() {
+        assertThat(
+                        fleet.database()
+                                .list(
+                                        "SELECT id FROM rollouts WHERE "
+                                                + RevisionStorePg.UNRECORDED,
+                                        Jdbc.Binder.NONE,
+                                        row -> row.uuid("id")))
+                .as("rollouts that their decision did not record")
+                .isEmpty();
     }
 
     /** Agents apply what they are offered, until the rollout ends or waits. */

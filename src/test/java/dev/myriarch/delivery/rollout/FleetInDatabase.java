@@ -65,8 +65,8 @@ import dev.myriarch.platform.domain.RemoteConfigStatus;
 import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.DirectBus;
-import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.ReusedDatabase;
+import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,21 +119,20 @@ public final class FleetInDatabase implements AutoCloseable {
         agents = new AgentStorePg(test.database());
         gitops = new GitopsStorePg(test.database());
         snapshot = new ActiveSnapshot(gitops, "https://myriarch.test");
-        targets =
-            new VersionTargets(new VersionSelectionStorePg(test.database()));
+        targets = new VersionTargets(new VersionSelectionStorePg(test.database()));
         revisions = TestRevisions.cache(test.database(), clock);
         assignment =
-            new AssignmentService(
-                    snapshot,
-                    new AssignmentService.Stores(
-                            agents,
-                            new AssignmentStorePg(test.database()),
-                            new RenderedConfigStorePg(test.database()),
-                            revisions),
-                    targets::version,
-                    bus,
-                    clock,
-                    (_, _) -> {});
+                new AssignmentService(
+                        snapshot,
+                        new AssignmentService.Stores(
+                                agents,
+                                new AssignmentStorePg(test.database()),
+                                new RenderedConfigStorePg(test.database()),
+                                revisions),
+                        targets::version,
+                        bus,
+                        clock,
+                        (_, _) -> {});
         runner = replica();
         watch = analysis(test.database(), clock);
         var _ = revisions.follow(bus);
@@ -383,6 +382,42 @@ public final class FleetInDatabase implements AutoCloseable {
                             promotions().reconcile(active, reconciler::record).orElseThrow());
                 });
         runner.plan();
+        runner.tick();
+    }
+
+    /**
+     * Calls {@link #run} after each second. Once a round has written nothing, the next one runs
+     * only if a rollout is due.
+     */
+    public void runForSeconds(int seconds, Runnable afterRound) {
+        long beforeLastRound = -1;
+        for (int second = 0; second < seconds; second++) {
+            clock.advance(Duration.ofSeconds(1));
+            long transaction = nextTransactionId();
+            if (transaction != beforeLastRound || isTickDue()) {
+                beforeLastRound = transaction;
+                run();
+                afterRound.run();
+            }
+        }
+    }
+
+    /** PostgreSQL gives a transaction an ID only when it writes or locks a row. */
+    private long nextTransactionId() {
+        return database()
+                .one(
+                        "SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS next",
+                        Jdbc.Binder.NONE,
+                        row -> row.bigint("next"))
+                .orElseThrow();
+    }
+
+    private boolean isTickDue() {
+        return runner.nextTick().filter(at -> !at.isAfter(clock.instant())).isPresent();
+    }
+
+    /** The engine alone does what is due. */
+    public void tick() {
         runner.tick();
     }
 

@@ -532,10 +532,7 @@ class JoiningPgTest {
     }
 
     private void run() {
-        for (int round = 0; round < 3; round++) {
-            fleet.clock().advance(Duration.ofSeconds(1));
-            fleet.run();
-        }
+        fleet.runForSeconds(3, () -> {});
     }
 
     /** Every agent applies what it is offered, until no rollout is left. */
