@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -39,6 +40,7 @@ public final class RolloutLab {
     public static final EngineEvent TICK = new EngineEvent.Tick();
 
     public final List<Effect> effects = new ArrayList<>();
+    public Consumer<RolloutChange> onChange = _ -> {};
     public Instant now = START;
     public Surroundings surroundings = Surroundings.calm(GRACE);
     private final Map<AgentId, TestAgent> agents = new LinkedHashMap<>();
@@ -66,6 +68,11 @@ public final class RolloutLab {
     /** As {@link #config}, with the annotations of a fleet's settings. */
     public static RolloutLab annotated(
             PolicySnapshot policy, Map<String, String> annotations, int agents) {
+        return annotated(policy, Value.ofTexts(annotations), agents);
+    }
+
+    public static RolloutLab annotated(
+            PolicySnapshot policy, Value.Mapping annotations, int agents) {
         RolloutLab lab = config(policy, agents);
         FleetView plain = fleet(RolloutKind.CONFIG, policy, List.copyOf(lab.agents.values()));
         Change.Create create =
@@ -79,7 +86,7 @@ public final class RolloutLab {
                                         rollout.change(),
                                         rollout.request(),
                                         rollout.policy(),
-                                        Value.ofTexts(annotations),
+                                        annotations,
                                         rollout.state(),
                                         rollout.waves()),
                                 create.targets()));
@@ -157,6 +164,9 @@ public final class RolloutLab {
         if (event instanceof EngineEvent.ExecutorAnswered answered) {
             return view(target -> answered.agents().contains(target.agent()));
         }
+        if (event instanceof EngineEvent.Analyzed analyzed) {
+            return view(target -> analyzed.agents().contains(target.agent()));
+        }
         Needed needed = RolloutView.needed(kept.rollout(), event);
         int current = kept.rollout().state().currentWave();
         return view(target ->
@@ -214,7 +224,10 @@ public final class RolloutLab {
     public void write(Decision decision) {
         for (Change change : decision.changes()) {
             switch (change) {
-                case Change.OfRollout write -> kept = kept.after(write, now).orElseThrow();
+                case Change.OfRollout write -> {
+                    kept = kept.after(write, now).orElseThrow();
+                    write.changes().forEach(onChange);
+                }
                 case Change.OfferConfig offer -> {
                     TestAgent agent = known(offer.agent());
                     assertThat(agent.view().wanted().desired()).isEqualTo(offer.expected());

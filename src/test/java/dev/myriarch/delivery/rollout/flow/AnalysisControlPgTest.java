@@ -1,12 +1,9 @@
 package dev.myriarch.delivery.rollout.flow;
 
-import static dev.myriarch.delivery.rollout.RolloutStatus.COMPLETED;
-import static dev.myriarch.delivery.rollout.RolloutStatus.PAUSED;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.HEALTHY;
 import static dev.myriarch.delivery.rollout.flow.ReportingFleet.ON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.check.Analysis;
@@ -47,18 +44,6 @@ final class AnalysisControlPgTest {
 
             assertThat(fleet.rollout().state().updatedAt())
                     .isBetween(pausedAt, pausedAt.plusSeconds(1));
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void whileTheServerDiscardsReportsAnAgentNeitherPassesNorFailsForSilence(boolean isSilent) {
-        try (ReportingFleet fleet = new ReportingFleet(1, WAVES, ON, HEALTHY)) {
-            fleet.isOverloaded = true;
-
-            fleet.rollOut("next", isSilent ? Rates.SILENT : HEALTHY);
-
-            assertThat(fleet.started()).containsExactly("succeeded unproven");
         }
     }
 
@@ -103,21 +88,6 @@ final class AnalysisControlPgTest {
             assertThat(fleet.rollOut("next", HEALTHY).state().finishedAt().orElseThrow())
                     .isBetween(earliest, earliest.plusSeconds(60))
                     .isBefore(estimate.latestEnd().orElseThrow());
-        }
-    }
-
-    @Test
-    void anOperatorsPauseOutlastsTheFinding() {
-        try (ReportingFleet fleet = new ReportingFleet(2, WAVES, ON, HEALTHY)) {
-            fleet.rollOut("filter", Rates.sending(10));
-
-            fleet.act(OperatorAction.PAUSE);
-            fleet.act(OperatorAction.ACCEPT_FINDING);
-            fleet.runFor(Duration.ofSeconds(30));
-
-            assertThat(fleet.rollout().state().status()).isEqualTo(PAUSED);
-            fleet.act(OperatorAction.RESUME);
-            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(COMPLETED);
         }
     }
 

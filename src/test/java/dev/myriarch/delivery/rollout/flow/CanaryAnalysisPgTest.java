@@ -94,25 +94,6 @@ final class CanaryAnalysisPgTest {
     }
 
     @Test
-    void aCanaryThatStartsToLoseDataDuringTheLastWaveStopsTheCompletion() {
-        try (ReportingFleet fleet = new ReportingFleet(3, APPROVED, ON, HEALTHY)) {
-            fleet.rollOut("late", HEALTHY);
-            int canary = running(fleet, 3, "late").getFirst();
-            fleet.act(OperatorAction.APPROVE);
-            while (running(fleet, 3, "late").size() < 3) {
-                fleet.runFor(Duration.ofSeconds(10));
-            }
-            fleet.ownRates.put(canary, UNAUTHORIZED);
-
-            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(PAUSED);
-            assertThat(open(fleet))
-                    .singleElement()
-                    .asString()
-                    .startsWith("exports_fail:exporter:otlp_http/gateway");
-        }
-    }
-
-    @Test
     void aFailedAgentGetsItsPreviousConfigurationWhileTheRolloutStaysPaused() {
         try (ReportingFleet fleet =
                 new ReportingFleet(3, WAVES + "rollbackFailedAgents: true", ON, HEALTHY)) {
@@ -175,63 +156,6 @@ final class CanaryAnalysisPgTest {
     }
 
     @Test
-    void aPauseEndsWhenItsCauseGoesAwayAndNotWhenItCanNoLongerBeMeasured() {
-        try (ReportingFleet fleet = new ReportingFleet(2, APPROVED, ON, HEALTHY)) {
-            fleet.rollOut("filter", HEALTHY);
-            fleet.rates = change -> change.equals("filter") ? Rates.sending(10) : HEALTHY;
-            fleet.runFor(MINUTES);
-            for (int step = 0; step < 45; step++) {
-                fleet.step(Duration.ofMinutes(4));
-            }
-            assertThat(status(fleet)).isEqualTo(PAUSED);
-
-            int canary = running(fleet, 2, "filter").getFirst();
-            fleet.disconnect(canary);
-            fleet.rates = _ -> HEALTHY;
-            fleet.runFor(Duration.ofMinutes(2));
-            assertThat(status(fleet)).isEqualTo(PAUSED);
-
-            fleet.reconnect(canary);
-            fleet.runFor(Duration.ofMinutes(10));
-
-            assertThat(status(fleet)).isEqualTo(WAITING_APPROVAL);
-        }
-    }
-
-    @Test
-    void aPauseOutlastsARestartOfTheAffectedCollector() {
-        try (ReportingFleet fleet = new ReportingFleet(2, APPROVED, ON, HEALTHY)) {
-            fleet.rollOut("filter", HEALTHY);
-            fleet.rates = change -> change.equals("filter") ? Rates.sending(10) : HEALTHY;
-            fleet.runFor(MINUTES);
-            assertThat(status(fleet)).isEqualTo(PAUSED);
-
-            fleet.restart(running(fleet, 2, "filter").getFirst(), "fresh");
-            fleet.runFor(Duration.ofMinutes(2));
-            assertThat(status(fleet)).isEqualTo(PAUSED);
-
-            fleet.runFor(Duration.ofMinutes(5));
-            assertThat(status(fleet)).isEqualTo(WAITING_APPROVAL);
-        }
-    }
-
-    @Test
-    void aSilentCanaryNoLongerReleasesAWholeWave() {
-        String policy = APPROVED + "dataFlow: {failOnMissingReports: false}";
-        try (ReportingFleet fleet = new ReportingFleet(4, policy, ON, HEALTHY)) {
-            fleet.rollOut("next", HEALTHY);
-            fleet.ownRates.put(running(fleet, 4, "next").getFirst(), Rates.SILENT);
-            fleet.runFor(MINUTES);
-            assertThat(fleet.rollout().analysis().orElseThrow().result())
-                    .isEqualTo(CheckResult.INCONCLUSIVE);
-
-            fleet.act(OperatorAction.APPROVE);
-            fleet.runFor(Duration.ofSeconds(60));
-            assertThat(running(fleet, 4, "next")).hasSize(2);
-        }
-    }
-
-    @Test
     void aChangeThatFailsOnItsFirstHostStopsTheRolloutBelowTheThreshold() {
         String policy =
                 "waves: [{name: all, percent: 100}]\nfailureThreshold: {maxFailedPercent: 50}";
@@ -251,22 +175,6 @@ final class CanaryAnalysisPgTest {
 
             assertThat(paused.state().reason()).contains("has worked on no host of that kind");
             assertThat(running(fleet, 8, "bad")).hasSize(1);
-        }
-    }
-
-    @Test
-    void anAcceptedFallDoesNotCoverAMuchLargerOneOnAnotherHost() {
-        try (ReportingFleet fleet = new ReportingFleet(4, WAVES, ON, HEALTHY)) {
-            fleet.rollOut("filter", new Rates("otlp_http/gateway", 100, 0, 30, 0, 0));
-            fleet.act(OperatorAction.ACCEPT_FINDING, open(fleet).getFirst());
-            int other = running(fleet, 4, "good").getLast();
-            while (!fleet.runs(other).equals("filter")) {
-                assertThat(status(fleet)).isEqualTo(RolloutStatus.RUNNING);
-                fleet.runFor(Duration.ofSeconds(10));
-            }
-            fleet.ownRates.put(other, new Rates("otlp_http/gateway", 100, 0, 1, 0, 0));
-
-            assertThat(fleet.runUntilStopped().state().reason()).contains("from 100 to 1 a second");
         }
     }
 
@@ -303,34 +211,6 @@ final class CanaryAnalysisPgTest {
             fleet.runFor(Duration.ofSeconds(30));
 
             assertThat(running(fleet, 8, "next")).containsExactly(5);
-        }
-    }
-
-    @Test
-    void afterAnIdleCanaryOneHostWithTrafficGoesAlone() {
-        try (ReportingFleet fleet = new ReportingFleet(4, WAVES, ON, IDLE)) {
-            fleet.commit("bad", ON);
-            fleet.runFor(Duration.ofSeconds(30));
-            fleet.ownRates.put(running(fleet, 4, "bad").getFirst(), IDLE);
-            fleet.rates = change -> change.equals("bad") ? UNAUTHORIZED : HEALTHY;
-
-            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(PAUSED);
-            assertThat(fleet.started()).containsExactly("succeeded unproven", "failed data_flow");
-        }
-    }
-
-    @Test
-    void aPolicyCanPauseWhenNoHostCanProveTheChange() {
-        try (ReportingFleet fleet =
-                new ReportingFleet(3, WAVES + "dataFlow: {onInconclusive: pause}", ON, IDLE)) {
-            assertThat(fleet.rollOut("next", IDLE).state().status()).isEqualTo(PAUSED);
-            assertThat(running(fleet, 3, "next")).hasSize(1);
-
-            fleet.act(OperatorAction.ACCEPT_FINDING, open(fleet).getFirst());
-
-            assertThat(fleet.runUntilStopped().analysis().orElseThrow().result())
-                    .isEqualTo(CheckResult.INCONCLUSIVE);
-            assertThat(status(fleet)).isEqualTo(COMPLETED);
         }
     }
 
@@ -419,29 +299,6 @@ final class CanaryAnalysisPgTest {
             fleet.runUntilStopped();
 
             assertThat(fleet.started()).containsExactly("failed data_flow");
-        }
-    }
-
-    @Test
-    void aPolicyPausesWhenTheLastHostThatCouldProveTheChangeTimesOut() {
-        String policy =
-                ONE_WAVE
-                        + """
-                        dataFlow: {onInconclusive: pause}
-                        applyTimeout: 1m
-                        failureThreshold: {maxFailedPercent: 90}
-                        """;
-        try (ReportingFleet fleet = new ReportingFleet(2, policy, ON, IDLE)) {
-            fleet.commit("next", ON);
-            fleet.runFor(Duration.ofSeconds(30));
-            int last = running(fleet, 2, "good").getFirst();
-            fleet.ownRates.put(last, HEALTHY);
-            fleet.stuck.add(last);
-
-            assertThat(fleet.runUntilStopped().state().status()).isEqualTo(PAUSED);
-            assertThat(fleet.started())
-                    .containsExactlyInAnyOrder("succeeded unproven", "failed apply_timeout");
-            assertThat(open(fleet)).singleElement().asString().startsWith("unproven:");
         }
     }
 

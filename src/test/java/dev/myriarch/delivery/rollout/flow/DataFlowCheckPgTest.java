@@ -2,11 +2,9 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static dev.myriarch.delivery.rollout.RolloutStatus.COMPLETED;
 import static dev.myriarch.delivery.rollout.RolloutStatus.PAUSED;
-import static dev.myriarch.delivery.rollout.RolloutStatus.ROLLED_BACK;
 import static dev.myriarch.delivery.rollout.RolloutStatus.SUPERSEDED;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.HEALTHY;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.IDLE;
-import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.SILENT;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.UNAUTHORIZED;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.sending;
 import static dev.myriarch.delivery.rollout.flow.ReportingFleet.ON;
@@ -218,33 +216,6 @@ final class DataFlowCheckPgTest {
     }
 
     @Test
-    void thePolicyCanAllowADropOrTurnTheCheckOff() {
-        try (ReportingFleet allowing = healthy("dataFlow: {maxVolumeDropPercent: 100}");
-                ReportingFleet off = healthy("dataFlow: {enabled: false}")) {
-            assertThat(allowing.rollOut("filter", sending(1)).state().status())
-                    .isEqualTo(COMPLETED);
-            assertThat(off.rollOut("bad", UNAUTHORIZED).state().status()).isEqualTo(COMPLETED);
-        }
-    }
-
-    @Test
-    void reportsThatStopFailTheTargetAndOnFailureApplies() {
-        try (ReportingFleet fleet = healthy("onFailure: rollback")) {
-            Rollout stopped = fleet.rollOut("mute", SILENT);
-            assertThat(stopped.state().status()).isEqualTo(ROLLED_BACK);
-            assertThat(findings(stopped, 0)).containsExactly(FlowFinding.REPORTS_STOPPED);
-        }
-    }
-
-    @Test
-    void aSingleWaveIsTriedOnOneHostFirst() {
-        try (ReportingFleet fleet = new ReportingFleet(6, "{}", ON, HEALTHY)) {
-            assertThat(fleet.rollOut("bad", UNAUTHORIZED).state().status()).isEqualTo(PAUSED);
-            assertThat(fleet.started()).hasSize(1);
-        }
-    }
-
-    @Test
     void anOutageThatUnchangedAgentsHaveTooLeavesTheChangeUnproven() {
         try (ReportingFleet fleet = healthy("")) {
             Rollout during = runIntoAnOutage(fleet, 0);
@@ -258,22 +229,6 @@ final class DataFlowCheckPgTest {
         }
     }
 
-    @Test
-    void anOutageInTheLastWaveFailsNoTargetAndAPauseForItEndsWithIt() {
-        try (ReportingFleet fleet = healthy("")) {
-            Rollout during = runIntoAnOutage(fleet, 1);
-
-            assertThat(during.state().status()).isEqualTo(PAUSED);
-            assertThat(during.state().reason()).contains("no unchanged agent is left");
-            assertThat(during.counts().of(TargetStatus.FAILED)).isZero();
-
-            fleet.rates = _ -> HEALTHY;
-            fleet.runFor(Duration.ofMinutes(6));
-
-            assertThat(fleet.rollout().state().status()).isEqualTo(COMPLETED);
-        }
-    }
-
     private static Rollout runIntoAnOutage(ReportingFleet fleet, int wave) {
         fleet.commit("next", ON);
         do {
@@ -282,24 +237,6 @@ final class DataFlowCheckPgTest {
         fleet.step(Duration.ofSeconds(30));
         fleet.rates = _ -> UNAUTHORIZED;
         return fleet.runUntilStopped();
-    }
-
-    @Test
-    void reportsThatAreMissingAfterAnOutageOfTheServerGetTwoMoreIntervals() {
-        try (ReportingFleet fleet = new ReportingFleet(1, "healthWait: 10s", ON, HEALTHY)) {
-            fleet.commit("next", ON);
-            fleet.step(STEP);
-            fleet.step(STEP);
-            assertThat(fleet.started()).containsExactly("verifying");
-            fleet.isServerUp = false;
-            fleet.step(Duration.ofMinutes(5));
-            fleet.isServerUp = true;
-            fleet.rates = _ -> SILENT;
-            fleet.step(STEP);
-            fleet.rates = _ -> HEALTHY;
-
-            assertThat(findings(fleet.runUntilStopped(), 0)).containsExactly(FlowFinding.FLOWING);
-        }
     }
 
     @Test

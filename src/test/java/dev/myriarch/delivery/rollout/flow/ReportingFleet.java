@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
@@ -20,6 +21,7 @@ import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.dataflow.AgentReport;
 import dev.myriarch.fleet.dataflow.pg.ReportWriterPg;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.testing.TestRepository;
 import java.nio.charset.StandardCharsets;
@@ -43,8 +45,8 @@ import java.util.function.UnaryOperator;
  */
 final class ReportingFleet implements AutoCloseable {
     static final String ON = "selfTelemetry: {enabled: true}";
-    private static final Duration INTERVAL = Duration.ofSeconds(30);
-    private static final Duration STEP = Duration.ofSeconds(10);
+    static final Duration INTERVAL = Duration.ofSeconds(30);
+    static final Duration STEP = Duration.ofSeconds(10);
 
     final FleetInDatabase database = new FleetInDatabase("");
 
@@ -55,9 +57,6 @@ final class ReportingFleet implements AutoCloseable {
 
     /** Rates of single hosts, by their number, whatever they run. */
     final Map<Integer, Rates> ownRates = new HashMap<>();
-
-    /** Whether the server claims to be discarding reports. */
-    boolean isOverloaded;
 
     /** Hosts that do not react to an offer. */
     final Set<Integer> stuck = new HashSet<>();
@@ -79,6 +78,7 @@ final class ReportingFleet implements AutoCloseable {
     private final String policy;
     private final Map<Integer, Host> hosts = new TreeMap<>();
     private int revision;
+    private List<String> plannedStatuses = List.of();
     private Optional<RolloutId> latest = Optional.empty();
 
     private record Host(
@@ -117,14 +117,17 @@ final class ReportingFleet implements AutoCloseable {
         database.activate("r" + ++revision, repository(change, selfTelemetry));
     }
 
+    static String config(String change, String exporter) {
+        return """
+        receivers: {otlp: {protocols: {http: {}}}}
+        exporters: {otlp_http/gateway: {endpoint: "https://%1$s.backend.test"%2$s}}
+        service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}}
+        """
+                .formatted(change, exporter);
+    }
+
     TestRepository repository(String change, String selfTelemetry) {
-        String config =
-                """
-                receivers: {otlp: {protocols: {http: {}}}}
-                exporters: {otlp_http/gateway: {endpoint: "https://%1$s.backend.test"%2$s}}
-                service: {pipelines: {logs: {receivers: [otlp], exporters: [otlp_http/gateway]}}}
-                """
-                        .formatted(change, exporter);
+        String config = config(change, exporter);
         return objects.apply(TestRepository.empty())
                 .object("RolloutPolicy", "default", policy)
                 .object("Blueprint", "b", blueprint + "config:\n" + config.indent(2))
@@ -172,13 +175,17 @@ final class ReportingFleet implements AutoCloseable {
         new ReportWriterPg(database.database()).write(reports);
         if (isServerUp) {
             lead();
-            List.copyOf(hosts.keySet()).forEach(this::apply);
-            database.run();
+            Map<Integer, Host> before = new TreeMap<>(hosts);
+            before.keySet().forEach(this::apply);
+            if (!hosts.equals(before)) {
+                react();
+            }
         }
     }
 
     /** Lets the leader decide, without a round of the analysis. */
     void plan() {
+        plannedStatuses = statuses();
         database.run();
         database.rollouts().live().forEach(live -> latest = Optional.of(live.id()));
     }
@@ -202,9 +209,7 @@ final class ReportingFleet implements AutoCloseable {
                                     ? FleetInDatabase.analysis(
                                             database.database(),
                                             database.clock(),
-                                            isOverloaded
-                                                    ? database.clock().instant()
-                                                    : Instant.EPOCH,
+                                            Instant.EPOCH,
                                             database.snapshot()::current)
                                     : watch,
                             round)
@@ -213,7 +218,26 @@ final class ReportingFleet implements AutoCloseable {
                         replica.answered(round.rollout(), result);
                     });
         }
-        database.run();
+        if (!due.isEmpty()) {
+            react();
+        }
+    }
+
+    /** The planner has run in this step, and runs again only if a rollout has another status. */
+    private void react() {
+        database.tick();
+        if (!statuses().equals(plannedStatuses)) {
+            plannedStatuses = statuses();
+            database.run();
+        }
+    }
+
+    private List<String> statuses() {
+        return database.database()
+                .list(
+                        "SELECT status FROM rollouts ORDER BY id",
+                        Jdbc.Binder.NONE,
+                        row -> row.text("status"));
     }
 
     static Optional<EngineEvent.Analyzed> run(AnalysisRounds rounds, Effect.AskCheck round) {
@@ -282,7 +306,11 @@ final class ReportingFleet implements AutoCloseable {
 
     /** Status and reason of each target that was started, by wave. */
     List<String> started() {
-        return database.rollouts().targets(rollout().id()).stream()
+        return started(database.rollouts().targets(rollout().id()));
+    }
+
+    static List<String> started(List<RolloutTarget> targets) {
+        return targets.stream()
                 .filter(target -> target.state().startedAt().isPresent())
                 .map(target ->
                         (target.state().status().text() + " " + target.state().reason()).strip())
