@@ -3,13 +3,8 @@ package dev.myriarch;
 import static dev.myriarch.Layers.shortName;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.Dependency;
-import com.tngtech.archunit.core.domain.JavaAccess;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.myriarch.PackageTable.Rule;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +15,12 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 /** Holds the layout of docs/develop/architecture.md against the classes. */
 class ArchitectureTest {
-    private static final JavaClasses CLASSES =
-            new ClassFileImporter()
-                    .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                    .importPackages(PackageTable.ROOT);
+    private static final List<CompiledClass> CLASSES =
+            CompiledClass.readAll(Path.of("target/classes/dev/myriarch"));
 
     private static final Map<String, Rule> RULES =
             PackageTable.rules().stream()
@@ -88,15 +80,14 @@ class ArchitectureTest {
     @Test
     void everyPackageUsesOnlyWhatTheTableAllows() {
         Set<String> violations = new TreeSet<>();
-        for (JavaClass type : CLASSES) {
-            Optional<Rule> rule = ruleOf(type.getPackageName());
+        for (CompiledClass type : CLASSES) {
+            Optional<Rule> rule = ruleOf(type.packageName());
             if (rule.isEmpty()) {
                 continue;
             }
-            for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-                String target = packageOf(dependency);
+            for (String target : type.usedPackages()) {
                 if (!allowed(rule.get(), target)) {
-                    violations.add(rule.get().name() + " uses " + target + ": " + type.getName());
+                    violations.add(rule.get().name() + " uses " + target + ": " + type.name());
                 }
             }
         }
@@ -141,14 +132,13 @@ class ArchitectureTest {
     @Test
     void coresReadNoClockWriteNoLogAndDoNoIo() {
         Set<String> violations = new TreeSet<>();
-        for (JavaClass type : CLASSES) {
-            if (!isCore(shortName(type.getPackageName()))) {
+        for (CompiledClass type : CLASSES) {
+            if (!isCore(shortName(type.packageName()))) {
                 continue;
             }
-            for (JavaAccess<?> access : type.getAccessesFromSelf()) {
-                String call = access.getTargetOwner().getName() + "." + access.getName();
+            for (String call : type.accesses()) {
                 if (forbiddenInCore(call)) {
-                    violations.add(type.getName() + " calls " + call);
+                    violations.add(type.name() + " calls " + call);
                 }
             }
         }
@@ -159,11 +149,10 @@ class ArchitectureTest {
     @Test
     void onlyOutboundConnectsToOthers() {
         Set<String> found = new TreeSet<>();
-        for (JavaClass type : CLASSES) {
-            for (JavaAccess<?> access : type.getAccessesFromSelf()) {
-                String call = access.getTargetOwner().getName() + "." + access.getName();
+        for (CompiledClass type : CLASSES) {
+            for (String call : type.accesses()) {
                 if (connects(call)) {
-                    found.add(shortName(type.getName()).replaceFirst("[$].*", ""));
+                    found.add(shortName(type.name()).replaceFirst("[$].*", ""));
                 }
             }
         }
@@ -212,17 +201,13 @@ class ArchitectureTest {
                         "audit.AuditEvent",
                         Set.of("audit.AuditAction", "audit.pg.AuditReaderPg"));
         Map<String, Set<String>> found = new TreeMap<>();
-        for (JavaClass type : CLASSES) {
-            type.getConstructorCallsFromSelf()
-                    .forEach(call -> {
-                        String target = call.getTargetOwner().getName();
-                        String made =
-                                target.startsWith(PackageTable.ROOT) ? shortName(target) : target;
-                        if (makers.containsKey(made)) {
-                            found.computeIfAbsent(made, _ -> new TreeSet<>())
-                                    .add(shortName(type.getName()));
-                        }
-                    });
+        for (CompiledClass type : CLASSES) {
+            for (String target : type.constructedTypes()) {
+                String made = target.startsWith(PackageTable.ROOT) ? shortName(target) : target;
+                if (makers.containsKey(made)) {
+                    found.computeIfAbsent(made, _ -> new TreeSet<>()).add(shortName(type.name()));
+                }
+            }
         }
         assertThat(found).isEqualTo(makers);
     }
@@ -231,11 +216,10 @@ class ArchitectureTest {
     @Test
     void onlyTheResolverPutsGitAndTheChoiceOfAVersionTogether() {
         Set<String> readers = new TreeSet<>();
-        for (JavaClass type : CLASSES) {
-            for (JavaAccess<?> access : type.getAccessesFromSelf()) {
-                if (access.getTargetOwner().getName().endsWith("Fleet$Collector")
-                        && access.getName().equals("version")) {
-                    readers.add(shortName(type.getPackageName()));
+        for (CompiledClass type : CLASSES) {
+            for (String call : type.accesses()) {
+                if (call.endsWith("Fleet$Collector.version")) {
+                    readers.add(shortName(type.packageName()));
                 }
             }
         }
@@ -257,12 +241,12 @@ class ArchitectureTest {
     @Test
     void everyPackageIsNullMarked() {
         Set<String> unmarked = new TreeSet<>();
-        for (JavaClass type : CLASSES) {
-            String name = type.getPackageName();
+        for (CompiledClass type : CLASSES) {
+            String name = type.packageName();
             if (isGenerated(name)) {
                 continue;
             }
-            if (!type.getPackage().isAnnotatedWith(NullMarked.class)) {
+            if (!type.isInNullMarkedPackage()) {
                 unmarked.add(name);
             }
         }
@@ -305,21 +289,16 @@ class ArchitectureTest {
 
     private static Map<String, Set<String>> uses() {
         Map<String, Set<String>> uses = new TreeMap<>();
-        for (JavaClass type : CLASSES) {
-            if (!type.getSimpleName().equals("package-info")) {
+        for (CompiledClass type : CLASSES) {
+            if (!type.name().endsWith(".package-info")) {
                 Set<String> targets =
-                        uses.computeIfAbsent(type.getPackageName(), _ -> new TreeSet<>());
-                type.getDirectDependenciesFromSelf().stream()
-                        .map(ArchitectureTest::packageOf)
+                        uses.computeIfAbsent(type.packageName(), _ -> new TreeSet<>());
+                type.usedPackages().stream()
                         .filter(target -> target.startsWith(PackageTable.ROOT))
                         .forEach(targets::add);
             }
         }
         return uses;
-    }
-
-    private static String packageOf(Dependency dependency) {
-        return dependency.getTargetClass().getBaseComponentType().getPackageName();
     }
 
     /** The edges between packages of the product that match, each as {@code from uses to}. */
