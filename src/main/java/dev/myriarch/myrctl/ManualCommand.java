@@ -3,6 +3,7 @@ package dev.myriarch.myrctl;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +36,16 @@ final class ManualCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        CommandLine whole = Myrctl.whole(cli);
+        CommandLine root = Myrctl.forArguments(command == null ? List.of() : List.of(command), cli);
         CommandLine wanted =
                 Optional.ofNullable(command)
                         .map(name ->
-                                Optional.ofNullable(whole.getSubcommands().get(name))
+                                Optional.ofNullable(root.getSubcommands().get(name))
                                         .orElseThrow(() ->
                                                 CommandException.trouble(
                                                         "there is no command \"%s\""
                                                                 .formatted(name))))
-                        .orElse(whole);
+                        .orElse(root);
         cli.out().print(ManualPage.of(wanted));
         return 0;
     }

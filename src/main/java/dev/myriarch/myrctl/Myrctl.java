@@ -62,7 +62,7 @@ public final class Myrctl {
     }
 
     private static int parseAndRun(CliContext cli, String... args) {
-        CommandLine commandLine = with(wanted(List.of(args)), cli);
+        CommandLine commandLine = forArguments(List.of(args), cli);
         // Settings reach only those subcommands that are there already.
         commandLine
                 .setOut(cli.out())
@@ -89,6 +89,11 @@ public final class Myrctl {
     /** The command line with all commands. */
     static CommandLine whole(CliContext cli) {
         return with(Arrays.asList(Subcommand.values()), cli);
+    }
+
+    /** The command line with the commands that these arguments need. */
+    static CommandLine forArguments(List<String> args, CliContext cli) {
+        return with(wanted(args), cli);
     }
 
     private static CommandLine with(List<Subcommand> subcommands, CliContext cli) {
