@@ -249,7 +249,8 @@ final class SecretNames {
      */
     static boolean isHarmlessKey(String key) {
         String name = normal(key);
-        return HARMLESS_KEYS.stream().anyMatch(each -> name.endsWith(each + "key"));
+        return name.endsWith("key")
+                && HARMLESS_KEYS.stream().anyMatch(each -> name.endsWith(each + "key"));
     }
 
     /** The password of a module, or a mapping that says how somebody signs in. */

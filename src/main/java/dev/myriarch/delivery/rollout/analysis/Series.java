@@ -57,7 +57,8 @@ record Series(List<Point> points) {
 
     /** Zero if it is empty. */
     double mean() {
-        return isEmpty() ? 0 : amount() / base();
+        double base = base();
+        return base <= 0 ? 0 : amount() / base;
     }
 
     double amount() {
@@ -124,8 +125,9 @@ record Series(List<Point> points) {
             int start = start(end, millis);
             Series part = new Series(points.subList(Math.max(0, start), end));
             if (start >= 0 && !part.isEmpty()) {
-                low = Math.min(low, part.mean());
-                high = Math.max(high, part.mean());
+                double mean = part.mean();
+                low = Math.min(low, mean);
+                high = Math.max(high, mean);
             }
         }
         return high < 0 ? new Range(mean(), mean()) : new Range(low, high);

@@ -12,14 +12,17 @@ public enum ComponentKind {
     CONNECTOR,
     EXTENSION;
 
+    private final String singular = name().toLowerCase(Locale.ROOT);
+    private final String plural = singular + "s";
+
     /** Such as {@code receiver}. */
     public String singular() {
-        return name().toLowerCase(Locale.ROOT);
+        return singular;
     }
 
     /** Such as {@code receivers}: the section, and the key in what agents report. */
     public String plural() {
-        return singular() + "s";
+        return plural;
     }
 
     /** Reads either form. */
