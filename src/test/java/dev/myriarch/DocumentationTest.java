@@ -7,14 +7,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +38,8 @@ class DocumentationTest {
     private static final List<String> SECTIONS =
             List.of("Status", "Context", "Decision", "Consequences", "Alternatives");
 
+    private final Map<Path, Set<String>> anchorsByPage = new HashMap<>();
+
     @Test
     void everyRelativeLinkOfAPageLeadsToAFileAndItsHeading() throws IOException {
         List<String> broken = new ArrayList<>();
@@ -51,15 +56,24 @@ class DocumentationTest {
         assertThat(broken).isEmpty();
     }
 
-    private static boolean exists(Path file, Optional<String> anchor) throws IOException {
+    private boolean exists(Path file, Optional<String> anchor) throws IOException {
         if (anchor.isEmpty() || !Files.exists(file)) {
             return Files.exists(file);
         }
+        Set<String> anchors = anchorsByPage.get(file.normalize());
+        if (anchors == null) {
+            anchors = anchors(file);
+            anchorsByPage.put(file.normalize(), anchors);
+        }
+        return anchors.contains(anchor.get());
+    }
+
+    private static Set<String> anchors(Path file) throws IOException {
         String prose = Files.readString(file).replaceAll("(?ms)^```.*?^```", "");
         return HEADING.matcher(prose)
                 .results()
                 .map(heading -> anchor(heading.group(1)))
-                .anyMatch(anchor.get()::equals);
+                .collect(Collectors.toSet());
     }
 
     /** Alerts, messages and comments name pages too, and released programs keep doing so. */

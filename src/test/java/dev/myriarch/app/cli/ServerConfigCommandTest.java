@@ -2,9 +2,8 @@ package dev.myriarch.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.lib.base.Secret;
-import dev.myriarch.platform.auth.PasswordHash;
 import dev.myriarch.testing.TestCertificate;
+import dev.myriarch.testing.TestPassword;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,9 +54,7 @@ class ServerConfigCommandTest {
 
     @Test
     void aKeyOfDownloadTokensThatIsTooShortIsRefused() throws IOException {
-        Files.writeString(
-                folder.resolve("hash"),
-                PasswordHash.create(new Secret("correct horse"), new Random(1)).text());
+        Files.writeString(folder.resolve("hash"), TestPassword.HASH);
         Files.writeString(folder.resolve("token"), "myra_" + "a".repeat(32));
         Files.writeString(folder.resolve("key"), "hunter2hunter2hunter2hunter2hun");
         Files.writeString(
@@ -76,9 +72,7 @@ class ServerConfigCommandTest {
 
     @Test
     void certificatesAndKeysAreLoadedAsServeLoadsThem() throws IOException {
-        Files.writeString(
-                folder.resolve("hash"),
-                PasswordHash.create(new Secret("correct horse"), new Random(1)).text());
+        Files.writeString(folder.resolve("hash"), TestPassword.HASH);
         Files.writeString(folder.resolve("token"), "\uFEFFmyra_" + "a".repeat(32) + "\r\n");
         TestCertificate authority = TestCertificate.authority("ca");
         TestCertificate own = authority.issue("server");
@@ -187,9 +181,7 @@ class ServerConfigCommandTest {
                 .contains("not an API token")
                 .doesNotContain("a plain password");
 
-        Files.writeString(
-                folder.resolve("hash"),
-                PasswordHash.create(new Secret("correct horse"), new Random(1)).text());
+        Files.writeString(folder.resolve("hash"), TestPassword.HASH);
         Files.writeString(folder.resolve("token"), "myra_" + "a".repeat(32) + "\n");
         assertThat(validate().code()).as(validate().err()).isZero();
     }

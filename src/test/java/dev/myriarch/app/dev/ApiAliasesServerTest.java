@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.app.alias.api.FirstReleaseScript;
 import dev.myriarch.app.cli.MigrateCommandPgTest;
-import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.json.Json;
-import dev.myriarch.platform.auth.PasswordHash;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.TestDatabase;
+import dev.myriarch.testing.TestPassword;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,7 +15,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -38,10 +36,7 @@ final class ApiAliasesServerTest {
 
     @BeforeAll
     static void start() throws IOException {
-        Path hash =
-                Files.writeString(
-                        directory.resolve("hash"),
-                        PasswordHash.create(new Secret("correct horse"), new Random(1)).text());
+        Path hash = Files.writeString(directory.resolve("hash"), TestPassword.HASH);
         Path settings =
                 Files.writeString(
                         directory.resolve("myriarchd.yaml"),
@@ -76,7 +71,7 @@ final class ApiAliasesServerTest {
 
     @Test
     void theBootstrapAdministratorSignsInWithinTheBodyLimit() throws Exception {
-        String login = "{\"username\":\"root\",\"password\":\"correct horse\"}";
+        String login = "{\"username\":\"root\",\"password\":\"%s\"}".formatted(TestPassword.TEXT);
 
         assertThat(send("/auth/login", admin, login).body())
                 .contains("\"authMethod\":\"bootstrap\"");

@@ -35,6 +35,7 @@ final class ReplayedFleet implements AnalysisSource {
     private final Map<AgentId, Optional<FlowBaseline>> baselines = new HashMap<>();
     private final Map<AgentId, TargetFlow> results = new HashMap<>();
     private final Map<AgentId, Instant> passedAt = new HashMap<>();
+    private final Map<Value, Optional<Instant>> parsedTimes = new HashMap<>();
 
     /**
      * @param rollout see {@link CaseRecording#rollout}
@@ -110,7 +111,9 @@ final class ReplayedFleet implements AnalysisSource {
     }
 
     private Optional<Instant> past(Value recorded, String field) {
-        return CaseRun.time(recorded, field).filter(each -> !each.isAfter(clock.instant()));
+        return parsedTimes
+                .computeIfAbsent(recorded.at(field), _ -> CaseRun.time(recorded, field))
+                .filter(each -> !each.isAfter(clock.instant()));
     }
 
     @Override

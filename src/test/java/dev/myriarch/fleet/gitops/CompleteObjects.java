@@ -24,12 +24,13 @@ import java.util.function.UnaryOperator;
 
 /** Documents that together have every field, and what can be done to them. */
 final class CompleteObjects {
-    private static final Path FILE = Path.of("src/test/resources/gitops/complete.yaml");
+    private static final List<Value.Mapping> ALL =
+            documents(Path.of("src/test/resources/gitops/complete.yaml"));
 
     private CompleteObjects() {}
 
     static List<Value.Mapping> all() {
-        return documents(FILE);
+        return ALL;
     }
 
     /** The documents of a file. */

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.assertj.core.api.recursive.comparison.RecursiveComparisonConfiguration;
 import org.assertj.core.api.recursive.comparison.RecursiveComparisonDifferenceCalculator;
@@ -202,15 +203,16 @@ final class ObjectDescriptionTest {
         long seed = Seeds.get();
         Random random = new Random(seed);
         int refused = 0;
+        List<Value.Mapping> documents = documents(kind);
+        Value.Mapping schema = ObjectSchema.of(kind);
         for (int round = 0; round < 400; round++) {
-            List<Value.Mapping> documents = documents(kind);
             Value.Mapping damaged =
                     (Value.Mapping)
                             damaged(documents.get(random.nextInt(documents.size())), random, 0);
             ParsedRepository parsed = CompleteObjects.read(damaged);
-            List<String> problems = JsonSchemaCheck.problems(ObjectSchema.of(kind), damaged);
-            String shown =
-                    "seed %d: %s\n%s\n%s".formatted(seed, damaged, problems, parsed.issues());
+            List<String> problems = JsonSchemaCheck.problems(schema, damaged);
+            Supplier<String> shown =
+                    () -> "seed %d: %s\n%s\n%s".formatted(seed, damaged, problems, parsed.issues());
             if (CompleteObjects.isAccepted(parsed)) {
                 assertThat(problems).as(shown).isEmpty();
             }

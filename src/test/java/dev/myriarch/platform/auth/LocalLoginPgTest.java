@@ -10,6 +10,7 @@ import dev.myriarch.platform.domain.Role;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
+import dev.myriarch.testing.TestPassword;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,8 @@ import org.junit.jupiter.api.Test;
 final class LocalLoginPgTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
     private static final String CLIENT = "client";
-    private static final Secret PASSWORD = new Secret("correct horse");
-    private static final PasswordHash HASH = PasswordHash.create(PASSWORD, new Random(1));
+    private static final Secret PASSWORD = new Secret(TestPassword.TEXT);
+    private static final PasswordHash HASH = PasswordHash.parse(TestPassword.HASH);
     private static final LoginOutcome REFUSED = new LoginOutcome.Refused();
 
     private final SettableClock clock = new SettableClock(Samples.NOW);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.myriarch.lib.base.Secret;
+import dev.myriarch.testing.TestPassword;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,20 +12,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class PasswordHashTest {
-    /** Made with hashlib.pbkdf2_hmac of Python: password "correct horse", salt of 16 zero bytes. */
-    private static final String KNOWN =
-            "pbkdf2-sha256$100000$AAAAAAAAAAAAAAAAAAAAAA==$Yeg84jRJS3wxGcEXhWDb6MegXouWZF33BynGYFRE2x4=";
 
     private static final String BCRYPT_SALT = "$2b$10$abcdefghijklmnopqrstuu";
 
     @Test
     void knownHashMatchesItsPasswordAndNoOther() {
-        PasswordHash hash = PasswordHash.parse(KNOWN);
+        PasswordHash hash = PasswordHash.parse(TestPassword.HASH);
         assertThat(hash.matches(new Secret("correct horse"))).isTrue();
         assertThat(hash.matches(new Secret("correct horsf"))).isFalse();
         assertThat(hash.matches(new Secret(""))).isFalse();
         assertThat(hash.matches(new Secret("x".repeat(1025)))).isFalse();
-        assertThat(hash.text()).isEqualTo(KNOWN);
+        assertThat(hash.text()).isEqualTo(TestPassword.HASH);
         assertThat(hash.toString()).isEqualTo("***");
     }
 

@@ -165,7 +165,8 @@ final class WrittenFleet implements AnalysisSource {
     }
 
     private static Instant start(int report) {
-        return CHANGE.plus(INTERVAL.multipliedBy(report));
+        // Called for every sample of every round, and Duration multiplies with BigDecimal.
+        return CHANGE.plusMillis(INTERVAL.toMillis() * report);
     }
 
     private static List<FlowSample> samples(Host host, int end) {
