@@ -1,4 +1,4 @@
-{{/* SupervisorFilesTest holds it equal to deploy/templates/supervisor.yaml. */}}
+{{/* ChartSupervisorFileTest holds it equal to deploy/templates/supervisor.yaml. */}}
 {{- define "collector.supervisor" -}}
 {{- $hasCa := or .Values.ca.configMap .Values.ca.pem -}}
 server:

@@ -17,9 +17,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class MetricsReferencePgTest {
     private static final Path PAGE = Path.of("docs/reference/metrics.md");
-    private static final Pattern NAME = Pattern.compile("myriarch_[a-z][a-z0-9_]+");
 
     private static final String INTRODUCTION =
             """
@@ -94,28 +90,6 @@ class MetricsReferencePgTest {
                     .contains(
                             "myriarch_housekeeping_deleted_total{job=\"audit_events\",data=\"audit_events\"} 1\n");
         }
-    }
-
-    @Test
-    void everyMetricThatAPageNamesExists() throws IOException {
-        String reference = Files.readString(PAGE);
-        TreeSet<String> unknown = new TreeSet<>();
-        for (Path page : List.of(Path.of("docs/operate"), Path.of("docs/concepts"))) {
-            try (Stream<Path> pages = Files.walk(page)) {
-                for (Path each : pages.filter(Files::isRegularFile).toList()) {
-                    NAME.matcher(Files.readString(each))
-                            .results()
-                            .map(match -> match.group())
-                            // The channel of the bus in PostgreSQL, and two cookies.
-                            .filter(name -> !name.matches("myriarch_(events|session|csrf)"))
-                            // Those of the simulator are on its own page.
-                            .filter(name -> !name.startsWith("myriarch_sim_"))
-                            .filter(name -> !reference.contains("| `" + name + "` |"))
-                            .forEach(unknown::add);
-                }
-            }
-        }
-        assertThat(unknown).isEmpty();
     }
 
     private Config config() throws IOException {

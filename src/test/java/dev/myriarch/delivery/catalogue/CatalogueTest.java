@@ -6,9 +6,7 @@ import dev.myriarch.fleet.blueprint.collector.HostReferences;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.yaml.format.YamlListAppender;
-import dev.myriarch.testing.GoldenFiles;
 import dev.myriarch.testing.TestRepository;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,34 +102,6 @@ final class CatalogueTest {
                                     .hash())
                     .isEqualTo(render(empty, "0.149.0").hash());
         }
-    }
-
-    @Test
-    void theReferencePageListsEveryEntry() {
-        StringBuilder page =
-                new StringBuilder(
-                        """
-                        # Catalogue entries
-
-                        `myrctl add ENTRY` shows an entry's parameters and what it needs; [the guide](../operate/catalogue.md)
-                        explains the rest. `CatalogueTest` writes this page.
-                        """);
-        for (CatalogueEntry.Category category : CatalogueEntry.Category.values()) {
-            page.append(
-                    "\n## %s\n\n| Entry | Description | Tested |\n| --- | --- | --- |\n"
-                            .formatted(category.heading()));
-            for (CatalogueEntry entry : ENTRIES) {
-                if (entry.category() == category) {
-                    page.append(
-                            "| `%s` | %s | %s |\n"
-                                    .formatted(
-                                            entry.name(),
-                                            entry.description().summary(),
-                                            entry.tested().text()));
-                }
-            }
-        }
-        GoldenFiles.checkFile(Path.of("docs/reference/catalogue.md"), page.toString());
     }
 
     /** With the examples for required parameters, and with every option turned on. */

@@ -57,8 +57,7 @@ class SupervisorFilesScenarioTest {
         try (DevServer server = DevServer.start(repository, folder.resolve("state"), 0)) {
             start(server, "ui", PublishedSupervisorFiles.ofWebUi());
             start(server, "manual", PublishedSupervisorFiles.ofManual());
-            String chart =
-                    PublishedSupervisorFiles.ofChart(Supervisor.Versions.CURRENT.supervisor());
+            String chart = ChartSupervisorFile.render(Supervisor.Versions.CURRENT.supervisor());
             chart = replace(chart, "0.0.0.0:13134", "127.0.0.1:" + ListenPorts.next());
             // The quickstart's gateway needs components that the test collector lacks.
             start(server, "chart", replace(chart, "\"kubernetes\"", "edge"));

@@ -9,7 +9,6 @@ import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.SupervisorFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +16,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** deploy/templates/supervisor.yaml is the source of every supervisor file that users get. */
 class SupervisorFilesTest {
     /** The oldest supervisor that accepts the file of the web UI and the manual. */
-    private static final String OLDEST_VERSION = "0.161.0";
+    static final String OLDEST_VERSION = "0.161.0";
 
     /** Keys that depend on where the supervisor runs. */
     private static final List<String> LOCAL_KEYS =
@@ -44,29 +42,6 @@ class SupervisorFilesTest {
                     .isEqualTo(template(OLDEST_VERSION))
                     .isEqualTo(template(DefaultCollector.VERSION));
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "0.149.0", "0.156.0", "0.157.0", "0.158.0", "0.159.0", "0.160.0", "0.161.0",
-                "0.164.0", "0.164.1", "1.0.0"
-            })
-    void chartMatchesTheTemplate(String version) {
-        assertThat(settings(PublishedSupervisorFiles.ofChart(version)))
-                .isEqualTo(template(version));
-    }
-
-    @Test
-    void chartStartsTheSupervisorAsTheLinuxInstallerDoes() {
-        String script = "supervisor-environment.sh";
-        String arguments = "--feature-gates=${env:MYRIARCH_FEATURE_GATES:-}";
-
-        assertThat(Path.of("deploy/charts/myriarch-collector/files", script))
-                .hasSameTextualContentAs(Path.of("deploy/templates", script));
-        assertThat(PublishedSupervisorFiles.ofChart(OLDEST_VERSION)).contains(arguments);
-        assertThat(SupervisorFile.render(OLDEST_VERSION, Map.of("SITE_ID", "1")))
-                .contains(arguments);
     }
 
     @ParameterizedTest
@@ -96,12 +71,12 @@ class SupervisorFilesTest {
         return Duration.parse("PT" + ApiClient.text(file, "agent." + key));
     }
 
-    private static Map<String, Value> template(String version) {
+    static Map<String, Value> template(String version) {
         return settings(SupervisorFile.render(version, Map.of("ENDPOINT", "wss://example.com")));
     }
 
     /** The leaves of a file by path, without the local ones. */
-    private static Map<String, Value> settings(String file) {
+    static Map<String, Value> settings(String file) {
         Map<String, Value> leaves = new TreeMap<>();
         collect("", parse(file), leaves);
         return leaves;

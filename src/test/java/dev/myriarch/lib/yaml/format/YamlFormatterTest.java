@@ -8,13 +8,9 @@ import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlReader;
-import dev.myriarch.testing.GoldenFiles;
 import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.Vectors;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -23,17 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Formatted files: the form, and that they say what they said before. */
 final class YamlFormatterTest {
-    private static final KeyOrder ORDER =
+    static final KeyOrder ORDER =
             (_, path) ->
                     path.contains("free") ? List.of() : List.of("kind", "name", "spec", "a", "b");
-
-    @Test
-    void oneFormWithCommentsAndInOrder() throws IOException {
-        byte[] rough =
-                Files.readAllBytes(Path.of("src/test/resources/golden/yaml/format/rough.yaml"));
-
-        GoldenFiles.check("yaml/format/formatted.yaml", YamlFormatter.format(rough, ORDER));
-    }
 
     @Test
     void whatAMachineWroteIsFormattedAlready() {
