@@ -20,13 +20,14 @@ final class StagesScriptTest {
 
     @Test
     void aFailureStopsTheRunningStageAndStartsNoOther() throws IOException {
-        Run run = run(
-                """
-                stage_endless() { trap 'touch stopped; exit' TERM; touch running; while :; do sleep 0.1 || :; done; }
-                stage_broken() { until [ -f running ]; do sleep 0.1; done; echo the cause; false; touch continued; }
-                stage_later() { touch later; }
-                start endless 1; start broken 1; start later 1
-                """);
+        Run run =
+                run(
+                        """
+                        stage_endless() { trap 'touch stopped; exit' TERM; touch running; while :; do sleep 0.1 || :; done; }
+                        stage_broken() { until [ -f running ]; do sleep 0.1; done; echo the cause; false; touch continued; }
+                        stage_later() { touch later; }
+                        start endless 1; start broken 1; start later 1
+                        """);
 
         assertThat(run.status()).isOne();
         assertThat(run.output())
@@ -39,14 +40,15 @@ final class StagesScriptTest {
 
     @Test
     void keepGoingRunsLaterStagesUntilARequiredOneFails() throws IOException {
-        Run run = run(
-                """
-                keep_going=1
-                stage_lint() { false; }
-                stage_build() { false; }
-                stage_later() { touch later; }
-                start lint 2; start build 1; require build; start later 1
-                """);
+        Run run =
+                run(
+                        """
+                        keep_going=1
+                        stage_lint() { false; }
+                        stage_build() { false; }
+                        stage_later() { touch later; }
+                        start lint 2; start build 1; require build; start later 1
+                        """);
 
         assertThat(run.status()).isOne();
         assertThat(run.output()).endsWith("FAILED stages: lint build", "0 passed, 2 failed");
@@ -55,12 +57,13 @@ final class StagesScriptTest {
 
     @Test
     void aStageWaitsForTheCoresThatItNeeds() throws IOException {
-        Run run = run(
-                """
-                stage_small() { sleep 0.5; touch ended; }
-                stage_large() { [ -f ended ]; }
-                start small 1; start large 2
-                """);
+        Run run =
+                run(
+                        """
+                        stage_small() { sleep 0.5; touch ended; }
+                        stage_large() { [ -f ended ]; }
+                        start small 1; start large 2
+                        """);
 
         assertThat(run.status()).as("%s", run.output()).isZero();
         assertThat(run.output()).anyMatch(line -> line.matches(".* large: passed in \\d+:\\d\\d"));
@@ -84,7 +87,8 @@ final class StagesScriptTest {
 
     @Test
     void theLastLineCountsEachJavaAndWebTestOnce() throws IOException {
-        Files.writeString(directory.resolve("TEST-java.xml"),
+        Files.writeString(
+                directory.resolve("TEST-java.xml"),
                 """
                 <testsuite name="FooTest" time="3.0">
                   <testcase name="printsAReport" classname="FooTest">
@@ -101,7 +105,8 @@ final class StagesScriptTest {
                   </testcase>
                 </testsuite>
                 """);
-        Files.writeString(directory.resolve("TEST-web.xml"),
+        Files.writeString(
+                directory.resolve("TEST-web.xml"),
                 """
                 <testsuites>
                     <testsuite name="a.test.ts" time="1.0">
@@ -113,7 +118,9 @@ final class StagesScriptTest {
                 </testsuites>
                 """);
 
-        Run run = run("stage_tests() { cp TEST-* $reports; echo 'SKIPPED: only root'; }; start tests 1");
+        Run run =
+                run(
+                        "stage_tests() { cp TEST-* $reports; echo 'SKIPPED: only root'; }; start tests 1");
 
         assertThat(run.status()).isOne();
         assertThat(run.output())
@@ -124,7 +131,8 @@ final class StagesScriptTest {
     }
 
     private Run run(String stages) throws IOException {
-        Files.writeString(directory.resolve("example"),
+        Files.writeString(
+                directory.resolve("example"),
                 """
                 set -euo pipefail
                 . "$1/lib.sh"
@@ -132,8 +140,10 @@ final class StagesScriptTest {
                 begin_run
                 %s
                 end_run
-                """.formatted(stages));
-        List<String> command = List.of("bash", "example", Path.of("scripts").toAbsolutePath().toString());
+                """
+                        .formatted(stages));
+        List<String> command =
+                List.of("bash", "example", Path.of("scripts").toAbsolutePath().toString());
         Map<String, String> environment = Map.of("MYRIARCH_TEST_CORES", "2", "CI", "true");
         try (ProcessUnderTest script = ProcessUnderTest.start(command, directory, environment)) {
             return new Run(script.awaitEnd(Duration.ofMinutes(1)), script.output());

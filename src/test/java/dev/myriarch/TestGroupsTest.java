@@ -69,7 +69,11 @@ final class TestGroupsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({".ci/integration-tests, integration", ".ci/slow-tests, integration", ".ci/long-unit-tests, long"})
+    @CsvSource({
+        ".ci/integration-tests, integration",
+        ".ci/slow-tests, integration",
+        ".ci/long-unit-tests, long"
+    })
     void listsNameOnlyExistingClasses(String file, String group) throws IOException {
         assertThat(Files.readAllLines(Path.of(file)))
                 .filteredOn(line -> !line.isBlank() && !line.startsWith("#"))
@@ -80,8 +84,13 @@ final class TestGroupsTest {
     void documentsAndGoldenFilesAreCheckedFirstAlsoWhereThatNeedsPostgresql() {
         assertThat(list("fast"))
                 .map(name -> name.substring(name.lastIndexOf('.') + 1))
-                .contains("ApiReferenceTest", "DocumentationTest", "ManualExamplesTest",
-                        "MetricsReferencePgTest", "ReleasedInterfacesPgTest", "UncalledMethodsTest")
+                .contains(
+                        "ApiReferenceTest",
+                        "DocumentationTest",
+                        "ManualExamplesTest",
+                        "MetricsReferencePgTest",
+                        "ReleasedInterfacesPgTest",
+                        "UncalledMethodsTest")
                 .doesNotContain("AgentStorePgTest", "DevFleetScenarioTest");
     }
 
@@ -89,7 +98,11 @@ final class TestGroupsTest {
     @Test
     void noClassOfScriptsTestCanSkipOrNeedsHelm() throws IOException {
         Map<String, Set<String>> references = references();
-        Set<String> skipping = new HashSet<>(Set.of(Skip.class.getName(), "dev.myriarch.delivery.catalogue.RenderedChart"));
+        Set<String> skipping =
+                new HashSet<>(
+                        Set.of(
+                                Skip.class.getName(),
+                                "dev.myriarch.delivery.catalogue.RenderedChart"));
         for (int before = 0; before < skipping.size(); ) {
             before = skipping.size();
             references.forEach((name, used) -> {
