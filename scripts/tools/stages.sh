@@ -143,7 +143,8 @@ report_failed_classes() {
   done
 }
 
-# Runs the group $1 of scripts/tools/list-tests in $2 JVMs. A failed test is run up to $3 more times.
+# Runs the group $1 of scripts/tools/list-tests in $2 JVMs. A failed test is run up to $3 more times. $4 is an
+# option for Maven.
 run_java_tests() {
   local list=$PWD/$logs/$1.classes reruns=${3:-0} failure_limit=1 class missing=''
   # Surefire reruns after a JVM's last class, so a failure is not final before then.
@@ -151,7 +152,7 @@ run_java_tests() {
   scripts/tools/list-tests "$1" >"$list"
   # The time limit ends a JVM that hangs where JUnit's timeouts do not apply, such as in a static initializer.
   maven surefire:test "-DtempDir=surefire-$1" "-Dsurefire.includesFile=$list" "-DtestForks=$2" -Dsurefire.timeout=2700 \
-    "-Dsurefire.rerunFailingTestsCount=$reruns" "-Dsurefire.skipAfterFailureCount=$failure_limit" 2>&1 |
+    "-Dsurefire.rerunFailingTestsCount=$reruns" "-Dsurefire.skipAfterFailureCount=$failure_limit" ${4:+"$4"} 2>&1 |
     report_failed_classes "$1"
   while read -r class; do
     [ -f "$reports/TEST-$class.xml" ] || missing+=" $class"
