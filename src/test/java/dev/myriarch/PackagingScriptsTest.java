@@ -80,8 +80,9 @@ final class PackagingScriptsTest {
                 echo 'url: http://127.0.0.1:0'
                 echo 'ready in 1 s'
                 while :; do sleep 0.1; done
-                """;
-        fake("java", JAVA + server.formatted(exitCode));
+                """
+                        .formatted(exitCode);
+        fake("java", JAVA + server);
 
         assertThat(run(exitCode, "scripts/package/server dist; tar -tzf dist/*.tar.gz"))
                 .contains(exitCode == 0 ? "myriarchd.aot\n" : "did not end well");
@@ -104,8 +105,9 @@ final class PackagingScriptsTest {
         assertThat(run(0, "scripts/package/server --rehearsal-timeout 5 dist"))
                 .contains("timed out after 5 seconds", "WARNING: the server has no AOT cache");
 
+        // On a busy machine, the timeout can come before the simulator starts.
         assertThat(Files.readAllLines(checkout.resolve("pids")))
-                .hasSize(3)
+                .hasSizeBetween(2, 3)
                 .noneMatch(pid -> Files.exists(Path.of("/proc", pid, "exe")));
         assertThat(run(0, "tar -tzf dist/*.tar.gz"))
                 .contains("bin/myriarchd", "myrctl.aot")

@@ -20,13 +20,6 @@ final class DatabaseReset implements AutoCloseable {
             WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'
             """;
 
-    private static final String RESTORE_ROWS =
-            """
-            SELECT 'DELETE FROM %1$s;' || coalesce('INSERT INTO %1$s SELECT * FROM unnest('
-              || quote_literal(array_agg(t)) || '::%1$s[]);', '') AS text
-            FROM %1$s t
-            """;
-
     private static final String RESTORE_SEQUENCES =
             """
             SELECT string_agg(format('PERFORM setval(%L, %s, %L);',
@@ -68,7 +61,7 @@ final class DatabaseReset implements AutoCloseable {
         // The role turns triggers and foreign keys off, so the order of tables does not matter.
         var script = new StringBuilder("DO $$ BEGIN SET LOCAL session_replication_role = replica;");
         for (String table : database.list(TABLES, Jdbc.Binder.NONE, row -> row.text("name"))) {
-            script.append(text(database, RESTORE_ROWS.formatted(table)));
+            script.append(text(database, restoreRowsQuery(table)));
         }
         script.append(text(database, RESTORE_SEQUENCES)).append("END $$");
         return new DatabaseReset(database, text(database, CATALOG_VERSION), script.toString());
@@ -87,6 +80,15 @@ final class DatabaseReset implements AutoCloseable {
     @Override
     public void close() {
         database.close();
+    }
+
+    private static String restoreRowsQuery(String table) {
+        return """
+        SELECT 'DELETE FROM %1$s;' || coalesce('INSERT INTO %1$s SELECT * FROM unnest('
+          || quote_literal(array_agg(t)) || '::%1$s[]);', '') AS text
+        FROM %1$s t
+        """
+                .formatted(table);
     }
 
     private static String text(Database database, String sql) {

@@ -387,14 +387,14 @@ public final class FleetInDatabase implements AutoCloseable {
 
     /**
      * Calls {@link #run} after each second. Once a round has written nothing, the next one runs
-     * only if a rollout is due.
+     * only if a rollout is due, or in the last second.
      */
     public void runForSeconds(int seconds, Runnable afterRound) {
         long beforeLastRound = -1;
         for (int second = 0; second < seconds; second++) {
             clock.advance(Duration.ofSeconds(1));
             long transaction = nextTransactionId();
-            if (transaction != beforeLastRound || isTickDue()) {
+            if (transaction != beforeLastRound || isTickDue() || second == seconds - 1) {
                 beforeLastRound = transaction;
                 run();
                 afterRound.run();

@@ -2,9 +2,11 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static dev.myriarch.delivery.rollout.RolloutStatus.COMPLETED;
 import static dev.myriarch.delivery.rollout.RolloutStatus.PAUSED;
+import static dev.myriarch.delivery.rollout.RolloutStatus.ROLLED_BACK;
 import static dev.myriarch.delivery.rollout.RolloutStatus.SUPERSEDED;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.HEALTHY;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.IDLE;
+import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.SILENT;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.UNAUTHORIZED;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.sending;
 import static dev.myriarch.delivery.rollout.flow.ReportingFleet.ON;
@@ -212,6 +214,15 @@ final class DataFlowCheckPgTest {
             assertThat(fleet.rollOut("useless", IDLE).state().status()).isEqualTo(PAUSED);
             assertThat(fleet.database.rollouts().find(paused.id()).orElseThrow().state().status())
                     .isEqualTo(SUPERSEDED);
+        }
+    }
+
+    @Test
+    void reportsThatStopFailTheTargetAndOnFailureApplies() {
+        try (ReportingFleet fleet = healthy("onFailure: rollback")) {
+            Rollout stopped = fleet.rollOut("mute", SILENT);
+            assertThat(stopped.state().status()).isEqualTo(ROLLED_BACK);
+            assertThat(findings(stopped, 0)).containsExactly(FlowFinding.REPORTS_STOPPED);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static dev.myriarch.delivery.rollout.RolloutStatus.COMPLETED;
 import static dev.myriarch.delivery.rollout.RolloutStatus.PAUSED;
-import static dev.myriarch.delivery.rollout.RolloutStatus.ROLLED_BACK;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.HEALTHY;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.SILENT;
 import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.UNAUTHORIZED;
@@ -30,14 +29,6 @@ final class DataFlowCheckTest {
         AnalysisLab off = healthy("dataFlow: {enabled: false}");
         assertThat(allowing.rollOut("filter", sending(1)).state().status()).isEqualTo(COMPLETED);
         assertThat(off.rollOut("bad", UNAUTHORIZED).state().status()).isEqualTo(COMPLETED);
-    }
-
-    @Test
-    void reportsThatStopFailTheTargetAndOnFailureApplies() {
-        AnalysisLab fleet = healthy("onFailure: rollback");
-        Rollout stopped = fleet.rollOut("mute", SILENT);
-        assertThat(stopped.state().status()).isEqualTo(ROLLED_BACK);
-        assertThat(fleet.findings(0)).containsExactly(FlowFinding.REPORTS_STOPPED);
     }
 
     @Test
