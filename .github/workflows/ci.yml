@@ -12,15 +12,15 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  # Both commands of the README, with the oldest and the newest Node, under a path with a space.
+  # Both commands of the README, with the oldest and the newest Node and JDK, under a path with a space.
   readme:
     strategy:
       fail-fast: false
       matrix:
         include:
-          - {os: macos-15, node: latest}
-          - {os: ubuntu-24.04, node: latest}
-          - {os: ubuntu-24.04-arm, node: "20.19"}
+          - {os: macos-15, node: latest, java: "25"}
+          - {os: ubuntu-24.04, node: latest, java: "27"}
+          - {os: ubuntu-24.04-arm, node: "20.19", java: "25"}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     defaults:
@@ -35,7 +35,7 @@ jobs:
       - uses: actions/setup-java@de7274f081f381c8f8158605e0321c36c376e2e6 # v6.0.1
         with:
           distribution: temurin
-          java-version: "25"
+          java-version: ${{ matrix.java }}
           cache: maven
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
