@@ -206,17 +206,11 @@ public final class FleetInDatabase implements AutoCloseable {
 
     /** The analysis of a replica that has just become the leader; no fleet declares senders. */
     public static AnalysisRounds analysis(Database database, InstantSource clock) {
-        return analysis(database, clock, Instant.EPOCH, Optional::empty);
+        return analysis(database, clock, Optional::empty);
     }
 
-    /**
-     * @param discardedAt when a replica last discarded reports
-     */
     public static AnalysisRounds analysis(
-            Database database,
-            InstantSource clock,
-            Instant discardedAt,
-            Supplier<Optional<Snapshot>> snapshot) {
+            Database database, InstantSource clock, Supplier<Optional<Snapshot>> snapshot) {
         return new AnalysisRounds(
                 new RolloutStorePg(database),
                 rollout ->
@@ -225,7 +219,7 @@ public final class FleetInDatabase implements AutoCloseable {
                                 rollout,
                                 new RenderedConfigStorePg(database)::find,
                                 new SenderFailuresPg(database, snapshot)),
-                () -> discardedAt,
+                () -> Instant.EPOCH,
                 clock);
     }
 

@@ -209,7 +209,6 @@ final class ReportingFleet implements AutoCloseable {
                                     ? FleetInDatabase.analysis(
                                             database.database(),
                                             database.clock(),
-                                            Instant.EPOCH,
                                             database.snapshot()::current)
                                     : watch,
                             round)
