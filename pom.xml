@@ -354,19 +354,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <fork>true</fork>
           <parameters>true</parameters>
-          <compilerArgs>
-            <!-- The compiler is done before optimizing it would pay. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-XX:InitialRAMPercentage=10</arg>
-            <arg>-J-XX:ReservedCodeCacheSize=160m</arg>
-            <!-- Huge pages make it faster where Linux offers them; elsewhere the option is ignored. -->
-            <arg>-J-XX:+UseTransparentHugePages</arg>
-            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-            <arg>-J-Xlog:pagesize=off</arg>
-          </compilerArgs>
         </configuration>
       </plugin>
       <plugin>
@@ -374,7 +362,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- Most code runs a few times, so the slower compiler does not pay. -->
+          <!-- Most code runs a few times, so the slower compiler does not pay. Only Linux has the option for huge pages. -->
           <argLine>-Duser.timezone=UTC -Dfile.encoding=UTF-8 -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions -Xlog:pagesize=off --enable-native-access=ALL-UNNAMED</argLine>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <!-- Test classes run side by side, each fork with a PostgreSQL of its own: scenarios mostly
@@ -477,6 +465,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <fork>true</fork>
               <showWarnings>true</showWarnings>
               <annotationProcessorPaths>
                 <path>
@@ -490,7 +479,7 @@
                   <version>${nullaway.version}</version>
                 </path>
               </annotationProcessorPaths>
-              <compilerArgs combine.self="override">
+              <compilerArgs>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

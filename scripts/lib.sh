@@ -28,6 +28,13 @@ maven() {
     mvn -B -ntp -f "$root/pom.xml" "$@"
 }
 
+# Maven for a compilation, which is long enough to gain from C2, and on Linux from huge pages.
+maven_compile() {
+  local options='-XX:TieredStopAtLevel=4 -XX:InitialRAMPercentage=10'
+  [ "$(uname -s)" != Linux ] || options+=' -XX:+UseTransparentHugePages'
+  MAVEN_OPTS="$options ${MAVEN_OPTS:-}" maven "$@"
+}
+
 project_version() {
   sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml"
 }
@@ -164,7 +171,7 @@ ensure_built() {
       # Windows gets only the updater, which has no UI.
       is_windows || build_step "building the web UI" "$root/scripts/tools/build-web"
       build_step "compiling the server (a minute or two)" \
-        maven -q package -DskipUi=true -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}"
+        maven_compile -q package -DskipUi=true -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}"
       mv "$started" "$root/target/.built"
     fi
   ) 9>"$root/target/.build-lock"
@@ -183,7 +190,7 @@ compile_tests() {
   local stamp=$root/target/test-classes/.compiled started
   if ! [ -f "$stamp" ] || [ -n "$(find "$root/pom.xml" "$root/api" "$root/src" -newer "$stamp" -print -quit)" ]; then
     started=$(mktemp)
-    build_step "compiling the tests" maven -q -DskipUi=true test-compile dependency:build-classpath \
+    build_step "compiling the tests" maven_compile -q -DskipUi=true test-compile dependency:build-classpath \
       -Dmdep.includeScope=test -Dmdep.outputFile="$root/target/test-classpath.txt"
     mv "$started" "$stamp"
   fi
