@@ -429,6 +429,37 @@
   </build>
 
   <profiles>
+    <!-- An older compiler would crash in the generator, with a stack trace. -->
+    <profile>
+      <id>unsupported-jdk</id>
+      <activation>
+        <jdk>(,25)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>needs-jdk-25</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>-c</argument>
+                    <argument>echo "JDK ${java.version} is not supported; set JAVA_HOME to a JDK 25 or newer"; exit 1</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Java on Linux takes the encoding of file names from the locale, and a container or "su" often sets none. -->
     <profile>
       <id>linux</id>

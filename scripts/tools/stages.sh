@@ -134,12 +134,19 @@ exit_with_summary() {
   exec "$root/scripts/tools/check-report" "$logs/all.txt" "$reports" $failed
 }
 
-# Copies Maven's output, and reports each failed test class at once.
-report_failed_classes() {
-  local line
+# Copies Maven's output for the group $1 of $2 classes. Reports each failed class at once, and the progress once a minute.
+report_classes() {
+  local line ended=0 reported=$SECONDS
   while IFS= read -r line; do
     printf '%s\n' "$line"
-    case $line in *'<<< '*'! -- in '*) progress "$1: a test failed in ${line##* in }" ;; esac
+    [[ $line == *'Tests run: '*' -- in '* ]] || continue
+    ended=$((ended + 1))
+    if [[ $line == *'<<< '* ]]; then
+      progress "$1: a test failed in ${line##* in }"
+    elif [ $((SECONDS - reported)) -ge 60 ]; then
+      reported=$SECONDS
+      progress "$1: $ended of $2 classes"
+    fi
   done
 }
 
@@ -153,7 +160,7 @@ run_java_tests() {
   # The time limit ends a JVM that hangs where JUnit's timeouts do not apply, such as in a static initializer.
   maven surefire:test "-DtempDir=surefire-$1" "-Dsurefire.includesFile=$list" "-DtestForks=$2" -Dsurefire.timeout=2700 \
     "-Dsurefire.rerunFailingTestsCount=$reruns" "-Dsurefire.skipAfterFailureCount=$failure_limit" ${4:+"$4"} 2>&1 |
-    report_failed_classes "$1"
+    report_classes "$1" "$(grep -c . "$list")"
   while read -r class; do
     [ -f "$reports/TEST-$class.xml" ] || missing+=" $class"
   done <"$list"
