@@ -73,7 +73,16 @@ final class PackagingScriptsTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void completeRehearsalGivesTheCacheIfTheServerStopsCleanly(int exitCode) throws IOException {
-        fake("curl", "echo '\"total\":1500'");
+        // Agents appear only once the simulator runs. A child that Bash has forked but not yet
+        // replaced would answer SIGTERM by running the script's EXIT trap.
+        fake("myriarch-sim", "touch online; exec sleep 600");
+        fake(
+                "curl",
+                """
+                [ -f online ] || exit 1
+                case $* in *status=offline*) rm online ;; esac
+                echo '"total":1500'
+                """);
         String server =
                 """
                 trap 'exit %d' TERM
