@@ -208,7 +208,7 @@ final class AnalysisLab {
                         new Class<?>[] {RolloutStore.class},
                         (_, method, _) -> {
                             if (!method.getName().equals("find")) {
-                                throw new AssertionError("not implemented: " + method);
+                                throw new AssertionError("unexpected call: " + method);
                             }
                             return Optional.of(rollout());
                         });

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A canary whose bake time is over waits for an operator's decision about its finding. */
+/** A canary whose bake time has expired waits for an operator's decision about its finding. */
 final class SuspectCanaryTest {
     private static final String POLICY =
             "waves: [{name: canary, count: 1}, {name: all, percent: 100}]\nonFailure: rollback";
