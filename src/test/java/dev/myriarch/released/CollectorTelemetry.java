@@ -13,7 +13,7 @@ import java.time.Instant;
  *
  * @param start of the collector process, and so of its counters
  */
-record CollectorTelemetry(AgentId agent, Instant start, Instant now) {
+public record CollectorTelemetry(AgentId agent, Instant start, Instant now) {
     private static final int RECORDS_PER_SECOND = 100;
     private static final int CUMULATIVE = 2;
     private static final int WARN = 13;
@@ -29,18 +29,20 @@ record CollectorTelemetry(AgentId agent, Instant start, Instant now) {
                                         * RECORDS_PER_SECOND
                                         / 1000
                         : 0;
+        return metrics(received, (received - lost) * exportedPercent / 100, lost);
+    }
+
+    /** With these numbers of log records since the start. */
+    public byte[] metrics(long received, long sent, long lost) {
         UnknownFieldSet exporter = attribute(7, "exporter", "otlp_grpc");
         return request(
                 join(
-                        counter("process_uptime", join(), millis / 1000),
+                        counter("process_uptime", join(), Duration.between(start, now).toSeconds()),
                         counter(
                                 "receiver_accepted_log_records",
                                 attribute(7, "receiver", "otlp"),
                                 received),
-                        counter(
-                                "exporter_sent_log_records",
-                                exporter,
-                                (received - lost) * exportedPercent / 100),
+                        counter("exporter_sent_log_records", exporter, sent),
                         lost == 0
                                 ? join()
                                 : counter("exporter_send_failed_log_records", exporter, lost)));

@@ -10,7 +10,7 @@ import dev.myriarch.lib.db.PooledDatabase;
  * Restores the rows and sequences of a database. It uses DELETE, because TRUNCATE creates a file
  * for each table and index and invalidates the plans of every session. Thread-safe.
  */
-final class DatabaseReset implements AutoCloseable {
+public final class DatabaseReset implements AutoCloseable {
     /** Nothing vacuums the deleted rows, so a database above this size slows later tests down. */
     private static final long MAX_TABLE_BYTES = 4 << 20;
 
@@ -56,7 +56,7 @@ final class DatabaseReset implements AutoCloseable {
     }
 
     /** Records the current contents as those to restore. */
-    static DatabaseReset capture(DatabaseUrl url) {
+    public static DatabaseReset capture(DatabaseUrl url) {
         var database = new PooledDatabase(url, PoolOptions.DEFAULT);
         // The role turns triggers and foreign keys off, so the order of tables does not matter.
         var script = new StringBuilder("DO $$ BEGIN SET LOCAL session_replication_role = replica;");
@@ -73,7 +73,7 @@ final class DatabaseReset implements AutoCloseable {
                 && Long.parseLong(text(database, TABLE_BYTES)) <= MAX_TABLE_BYTES;
     }
 
-    void run() {
+    public void run() {
         database.update(script, Jdbc.Binder.NONE);
     }
 

@@ -3,6 +3,7 @@ package dev.myriarch.app.dev;
 import dev.myriarch.app.module.Core;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.platform.cluster.JobRunner;
+import dev.myriarch.platform.cluster.ThreadJobRunner;
 import dev.myriarch.sim.Scenario;
 import dev.myriarch.sim.ScenarioRunner;
 import dev.myriarch.sim.SimOptions;
@@ -47,7 +48,7 @@ final class DevFleet implements AutoCloseable {
                                 .withState(options.state().map(folder -> folder.resolve(FILE))));
         Optional<Thread> story =
                 options.scenario().map(scenario -> play(scenario, simulation, target, credentials));
-        JobRunner updates = new JobRunner(core.leadership(), (_, _, _) -> {});
+        JobRunner updates = new ThreadJobRunner(core.leadership(), (_, _, _) -> {});
         updates.start(SimulatedUpdates.job(new RolloutStorePg(core.database()), simulation));
         return Optional.of(new DevFleet(simulation, story, updates));
     }

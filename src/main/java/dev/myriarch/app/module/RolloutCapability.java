@@ -82,6 +82,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -122,9 +123,12 @@ public final class RolloutCapability implements Capability {
     private final RolloutGauges gauges;
     private volatile Runnable notices = () -> {};
 
-    /** What updaters load, and from where besides this server. */
+    /** What updaters download, from where besides this server, and the threads that run checks. */
     public record Launching(
-            Preparation.Source artifacts, Relays relays, ComponentLists components) {}
+            Preparation.Source artifacts,
+            Relays relays,
+            ComponentLists components,
+            ExecutorService checks) {}
 
     public RolloutCapability(
             ServerSettings.Rollouts settings,
@@ -180,6 +184,7 @@ public final class RolloutCapability implements Capability {
                 lifecycle.add(
                         "questions of checks",
                         new CheckCalls(
+                                launching.checks(),
                                 new PrometheusCalls(
                                         options -> core.outbound().http(options)::send,
                                         secrets,

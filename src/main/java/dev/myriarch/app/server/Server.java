@@ -38,9 +38,12 @@ import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.delivery.hostpackage.ProgramSource;
 import dev.myriarch.lib.http.filter.ClientAddress;
 import dev.myriarch.platform.cluster.JobRunner;
+import dev.myriarch.platform.cluster.ThreadJobRunner;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /**
  * Starts the jobs and endpoints of one replica on top of {@link Core}, and says how each is
@@ -61,12 +64,21 @@ public final class Server {
 
     /** Starts everything on listeners that are bound, and lets people and agents in. */
     public void start(Listeners listeners) {
+        start(
+                listeners,
+                new ThreadJobRunner(core.leadership(), new JobMetrics(core.metrics())),
+                Executors.newVirtualThreadPerTaskExecutor());
+    }
+
+    /**
+     * The same, where the caller schedules the jobs and the checks of rollouts. The lifecycle
+     * closes both.
+     */
+    public void start(Listeners listeners, JobRunner jobs, ExecutorService checks) {
         ClientAddress clients = clients(listeners);
         // Removed after the jobs ended, so that no heartbeat brings it back.
         lifecycle.add("registration", () -> core.stores().replicas().remove(settings.replica()));
-        JobRunner jobs =
-                lifecycle.add(
-                        "jobs", new JobRunner(core.leadership(), new JobMetrics(core.metrics())));
+        lifecycle.add("jobs", jobs);
         SecretsCapability secrets = new SecretsCapability(core, lifecycle);
         AuthCapability auth = new AuthCapability(settings, core, lifecycle);
         lifecycle.add("listeners", () -> listeners.stop(settings.timings().stopLimit()));
@@ -111,7 +123,8 @@ public final class Server {
                         new RolloutCapability.Launching(
                                 artifacts.source(),
                                 SiteRelays.of(settings.artifacts().relays(), core),
-                                artifacts.componentLists()),
+                                artifacts.componentLists(),
+                                checks),
                         lifecycle);
         rollouts.hostPackages().register(ProgramSource.supervisor(artifacts.source()));
         rollouts.hostPackages().register(ProgramSource.updater(artifacts.source()));

@@ -17,7 +17,15 @@ final class CallThreads<K> implements AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.executor");
 
     private final Set<K> busy = ConcurrentHashMap.newKeySet();
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads;
+
+    CallThreads() {
+        this(Executors.newVirtualThreadPerTaskExecutor());
+    }
+
+    CallThreads(ExecutorService threads) {
+        this.threads = threads;
+    }
 
     /** Work that is interrupted when the server stops. */
     interface Task {

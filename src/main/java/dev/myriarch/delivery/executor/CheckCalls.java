@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -48,7 +49,7 @@ public final class CheckCalls implements AutoCloseable {
     private final AnalysisRounds rounds;
     private final BiConsumer<RolloutId, EngineEvent.CheckEvent> answered;
     private final InstantSource clock;
-    private final CallThreads<Effect.AskCheck> threads = new CallThreads<>();
+    private final CallThreads<Effect.AskCheck> threads;
     private final Semaphore placesOfPipelines = new Semaphore(MOST);
 
     /** By the addresses that policies have named. */
@@ -59,6 +60,7 @@ public final class CheckCalls implements AutoCloseable {
      * @param answered takes what came back
      */
     public CheckCalls(
+            ExecutorService threads,
             PrometheusCalls prometheus,
             CheckFacts facts,
             RolloutStore rollouts,
@@ -66,6 +68,7 @@ public final class CheckCalls implements AutoCloseable {
             AnalysisRounds rounds,
             BiConsumer<RolloutId, EngineEvent.CheckEvent> answered,
             InstantSource clock) {
+        this.threads = new CallThreads<>(threads);
         this.prometheus = prometheus;
         this.pipelines = new PipelineErrors(facts, rollouts, rendered);
         this.facts = facts;

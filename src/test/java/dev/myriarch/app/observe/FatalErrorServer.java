@@ -6,6 +6,7 @@ import dev.myriarch.lib.http.server.ThreadHttpServer;
 import dev.myriarch.platform.cluster.AlwaysLeader;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
+import dev.myriarch.platform.cluster.ThreadJobRunner;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,7 +29,7 @@ final class FatalErrorServer {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         HttpLimits.defaults());
         JobRunner jobs =
-                new JobRunner(
+                new ThreadJobRunner(
                         new AlwaysLeader(),
                         (_, _, _) -> {
                             if (broken) {

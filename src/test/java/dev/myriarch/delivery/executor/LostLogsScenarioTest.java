@@ -168,6 +168,7 @@ final class LostLogsScenarioTest {
                                 Optional.empty(),
                                 Optional.empty()));
         return new CheckCalls(
+                Executors.newVirtualThreadPerTaskExecutor(),
                 new PrometheusCalls(
                         options -> outbound.http(options)::send,
                         new ExecutorSecrets(

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -91,6 +92,7 @@ final class WaveChecksPgTest {
                         true);
         String port = prometheus.url().substring(prometheus.url().lastIndexOf(':'));
         return new CheckCalls(
+                Executors.newVirtualThreadPerTaskExecutor(),
                 new PrometheusCalls(
                         options -> outbound.http(options)::send,
                         new ExecutorSecrets(rules, _ -> Optional.of("s3cret")),

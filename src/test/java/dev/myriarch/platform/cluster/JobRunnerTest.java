@@ -25,7 +25,7 @@ class JobRunnerTest {
     private final SwitchableLeadership leadership = new SwitchableLeadership();
     private final List<String> runs = new CopyOnWriteArrayList<>();
     private final JobRunner runner =
-            new JobRunner(
+            new ThreadJobRunner(
                     leadership,
                     (job, succeeded, _) -> runs.add(job + " " + succeeded),
                     SHORT,
@@ -121,7 +121,7 @@ class JobRunnerTest {
     void failedJobDoesNotWaitWhenWhatItNeedsIsThereAgain() {
         AtomicInteger count = new AtomicInteger();
         try (JobRunner patient =
-                new JobRunner(
+                new ThreadJobRunner(
                         leadership,
                         (job, succeeded, _) -> runs.add(job + " " + succeeded),
                         new Backoff(NEVER, NEVER),
