@@ -5600,6 +5600,63 @@ components:
       properties:
         reason: {type: string, maxLength: 1000, description: For the audit log}
         revision: {type: string, maxLength: 128, description: "A waiting revision or its first digits; the latest if omitted"}
+    PromotionPlan:
+      type: object
+      description: What promoting a revision now would give a fleet
+      required: [fleet, revision, hotfix, revisions, staysWaiting, agents, changed, changes, versions, policyName, warnings]
+      properties:
+        fleet: {type: string}
+        planId: {type: string, description: "For the promote action; absent with a refusal, and while a replica of an earlier release runs"}
+        revision: {type: string, description: The waiting revision that the request named}
+        hotfix: {type: boolean, description: Whether it is promoted without the revisions before it}
+        from: {type: string, description: The revision that the fleet follows; absent while its first one waits}
+        to:
+          type: string
+          description: |
+            The revision that it would follow; absent with a refusal. For a hotfix, 40 digits of a hash of the files,
+            then a hyphen and seven digits for the promoted revision and for each hotfix
+        refusal: {type: string, description: Why the promotion would be rejected}
+        revisions:
+          type: array
+          description: Every revision that the promotion carries and that changes the fleet, the oldest first
+          items: {$ref: "#/components/schemas/PromotionPlanRevision"}
+        staysWaiting: {type: integer, description: Revisions that change the fleet and keep waiting}
+        agents: {type: integer, description: Agents compared}
+        changed: {type: integer, description: Agents whose configuration changes}
+        changes:
+          type: array
+          description: The ten most common changes
+          items: {$ref: "#/components/schemas/RolloutChange"}
+        versions:
+          type: array
+          description: The target versions that change
+          items: {$ref: "#/components/schemas/PromotionPlanVersion"}
+        policyName: {type: string, description: The fleet's policy for configurations}
+        warnings: {type: array, items: {type: string}}
+
+    PromotionPlanRevision:
+      type: object
+      description: A waiting revision that a promotion carries
+      required: [revision, state, failed, message, commits]
+      properties:
+        revision: {type: string, description: The commit or directory revision of one sync}
+        state: {type: string, description: As in a promotion stage, enum: [promoted, waiting, soaking, held, replaced]}
+        failed: {type: boolean, description: "Its own change is failing, has failed or was reverted"}
+        message: {type: string, description: "Why it waits, and what failed"}
+        commits:
+          type: array
+          description: Its commits that change the fleet, the oldest first
+          items: {$ref: "#/components/schemas/CommitTitle"}
+
+    PromotionPlanVersion:
+      type: object
+      description: A target version that a promotion changes
+      required: [program, from, to]
+      properties:
+        program: {type: string, description: What the version or name is of, enum: [distribution, collector, supervisor, updater]}
+        from: {type: string, description: Empty if the fleet does not manage it}
+        to: {type: string, description: Empty if the fleet no longer manages it}
+
     FleetPromotion:
       type: object
       required: [fleet, after, soak, waiting]

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.view;
 
+import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.Locale;
 import java.util.UUID;
@@ -22,7 +23,9 @@ public final class ShortId {
 
     /** A commit or configuration hash as Git abbreviates it; other text is unchanged. */
     public static String ofHash(String text) {
-        return HASH.matcher(text).matches() ? ShortRevision.compact(text) : text;
+        return HASH.matcher(text).matches() || HotfixId.parse(text).isPresent()
+                ? ShortRevision.compact(text)
+                : text;
     }
 
     public static boolean isFull(String text) {

@@ -2,7 +2,7 @@ package dev.myriarch.lib.base.names;
 
 /**
  * Abbreviates a revision. Scripts read both lengths from released output, so a place keeps the one
- * that it has.
+ * that it has. A revision with hotfixes is shown as its {@link HotfixId#label}.
  */
 public final class ShortRevision {
     private static final int DIGITS = 12;
@@ -12,12 +12,23 @@ public final class ShortRevision {
 
     /** 12 digits, for messages and logs. */
     public static String of(String revision) {
+        return label(revision, DIGITS);
+    }
+
+    /** 12 digits also for a revision with hotfixes, for printed commands. */
+    public static String argument(String revision) {
         return prefix(revision, DIGITS);
     }
 
     /** 7 digits, as in the web UI: for table columns and notifications. */
     public static String compact(String revision) {
-        return prefix(revision, COMPACT_DIGITS);
+        return label(revision, COMPACT_DIGITS);
+    }
+
+    private static String label(String revision, int digits) {
+        return HotfixId.parse(revision)
+                .map(HotfixId::label)
+                .orElseGet(() -> prefix(revision, digits));
     }
 
     private static String prefix(String revision, int digits) {

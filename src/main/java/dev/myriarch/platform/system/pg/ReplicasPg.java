@@ -20,8 +20,8 @@ public final class ReplicasPg implements Replicas {
     private static final String HEARTBEAT =
             """
             INSERT INTO replicas (id, version, leader, connections, started_at, heartbeat_at, knew_online_agents_at,
-              knew_temporary_changes_at, follows_pins)
-            SELECT ?, ?, ?, ?, ?, now, now, now, true FROM clock_timestamp() AS now
+              knew_temporary_changes_at, knew_hotfixes_at, follows_pins)
+            SELECT ?, ?, ?, ?, ?, now, now, now, now, true FROM clock_timestamp() AS now
             ON CONFLICT (id) DO UPDATE SET
               version = excluded.version,
               leader = excluded.leader,
@@ -29,6 +29,7 @@ public final class ReplicasPg implements Replicas {
               connections = excluded.connections,
               heartbeat_at = excluded.heartbeat_at,
               knew_temporary_changes_at = excluded.knew_temporary_changes_at,
+              knew_hotfixes_at = excluded.knew_hotfixes_at,
               knew_online_agents_at = excluded.knew_online_agents_at
             """;
 
@@ -51,6 +52,12 @@ public final class ReplicasPg implements Replicas {
     private static final String WITHOUT_TEMPORARY_CHANGES =
             """
             SELECT id FROM replicas WHERE knew_temporary_changes_at IS DISTINCT FROM heartbeat_at
+              AND heartbeat_at > clock_timestamp() - ? * interval '1 millisecond' ORDER BY id
+            """;
+
+    private static final String WITHOUT_HOTFIXES =
+            """
+            SELECT id FROM replicas WHERE knew_hotfixes_at IS DISTINCT FROM heartbeat_at
               AND heartbeat_at > clock_timestamp() - ? * interval '1 millisecond' ORDER BY id
             """;
 
@@ -117,6 +124,11 @@ public final class ReplicasPg implements Replicas {
     /** The names of live replicas whose version knows neither taps nor debug logs. */
     public List<String> withoutTemporaryChanges() {
         return names(WITHOUT_TEMPORARY_CHANGES);
+    }
+
+    /** The names of live replicas whose version knows neither hotfixes nor promotion plans. */
+    public List<String> withoutHotfixes() {
+        return names(WITHOUT_HOTFIXES);
     }
 
     private List<String> names(String query) {
