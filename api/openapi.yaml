@@ -4361,6 +4361,7 @@ components:
           type: boolean
           description: Whether the agent has an updater; always false for agents other than collectors
         cause: {type: string, description: "One-line status summary"}
+        revisionStatus: {$ref: "#/components/schemas/RevisionStatus"}
         hostName:
           {type: string,
            deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: hostname}
@@ -5533,6 +5534,141 @@ components:
         latestVersion: {type: string, description: The latest stable release; absent if none is known}
         versionTarget: {$ref: "#/components/schemas/FleetVersionTarget"}
         pin: {$ref: "#/components/schemas/FleetPin"}
+        revisionStatus: {$ref: "#/components/schemas/RevisionStatus"}
+    RevisionStatus:
+      type: object
+      description: What a fleet or a collector runs, and what it lacks. Absent for an agent whose configuration no fleet manages
+      required: [text, state, upToDate, well, commitsBehind]
+      properties:
+        text: {type: string, description: 'One line, such as "runs a1b2c3d; 2 commits behind, because ..."'}
+        state:
+          type: string
+          description: That of the oldest change that it lacks; running if it lacks none
+          enum: [waiting, rolling_out, running, stopped]
+        upToDate: {type: boolean, description: Whether it runs everything that Git declares for it}
+        well: {type: boolean, description: "Whether it is up to date, and no failure is known of what it runs"}
+        commitsBehind: {type: integer, description: Number of the fleet's own commits that it lacks}
+        running:
+          description: Absent if it runs no known revision. During a rollout, a fleet runs the revision from before it
+          $ref: "#/components/schemas/RevisionTitle"
+        reason:
+          description: Why it is not well
+          $ref: "#/components/schemas/HistoryReason"
+    RevisionTitle:
+      type: object
+      required: [revision, label, subject, author]
+      properties:
+        revision: {type: string, description: "The synced commit; for a directory or a hotfix, a hash of its files"}
+        label: {type: string, description: 'The short hash of its latest own commit; for a hotfix, such as "a1b2c3d + 9f8e7d6"'}
+        subject: {type: string, description: The subject of its latest own commit; empty for a directory}
+        author: {type: string, description: The author of that commit; empty for a directory}
+    HistoryReason:
+      type: object
+      required: [code, text, details, hosts, actions]
+      properties:
+        code:
+          type: string
+          enum:
+            [running, regression, catch_up, rollout, rollout_paused, approval, stopped_rollout, reverted, pinned, promotion,
+             previous_rollout, changes_stopped, pending, render_error, no_agents, unmanaged_version, later_commit, undone,
+             no_change, rejected, held_back, not_synced, too_old, not_applied, unavailable]
+        detailCode: {type: string, description: "A code of Waiting, a reason of PromotionWait, or the status of a rollout"}
+        text: {type: string, description: "One sentence, without a capital letter or a full stop"}
+        details: {type: array, items: {type: string}, description: Further sentences}
+        revision: {type: string, description: The revision that causes it}
+        fleet: {type: string, description: The other fleet that causes it}
+        hosts: {type: array, items: {type: string}, description: Names of the hosts that cause it; at most 10}
+        rolloutId: {type: string, format: uuid, description: The rollout that causes it}
+        until: {type: string, format: date-time, description: When it is expected to end without an action}
+        actions:
+          type: array
+          description: Each one ends it. For a failed change, the first one undoes the change
+          items: {$ref: "#/components/schemas/HistoryAction"}
+    HistoryAction:
+      type: object
+      required: [kind, text, fleets]
+      properties:
+        kind:
+          type: string
+          enum: [revert, git_revert, rollback, accept, promote, hotfix, unpin, approve, resume, retry, abort, override, commit, other]
+        text: {type: string, description: What it does}
+        command: {type: string, description: "A shell command, in which REASON is a placeholder; absent if no single command does it"}
+        fleets: {type: array, items: {type: string}, description: The visible fleets that it changes; the text counts the others}
+        fleet: {type: string, description: The fleet that the command names}
+        revision: {type: string, description: The revision that the command names}
+        rolloutId: {type: string, format: uuid, description: The rollout that the command names}
+    HistoryEntry:
+      type: object
+      description: A revision that changes what the fleet renders, or which versions it runs
+      required: [title, commits, commitCount, syncedAt, state, well, ran, reason, rolloutIds]
+      properties:
+        title: {$ref: "#/components/schemas/RevisionTitle"}
+        commits:
+          type: array
+          description: The commits since the previous entry that change this fleet, the newest first; at most 20
+          items: {$ref: "#/components/schemas/CommitTitle"}
+        commitCount: {type: integer, description: "Number of those commits, including the ones that are not listed"}
+        syncedAt: {type: string, format: date-time}
+        state: {type: string, enum: [waiting, rolling_out, running, stopped, replaced]}
+        well: {type: boolean, description: "Whether all hosts run it, and no failure is known"}
+        ran: {type: boolean, description: "Whether the fleet has run its change, alone or as part of a later entry"}
+        reason: {$ref: "#/components/schemas/HistoryReason"}
+        rolloutIds:
+          type: array
+          description: Its latest rollout of each kind
+          items: {type: string, format: uuid}
+    FleetHistory:
+      type: object
+      required: [fleet, revisionStatus, items]
+      properties:
+        fleet: {type: string}
+        revisionStatus: {$ref: "#/components/schemas/RevisionStatus"}
+        items:
+          type: array
+          description: The newest first
+          items: {$ref: "#/components/schemas/HistoryEntry"}
+        lookup: {$ref: "#/components/schemas/RevisionLookup"}
+    RevisionLookup:
+      type: object
+      description: Where one commit is in one fleet
+      required: [outcome, reason]
+      properties:
+        outcome:
+          type: string
+          description: >-
+            ran: the fleet has run its change. coming: it is on its way, or not synced yet. blocked: it comes only after a
+            new commit, an unpin or another decision of an operator. never: it changes nothing in the fleet, was undone before
+            it ran, or is older than the history
+          enum: [ran, coming, blocked, never]
+        reason: {$ref: "#/components/schemas/HistoryReason"}
+        entry: {$ref: "#/components/schemas/HistoryEntry"}
+        rollouts:
+          type: array
+          description: The latest rollout of each kind that carries its change, which may be that of a later entry
+          items: {$ref: "#/components/schemas/RolloutSummary"}
+    FleetHistoryOverview:
+      type: object
+      required: [revisions, fleets]
+      properties:
+        revisions:
+          type: array
+          description: The latest revisions that change a visible fleet, the newest first
+          items: {$ref: "#/components/schemas/RevisionTitle"}
+        fleets:
+          type: array
+          description: By name
+          items: {$ref: "#/components/schemas/FleetHistoryRow"}
+    FleetHistoryRow:
+      type: object
+      required: [fleet, after, revisionStatus, items]
+      properties:
+        fleet: {type: string}
+        after: {type: array, items: {type: string}, description: The upstream fleets}
+        revisionStatus: {$ref: "#/components/schemas/RevisionStatus"}
+        items:
+          type: array
+          description: Its entries among `revisions`, the newest first. The other revisions do not change it
+          items: {$ref: "#/components/schemas/HistoryEntry"}
     FleetPin:
       type: object
       description: The fleet was reverted, and its configuration comes from an earlier revision

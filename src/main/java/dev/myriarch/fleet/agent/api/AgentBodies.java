@@ -133,7 +133,8 @@ final class AgentBodies {
                 site(description),
                 new TreeMap<>(description.labels()),
                 agent.links().updater().isPresent(),
-                cause(agent, around));
+                cause(agent, around),
+                Optional.empty());
     }
 
     static Optional<String> cause(Agent agent, Surroundings around) {

@@ -179,7 +179,8 @@ public final class FleetHandlers {
                         .isPresent(),
                 newest.map(SemanticVersion::toString),
                 target,
-                others.pin().apply(fleet.name()));
+                others.pin().apply(fleet.name()),
+                Optional.empty());
     }
 
     /** Where a name is wrong, the right ones help; few enough to read. */
