@@ -108,7 +108,10 @@ public final class RevisionReconciler {
             for (String name : successors) {
                 var heir =
                         new FleetRevisions(
-                                name, own.entries(), Optional.of(requestedAgain(pin, name)));
+                                name,
+                                own.entries(),
+                                Optional.of(requestedAgain(pin, name)),
+                                own.marks());
                 heirs.computeIfAbsent(name, _ -> new ArrayList<>()).add(heir);
             }
             if (!successors.isEmpty() && active.fleet(pin.fleet()).isEmpty()) {
@@ -171,8 +174,21 @@ public final class RevisionReconciler {
                 active.fleet(name)
                         .flatMap(fleet ->
                                 context.renderer().predecessor(active, fleet, own, deleted))
-                        .map(each -> new FleetRevisions(name, each.entries(), own.pin()))
+                        .map(each ->
+                                new FleetRevisions(name, each.entries(), own.pin(), each.marks()))
                         .orElse(own));
+        // A leader of the previous release passes on the entries, and leaves the marks behind.
+        for (FleetRevisions left : List.copyOf(fleets.values())) {
+            if (left.entries().isEmpty() && !left.marks().isEmpty()) {
+                fleets.replaceAll((_, own) ->
+                        own.marks().isEmpty()
+                                        && own.entries().stream()
+                                                .anyMatch(each ->
+                                                        each.declaredAs().equals(left.fleet()))
+                                ? own.withMarks(left.marks())
+                                : own);
+            }
+        }
     }
 
     private Pin requestedAgain(Pin pin, String fleet) {

@@ -15,17 +15,21 @@ import java.util.stream.Stream;
  *
  * @param entries oldest first; a revision occurs once for each time that it reached the fleet
  * @param pin the store has it until it has ended; {@link AssignmentHistory} only while it holds
+ * @param marks oldest first: the open ones, and the latest that have ended
  */
-public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pin) {
+public record FleetRevisions(
+        String fleet, List<Entry> entries, Optional<Pin> pin, List<Mark> marks) {
     private static final int MAX_ROLLOUTS = 10;
 
     public FleetRevisions {
         entries = List.copyOf(entries);
+        marks = List.copyOf(marks);
     }
 
     /** The last three are bad. */
     public enum State {
         CANDIDATE,
+        /** Its rollout has completed, or it needed none. It may still have a {@link Mark}. */
         GOOD,
         /**
          * Its rollout has paused on a failure, was replaced after one, or has only failed targets.
@@ -66,9 +70,38 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
     public record Replacement(Entry earlier, Entry by) {}
 
     public static FleetRevisions none(String fleet) {
-        return new FleetRevisions(fleet, List.of(), Optional.empty());
+        return new FleetRevisions(fleet, List.of(), Optional.empty(), List.of());
     }
 
+    public List<Mark> openMarks() {
+        return marks.stream().filter(Mark::isOpen).toList();
+    }
+
+    /** Its own and the inherited ones. A new rollout of a replaced revision is judged anew. */
+    public List<Mark> marksOn(String revision) {
+        Instant triedAt =
+                last(each -> each.ran(revision) && each.rollout().isPresent() && !each.byRevert())
+                        .map(Entry::at)
+                        .orElse(Instant.MIN);
+        return marks.stream()
+                .filter(each -> each.covers(revision))
+                .filter(each -> each.end().stream().noneMatch(end -> end.at().isBefore(triedAt)))
+                .toList();
+    }
+
+    /** Whether the entry has completed, and no failure counts against its configuration. */
+    public boolean isKnownGood(Entry entry) {
+        return entry.state() == State.GOOD
+                && marksOn(entry.revision()).stream().noneMatch(Mark::isOfConfiguration);
+    }
+
+    public FleetRevisions withMarks(List<Mark> next) {
+        return new FleetRevisions(fleet, entries, pin, next);
+    }
+
+    /**
+     * What the fleet runs, also if it is marked: a false alarm must not downgrade joining agents.
+     */
     public Optional<Entry> good() {
         return last(each -> each.state() == State.GOOD);
     }
@@ -138,7 +171,7 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
     /** As {@link #sinceGood}, but an entry of {@link #takenBack} hides nothing. */
     public List<Entry> sinceFirstGood() {
         int index = lastIndex(each -> each.state() == State.GOOD);
-        var earlier = new FleetRevisions(fleet, entries.subList(0, Math.max(0, index)), pin);
+        var earlier = new FleetRevisions(fleet, entries.subList(0, Math.max(0, index)), pin, marks);
         boolean isRepeated =
                 earlier.good()
                         .filter(each -> entries.get(index).ran(each.revision()))
@@ -230,7 +263,7 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
                 && next.get(index + 1).rollout().isEmpty()) {
             next.remove(index + 1);
         }
-        return new FleetRevisions(fleet, next, pin);
+        return new FleetRevisions(fleet, next, pin, marks);
     }
 
     /** After a revision that needed no rollout. */
@@ -257,7 +290,7 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
                         Optional.empty(),
                         false,
                         at));
-        return new FleetRevisions(fleet, next, pin);
+        return new FleetRevisions(fleet, next, pin, marks);
     }
 
     public boolean isSettled(String revision) {
@@ -288,7 +321,7 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
         next.add(
                 Math.max(0, lastIndex(Entry::byRevert)),
                 new Entry(revision, declaredAs, State.STOPPED, Optional.empty(), false, at));
-        return new FleetRevisions(fleet, next, pin);
+        return new FleetRevisions(fleet, next, pin, marks);
     }
 
     /** After the request for a revert, whatever becomes of its rollout. */
@@ -323,7 +356,7 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
     }
 
     public FleetRevisions withPin(Optional<Pin> next) {
-        return new FleetRevisions(fleet, entries, next);
+        return new FleetRevisions(fleet, entries, next, marks);
     }
 
     /** With another revision that stands for the stopped change. */
@@ -333,7 +366,7 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
         next.set(
                 next.indexOf(stop),
                 new Entry(revision, fleet, stop.state(), stop.rollout(), false, stop.at()));
-        return new FleetRevisions(fleet, next, pin);
+        return new FleetRevisions(fleet, next, pin, marks);
     }
 
     /**
@@ -349,13 +382,18 @@ public record FleetRevisions(String fleet, List<Entry> entries, Optional<Pin> pi
                         .findFirst()
                         .map(all::indexOf)
                         .orElse(0);
-        FleetRevisions old = new FleetRevisions(fleet, all.subList(0, first), pin);
+        FleetRevisions old = new FleetRevisions(fleet, all.subList(0, first), pin, marks);
         Optional<Entry> failing =
                 old.sinceGood().stream().filter(each -> each.state() == State.FAILING).findFirst();
-        List<Optional<Entry>> deciding = List.of(old.good(), old.stopped(), failing);
+        List<Optional<Entry>> deciding =
+                new ArrayList<>(
+                        List.of(old.good(), old.stopped(), failing, old.last(this::isKnownGood)));
+        openMarks()
+                .forEach(mark ->
+                        deciding.add(old.last(each -> each.revision().equals(mark.revision()))));
         List<Entry> next = new ArrayList<>(all);
         next.subList(0, first).removeIf(each -> !deciding.contains(Optional.of(each)));
-        return new FleetRevisions(fleet, next, pin);
+        return new FleetRevisions(fleet, next, pin, marks);
     }
 
     private Optional<Entry> last(Predicate<Entry> test) {

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.fleet.assignment.FleetChange.Program;
+import dev.myriarch.fleet.assignment.Mark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param unjudged the last stretch of time in which the analysis may still find a fault
  * @param unresolved regressions that are no longer measured, and had not ended
  * @param evidence of its completed rollouts that are analyzed
+ * @param marks its failures, open and ended, oldest first
  */
 public record Upstream(
         Condition condition,
@@ -29,9 +31,11 @@ public record Upstream(
         Set<Program> withoutHost,
         Duration unjudged,
         List<Regression> unresolved,
-        List<Evidence> evidence) {
+        List<Evidence> evidence,
+        List<Mark> marks) {
     public Upstream {
         evidence = List.copyOf(evidence);
+        marks = List.copyOf(marks);
         versions = Map.copyOf(versions);
         ran = Map.copyOf(ran);
         withoutHost = Set.copyOf(withoutHost);
@@ -59,9 +63,26 @@ public record Upstream(
     /**
      * @param stoppedAt the latest revision that the stop is known to concern; may be empty
      * @param detail for users who may see the fleet; may be empty
+     * @param hosts some of those that cause it
+     * @param commands together they end it, by deleting the agents of hosts that have vanished
      */
-    public record Condition(Health health, Stop stop, String stoppedAt, String detail) {
+    public record Condition(
+            Health health,
+            Stop stop,
+            String stoppedAt,
+            String detail,
+            List<String> hosts,
+            List<String> commands) {
         static final Condition UNKNOWN = of(Health.NO_EVIDENCE, "");
+
+        public Condition {
+            hosts = List.copyOf(hosts);
+            commands = List.copyOf(commands);
+        }
+
+        public Condition(Health health, Stop stop, String stoppedAt, String detail) {
+            this(health, stop, stoppedAt, detail, List.of(), List.of());
+        }
 
         static Condition of(Health health, String detail) {
             return new Condition(health, Stop.NONE, "", detail);

@@ -142,7 +142,8 @@ public record UpstreamObserver(
                                                 each.keepsConfiguration() ? "" : each.change().to(),
                                                 each.request().createdAt()))
                                 .toList(),
-                        evidence(analyzed)),
+                        evidence(analyzed),
+                        revisions.marks()),
                 analyzed.stream().map(Rollout::id).toList());
     }
 

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.assignment.pg;
 
 import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
@@ -94,10 +95,18 @@ public final class FleetRevisionsPg {
             entries.computeIfAbsent(row.getKey(), _ -> new ArrayList<>()).add(row.getValue());
         }
         pins.keySet().forEach(fleet -> entries.putIfAbsent(fleet, List.of()));
+        // After the entries, so that none is read without its mark.
+        Map<String, List<Mark>> marks = FleetMarksPg.read(jdbc, filter, binder);
+        marks.keySet().forEach(fleet -> entries.putIfAbsent(fleet, List.of()));
         Map<String, FleetRevisions> fleets = new HashMap<>();
         entries.forEach((name, own) ->
                 fleets.put(
-                        name, new FleetRevisions(name, own, Optional.ofNullable(pins.get(name)))));
+                        name,
+                        new FleetRevisions(
+                                name,
+                                own,
+                                Optional.ofNullable(pins.get(name)),
+                                marks.getOrDefault(name, List.of()))));
         return fleets;
     }
 
@@ -137,7 +146,7 @@ public final class FleetRevisionsPg {
                         row.instant("requested_at")));
     }
 
-    /** Replaces the entries. The caller holds the {@link #lock}. */
+    /** Replaces the entries and marks. The caller holds the {@link #lock}. */
     public static void write(Jdbc transaction, List<FleetRevisions> fleets) {
         if (fleets.isEmpty()) {
             return;
@@ -161,6 +170,7 @@ public final class FleetRevisionsPg {
         List<String> names = fleets.stream().map(FleetRevisions::fleet).toList();
         transaction.update(DELETE, parameters -> parameters.texts(names));
         transaction.batch(INSERT, rows);
+        FleetMarksPg.write(transaction, fleets);
     }
 
     /** In place of any other pin of its fleet. */

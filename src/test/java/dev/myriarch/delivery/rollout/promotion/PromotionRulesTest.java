@@ -86,7 +86,8 @@ final class PromotionRulesTest {
                             Set.of(),
                             unjudged,
                             unresolved,
-                            evidence);
+                            evidence,
+                            List.of());
             Optional<String> own = good.or(promotion::revision);
             return PromotionRules.advance(
                     SoakRules.observe(promotion, Map.of("staging", staging), own, now), own, now);
