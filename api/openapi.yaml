@@ -6885,6 +6885,62 @@ components:
           type: array
           description: Only in lists. The latest rollout of each kind that the commit started in each visible fleet
           items: {$ref: "#/components/schemas/CommitRolloutResult"}
+        commits:
+          type: array
+          description: The commits since the revision applied before, of those that the caller may see; newest first, at most 100. Absent if they are not known
+          items: {$ref: "#/components/schemas/FleetCommit"}
+        shippedWith: {type: string, description: "Of a rejected or held revision, the later one that applied its commits"}
+        blockedBy: {$ref: "#/components/schemas/CommitBlocker"}
+    CommitBlocker:
+      type: object
+      description: The files that got a revision rejected, until it ships with a later one. A limited caller gets it if the revision changes one of their fleets
+      required: [text, files]
+      properties:
+        text: {type: string, description: One sentence}
+        files:
+          type: array
+          description: At most 20
+          items: {$ref: "#/components/schemas/InvalidFile"}
+    InvalidFile:
+      type: object
+      required: [file]
+      properties:
+        file: {type: string, description: File in the repository}
+        boundary: {type: string, description: The innermost boundary around the file}
+    FleetCommit:
+      type: object
+      description: A commit of the branch; a merge stands for the commits that it brings. Subject and author are empty for a directory, and for commits that the server could not tell apart
+      required: [sha, subject, author, revision, fleets]
+      properties:
+        sha: {type: string, description: Commit hash}
+        subject: {type: string, description: The first line of the commit message}
+        author: {type: string}
+        revision: {type: string, description: The revision with which it was synced}
+        fleets:
+          type: array
+          description: The fleets that it touches, of those that the caller sees
+          items: {type: string}
+        hiddenFleets: {type: integer, description: Number of other fleets that it touches; absent for none}
+    GitRevert:
+      type: object
+      description: How to undo a fleet's change in Git
+      required: [text, commits, fleets, warnings]
+      properties:
+        command: {type: string, description: Absent unless the commits are known exactly}
+        text: {type: string, description: "What the command does and to which fleets, or why there is none"}
+        commits:
+          type: array
+          description: The commits of the change that Git has not undone yet; newest first, at most 100
+          items: {$ref: "#/components/schemas/FleetCommit"}
+        fleets:
+          type: array
+          description: The fleets that the command can change, of those that the caller sees
+          items: {type: string}
+        hiddenFleets: {type: integer, description: Number of other fleets that it can change; absent for none}
+        warnings:
+          type: array
+          description: Possible conflicts with later commits, and what else the command undoes
+          items: {type: string}
     CommitRolloutResult:
       type: object
       required: [status, regression, rollouts]

@@ -6,6 +6,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.ObjectKind;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
+import dev.myriarch.fleet.gitops.model.RejectedRevision;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.model.VisibleObjects;
 import dev.myriarch.fleet.gitops.sync.AgentMoves;
@@ -14,6 +15,7 @@ import dev.myriarch.fleet.gitops.sync.SyncResult;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.CommitBlockerDto;
 import dev.myriarch.platform.gen.CommitPageDto;
 import dev.myriarch.platform.gen.CommitRolloutResultDto;
 import dev.myriarch.platform.gen.CommitSummaryDto;
@@ -92,6 +94,7 @@ public final class VisibleCommits {
                                 text, scope.seesAll(), objects, dependencies(object)),
                         limit,
                         offset);
+        load(page.items().stream().map(entry -> entry.commit().sha()).toList());
         Map<String, List<Issue>> issues = issuesOf(page.items());
         Map<String, List<CommitRolloutResultDto>> results =
                 rollouts.apply(page.items().stream().map(entry -> entry.commit().sha()).toList());
@@ -217,11 +220,11 @@ public final class VisibleCommits {
                 .toList();
     }
 
-    /** Reads only what {@link #summary} needs to count new warnings. */
+    /** Reads only what {@link #summary} needs to count new warnings and to name invalid files. */
     private Map<String, List<Issue>> issuesOf(List<CommitHistory.Entry> entries) {
         return history.issues(
                 entries.stream()
-                        .filter(entry -> entry.warnings() > 0)
+                        .filter(entry -> entry.warnings() + entry.errors() > 0)
                         .flatMap(entry ->
                                 Stream.concat(
                                         Stream.of(entry.commit().sha()), entry.previous().stream()))
@@ -264,7 +267,38 @@ public final class VisibleCommits {
                 Optional.of(Math.toIntExact(newWarnings)),
                 MoveBodies.moves(moves, scope),
                 MoveBodies.approvals(moves, scope),
-                rollouts);
+                rollouts,
+                Optional.of(
+                                CommitBodies.commits(
+                                        ownChanges(commit.sha()).stream()
+                                                .map(each -> each.in(commit.sha()))
+                                                .toList(),
+                                        scope))
+                        .filter(commits -> !commits.isEmpty()),
+                entry.shippedWith(),
+                blocker(entry, issues));
+    }
+
+    /** A limited caller learns of other teams' files only if they block a change of their own. */
+    private Optional<CommitBlockerDto> blocker(
+            CommitHistory.Entry entry, Map<String, List<Issue>> issues) {
+        String revision = entry.commit().sha();
+        boolean isConcerned =
+                scope.seesAll()
+                        || !ownChanges(revision).isEmpty()
+                        || entry.affectedObjects().stream().anyMatch(this::isOwn);
+        if (entry.result() != SyncResult.INVALID
+                || entry.shippedWith().isPresent()
+                || !isConcerned) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                CommitBodies.blocker(
+                        RejectedRevision.of(
+                                revision,
+                                List.of(),
+                                issues.getOrDefault(revision, List.of()),
+                                active.map(Snapshot::boundaries).orElse(List.of()))));
     }
 
     /**
@@ -308,12 +342,26 @@ public final class VisibleCommits {
      * first.
      */
     private List<CommitChange> ownChanges(String revision) {
-        return ownByRevision.computeIfAbsent(
-                revision,
-                _ ->
-                        history.changes(revision).reversed().stream()
-                                .filter(change -> change.objects().stream().anyMatch(this::isOwn))
-                                .toList());
+        load(List.of(revision));
+        return ownByRevision.getOrDefault(revision, List.of());
+    }
+
+    /** Reads the commits of these revisions in one query, for the calls that follow. */
+    public void load(List<String> revisions) {
+        List<String> missing =
+                revisions.stream().filter(each -> !ownByRevision.containsKey(each)).toList();
+        Map<String, List<CommitChange>> changes =
+                missing.isEmpty() ? Map.of() : history.changes(missing);
+        for (String revision : missing) {
+            ownByRevision.put(
+                    revision,
+                    changes.getOrDefault(revision, List.of()).reversed().stream()
+                            .filter(CommitChange::hasTitle)
+                            .filter(change ->
+                                    scope.seesAll()
+                                            || change.objects().stream().anyMatch(this::isOwn))
+                            .toList());
+        }
     }
 
     private boolean isOwn(String key) {

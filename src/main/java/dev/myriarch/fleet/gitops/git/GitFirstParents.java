@@ -1,20 +1,32 @@
 package dev.myriarch.fleet.gitops.git;
 
 import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.CommitChange;
+import dev.myriarch.lib.base.Sha256;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectReader;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.treewalk.TreeWalk;
+import org.eclipse.jgit.treewalk.filter.TreeFilter;
 
 /** Lists the commits of the branch itself, from the objects that the clone already has. */
 final class GitFirstParents {
     private static final int MAX_COMMITS = 1_000;
+
+    /** Changed files and directories of one commit. */
+    private static final int MAX_PATHS = 1_000;
+
+    private static final int MAX_PATH_BYTES = 1_000;
 
     private GitFirstParents() {}
 
@@ -45,6 +57,60 @@ final class GitFirstParents {
             }
         }
         return List.of();
+    }
+
+    /** See {@link GitSource#diff}. Compares with the parent that {@link #between} follows. */
+    static Optional<CommitChange.Diff> diff(
+            Repository repository, GitTree tree, Optional<String> base, String sha)
+            throws IOException {
+        try (ObjectReader reader = repository.newObjectReader();
+                TreeWalk walk = new TreeWalk(reader)) {
+            Optional<RevCommit> commit = parse(reader, ObjectId.fromString(sha));
+            if (commit.isEmpty() || commit.get().getParentCount() == 0) {
+                return Optional.empty();
+            }
+            List<String> parents =
+                    Arrays.stream(commit.get().getParents()).map(RevCommit::name).toList();
+            int index = Math.max(0, parents.indexOf(base.orElse("")));
+            Optional<RevCommit> parent = parse(reader, commit.get().getParent(index));
+            if (parent.isEmpty()) {
+                return Optional.empty();
+            }
+            walk.reset(parent.get().getTree(), commit.get().getTree());
+            walk.setFilter(TreeFilter.ANY_DIFF);
+            return changedFiles(walk, tree, parents.size() > 1 ? index + 1 : 0);
+        }
+    }
+
+    private static Optional<CommitChange.Diff> changedFiles(
+            TreeWalk walk, GitTree tree, int mainline) throws IOException {
+        Set<String> files = new HashSet<>();
+        StringBuilder before = new StringBuilder();
+        StringBuilder after = new StringBuilder();
+        for (int count = 0; walk.next(); count++) {
+            if (count == MAX_PATHS || walk.getPathLength() > MAX_PATH_BYTES) {
+                return Optional.empty();
+            }
+            if (walk.isSubtree()) {
+                walk.enterSubtree();
+            } else {
+                String file = walk.getPathString();
+                files.add(file);
+                before.append(file).append('\0').append(walk.getObjectId(0).name());
+                after.append(file).append('\0').append(walk.getObjectId(1).name());
+            }
+        }
+        return Optional.of(
+                new CommitChange.Diff(
+                        mainline,
+                        files,
+                        !files.stream().allMatch(tree::contains),
+                        hash(before),
+                        hash(after)));
+    }
+
+    private static String hash(StringBuilder text) {
+        return Sha256.hex(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Reads the raw commit, because a walk hides the parents at the end of a shallow history. */

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.gitops.git;
 
 import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.CommitChange;
 import dev.myriarch.fleet.gitops.sync.RepositorySource;
 import dev.myriarch.lib.outbound.HttpCaller;
 import dev.myriarch.lib.outbound.HttpOptions;
@@ -95,11 +96,53 @@ public final class GitSource implements RepositorySource, AutoCloseable {
     @Override
     public List<Commit> commits(Optional<String> base, String revision) {
         try {
-            Repository repository = clone.open();
-            return GitFirstParents.between(repository, tree(repository), base, revision);
+            BoundedRepository repository = clone.open();
+            List<Commit> commits =
+                    GitFirstParents.between(repository, tree(repository), base, revision);
+            Optional<ObjectId> applied = base.filter(ObjectId::isId).map(ObjectId::fromString);
+            if (applied.isEmpty() || repository.getObjectDatabase().has(applied.get())) {
+                return commits;
+            }
+            // A new clone, as that of a new leader, lacks the applied revision.
+            return deepen(
+                            repository,
+                            commits.isEmpty() ? GitAuthors.MOST_COMMITS : commits.size() + 1)
+                    ? GitFirstParents.between(repository, tree(repository), base, revision)
+                    : commits;
         } catch (IOException e) {
             LOG.log(Level.WARNING, "cannot read the commits before {0}", revision);
             return List.of();
+        }
+    }
+
+    private boolean deepen(BoundedRepository repository, int depth) {
+        try (GitAccess access = access();
+                Transport transport = Transport.open(repository, uri)) {
+            prepare(transport, access, repository);
+            fetchNewest(transport, repository, depth);
+            return true;
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "cannot fetch the commits since the applied revision");
+            clone.drop();
+            return false;
+        }
+    }
+
+    private void prepare(Transport transport, GitAccess access, BoundedRepository repository)
+            throws IOException {
+        access.prepare(transport);
+        repository.watchWith(transport::setObjectChecker);
+        transport.setTimeout((int) Math.max(1, settings.limits().time().toSeconds() / 2));
+    }
+
+    @Override
+    public Optional<CommitChange.Diff> diff(Optional<String> base, String commit) {
+        try {
+            Repository repository = clone.open();
+            return GitFirstParents.diff(repository, tree(repository), base, commit);
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "cannot read which files commit {0} changes", commit);
+            return Optional.empty();
         }
     }
 
@@ -125,9 +168,7 @@ public final class GitSource implements RepositorySource, AutoCloseable {
         }
         BoundedRepository repository = clone.open();
         try (Transport transport = Transport.open(repository, uri)) {
-            access.prepare(transport);
-            repository.watchWith(transport::setObjectChecker);
-            transport.setTimeout((int) Math.max(1, settings.limits().time().toSeconds() / 2));
+            prepare(transport, access, repository);
             String newest = newest(transport).name();
             if (known.equals(Optional.of(newest))) {
                 return new Fetch.Unchanged(newest);

@@ -65,6 +65,10 @@ final class GitTree {
         }
     }
 
+    boolean contains(String file) {
+        return isRoot() || file.startsWith(path + "/");
+    }
+
     boolean isRoot() {
         return path.isEmpty();
     }

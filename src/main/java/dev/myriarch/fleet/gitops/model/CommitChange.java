@@ -1,14 +1,58 @@
 package dev.myriarch.fleet.gitops.model;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * One of the commits that a revision adds to the one that was applied before it.
+ * One of the commits that a revision adds to the one that was applied before it. Commits that
+ * cannot be told apart, and a revision of a directory, are one change without subject and author.
  *
- * @param objects keys of the objects that it changes and of the fleets that it affects
+ * @param objects keys of the objects that it changes and of the fleets that it can affect
+ * @param diff empty unless it is exactly one commit, which {@code git revert} can undo
  */
-public record CommitChange(String sha, String subject, String author, Set<String> objects) {
+public record CommitChange(
+        String sha,
+        String subject,
+        String author,
+        Set<String> objects,
+        FleetEffects effects,
+        Optional<Diff> diff) {
     public CommitChange {
         objects = Set.copyOf(objects);
+    }
+
+    /** Whether it is a single commit of which the author is known. */
+    public boolean hasTitle() {
+        return !author.isEmpty() || !subject.isEmpty();
+    }
+
+    public CommitChange with(FleetEffects other) {
+        return new CommitChange(sha, subject, author, objects, other, diff);
+    }
+
+    public FleetCommit in(String revision) {
+        return new FleetCommit(
+                sha, subject, author, revision, List.copyOf(effects.parts().keySet()));
+    }
+
+    /**
+     * The files that a commit changes.
+     *
+     * @param mainline of a merge, the parent that it is compared with, from 1; otherwise 0
+     * @param files from the root of the Git repository
+     * @param leavesPath whether one of them is outside {@code gitops.path}
+     * @param before hash of their names and contents before the commit
+     * @param after the same after it
+     */
+    public record Diff(
+            int mainline, Set<String> files, boolean leavesPath, String before, String after) {
+        public Diff {
+            files = Set.copyOf(files);
+        }
+
+        boolean undoes(Diff other) {
+            return before.equals(other.after) && after.equals(other.before);
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -153,5 +154,14 @@ public final class RevisionImpact {
 
     private static String blueprintKey(Blueprint blueprint) {
         return ObjectMeta.key(ObjectKind.BLUEPRINT, blueprint.name());
+    }
+
+    /** The names of the fleets that a changed inventory entry can reach. */
+    public static Set<String> viaInventory(Snapshot before, Snapshot after) {
+        RevisionImpact impact = new RevisionImpact(before, after);
+        return after.fleets().stream()
+                .filter(fleet -> !impact.layersReachedByInventory(fleet).isEmpty())
+                .map(Fleet::name)
+                .collect(Collectors.toSet());
     }
 }

@@ -1,7 +1,10 @@
 package dev.myriarch.fleet.gitops.pg;
 
 import dev.myriarch.fleet.gitops.model.CommitChange;
+import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.RejectedRevision;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.AgentMoves;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.fleet.gitops.sync.SyncResult;
@@ -13,6 +16,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Reads commits from {@code gitops_syncs} and {@code gitops_commits}. Thread-safe. */
@@ -27,7 +31,17 @@ public final class CommitHistoryPg implements CommitHistory {
                 WHERE key = 'gitops/range/' || s.revision) AS last_change,
               (SELECT revision FROM gitops_syncs earlier
                 WHERE earlier.id < s.id AND earlier.result = 'applied' AND earlier.revision <> s.revision
-                ORDER BY earlier.id DESC LIMIT 1) AS previous
+                ORDER BY earlier.id DESC LIMIT 1) AS previous,
+              CASE WHEN s.result <> 'applied' THEN (
+                WITH RECURSIVE next AS (SELECT revision FROM gitops_syncs
+                    WHERE id > s.id AND result = 'applied' ORDER BY id LIMIT 1),
+                  ancestors (revision) AS (SELECT revision FROM next
+                    UNION SELECT (SELECT convert_from(value, 'UTF8')::jsonb ->> 'base' FROM kv
+                        WHERE key = 'gitops/range/' || a.revision)
+                      FROM ancestors a WHERE EXISTS (SELECT FROM gitops_syncs WHERE revision = a.revision AND id > s.id))
+                SELECT revision FROM next WHERE s.revision IN (SELECT revision FROM ancestors)
+                  OR EXISTS (SELECT FROM kv WHERE key = 'gitops/changes/' || next.revision
+                    AND position(convert_to('"sha":"' || s.revision || '"', 'UTF8') IN value) > 0)) END AS shipped_with
             """;
 
     private static final String COMMITS =
@@ -41,7 +55,12 @@ public final class CommitHistoryPg implements CommitHistory {
     private static final String FILTER =
             """
             AND (starts_with(s.revision, lower(?))
-              OR (? AND strpos(lower(c.message || E'\\n' || c.author), lower(?)) > 0))
+              OR (? AND strpos(lower(c.message || E'\\n' || c.author), lower(?)) > 0)
+              OR (? AND EXISTS (
+                SELECT FROM jsonb_array_elements((SELECT convert_from(value, 'UTF8')::jsonb -> 'commits' FROM kv
+                  WHERE key = 'gitops/changes/' || s.revision)) AS own
+                WHERE starts_with(own ->> 'sha', lower(?))
+                  OR (? AND strpos(lower(concat(own ->> 'subject', E'\\n', own ->> 'author')), lower(?)) > 0))))
             AND (cardinality(?::text[]) = 0 OR jsonb_exists_any(s.changed_objects, ?)
               OR coalesce(s.affected_objects && ?, jsonb_exists_any(s.changed_objects, ?)))
             """;
@@ -56,6 +75,12 @@ public final class CommitHistoryPg implements CommitHistory {
             SELECT DISTINCT ON (revision) revision, coalesce(issues, '[]')::text AS issues FROM gitops_syncs
             WHERE revision = ANY (?) AND result IN ('applied', 'invalid', 'held_back')
             ORDER BY revision, id DESC
+            """;
+
+    private static final String REJECTED =
+            """
+            SELECT latest_revision, issues::text AS issues FROM gitops_status
+            WHERE latest_revision <> applied_revision AND applied_revision = ?
             """;
 
     private final Jdbc jdbc;
@@ -77,6 +102,10 @@ public final class CommitHistoryPg implements CommitHistory {
 
     private static Parameters bind(Parameters parameters, Filter filter) {
         return parameters
+                .text(filter.text())
+                .bool(filter.searchesMessages())
+                .text(filter.text())
+                .bool(!filter.text().isEmpty())
                 .text(filter.text())
                 .bool(filter.searchesMessages())
                 .text(filter.text())
@@ -122,8 +151,31 @@ public final class CommitHistoryPg implements CommitHistory {
     }
 
     @Override
-    public List<CommitChange> changes(String revision) {
-        return StoredChanges.find(jdbc, revision);
+    public Map<String, List<CommitChange>> changes(Collection<String> revisions) {
+        return StoredChanges.find(jdbc, revisions);
+    }
+
+    @Override
+    public CommitLog log(Collection<String> revisions) {
+        return StoredLog.read(jdbc, revisions);
+    }
+
+    @Override
+    public Optional<RejectedRevision> rejected(Snapshot active) {
+        return jdbc.one(
+                        REJECTED,
+                        parameters -> parameters.text(active.revision()),
+                        row ->
+                                Map.entry(
+                                        row.text("latest_revision"),
+                                        IssueJson.read(row.text("issues"))))
+                .map(latest ->
+                        RejectedRevision.of(
+                                latest.getKey(),
+                                changes(List.of(latest.getKey()))
+                                        .getOrDefault(latest.getKey(), List.of()),
+                                latest.getValue(),
+                                active.boundaries()));
     }
 
     private static Entry entry(Row row) {
@@ -133,6 +185,7 @@ public final class CommitHistoryPg implements CommitHistory {
                 StoredSyncs.commit(row, row.text("revision"), "commit", at),
                 row.optionalText("last_change"),
                 row.optionalText("previous"),
+                row.optionalText("shipped_with"),
                 SyncResult.of(row.text("result")),
                 at,
                 objects.texts("changed"),

@@ -307,9 +307,10 @@ public final class GitopsStorePg implements GitopsStore {
     }
 
     @Override
-    public void recordChanges(String revision, List<CommitChange> changes, Instant now) {
+    public void recordChanges(
+            String base, String revision, List<CommitChange> changes, Instant now) {
         if (!changes.isEmpty()) {
-            StoredChanges.put(database, revision, changes, now);
+            StoredChanges.put(database, base, revision, changes, now);
         }
     }
 

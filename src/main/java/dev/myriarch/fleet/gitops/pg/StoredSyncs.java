@@ -28,7 +28,7 @@ final class StoredSyncs {
     private static final String SET_AFFECTED =
             """
             UPDATE gitops_syncs SET affected_objects = ? WHERE id = (
-              SELECT max(id) FROM gitops_syncs WHERE revision = ? AND result IN ('applied', 'held_back'))
+              SELECT max(id) FROM gitops_syncs WHERE revision = ? AND result IN ('applied', 'held_back', 'invalid'))
             """;
 
     private static final String LOGGED_SINCE =

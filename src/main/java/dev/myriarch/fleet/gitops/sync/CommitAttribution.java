@@ -2,72 +2,185 @@ package dev.myriarch.fleet.gitops.sync;
 
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.CommitChange;
-import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetEffects;
+import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.ObjectKind;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
-import dev.myriarch.fleet.gitops.model.RevisionImpact;
+import dev.myriarch.fleet.gitops.model.ParsedRepository;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.fleet.gitops.model.RepositoryObject;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.fleet.gitops.sync.FleetLosses.Departures;
+import dev.myriarch.fleet.gitops.model.TimeBudget;
+import dev.myriarch.lib.base.Sha256;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds what each commit of a revision changes, by comparing it with the one before. */
+/**
+ * Finds what each commit of a revision changes, by comparing it with the one before. While a file
+ * cannot be parsed, its objects count as unchanged, so a typo is not mistaken for a deleted fleet.
+ * Confined to one sync.
+ */
 final class CommitAttribution {
-    private static final String FLEET = ObjectMeta.key(ObjectKind.FLEET, "");
-
-    private CommitAttribution() {}
+    private final Snapshot active;
+    private final AgentMoves moves;
+    private final FleetLosses agents;
+    private final TimeBudget time;
+    private final List<CommitChange> changes = new ArrayList<>();
 
     /**
-     * Leaves out a commit that cannot be read, and the one after it.
-     *
-     * @param commits those that lead from {@code active} to {@code candidate}, the oldest first
-     * @param read returns the snapshot of a commit; not called for the last one
+     * By file with errors, the positions in {@link #changes} of the commits that have edited it.
      */
-    static List<CommitChange> of(
-            Snapshot active,
-            Snapshot candidate,
-            List<Commit> commits,
-            AgentMoves moves,
-            Function<String, Optional<Snapshot>> read) {
-        List<CommitChange> changes = new ArrayList<>();
-        Optional<Snapshot> before = Optional.of(active);
+    private final Map<String, Set<Integer>> edits = new HashMap<>();
+
+    private Tree before;
+
+    /**
+     * The objects at a commit.
+     *
+     * @param broken the hash of each file with errors, by path
+     */
+    record Tree(Snapshot snapshot, Map<String, String> broken) {
+        static Tree of(String sha, List<RepositoryFile> files, ParsedRepository parsed) {
+            Set<String> paths =
+                    parsed.issues().stream()
+                            .filter(Issue::isError)
+                            .map(Issue::file)
+                            .collect(Collectors.toSet());
+            return new Tree(
+                    parsed.snapshot(sha),
+                    files.stream()
+                            .filter(file -> paths.contains(file.path()))
+                            .collect(
+                                    Collectors.toMap(
+                                            RepositoryFile::path,
+                                            file -> Sha256.hex(file.content()))));
+        }
+    }
+
+    CommitAttribution(Snapshot active, AgentMoves moves, FleetLosses agents, TimeBudget time) {
+        this.active = active;
+        this.moves = moves;
+        this.agents = agents;
+        this.time = time;
+        this.before = new Tree(active, Map.of());
+    }
+
+    /**
+     * A commit that cannot be read and the one after it become one change without a title.
+     *
+     * @param read returns the objects at a commit; not called for the last one
+     * @return the oldest first
+     */
+    List<CommitChange> upTo(
+            Tree candidate, RepositorySource source, Function<String, Optional<Tree>> read) {
+        String revision = candidate.snapshot().revision();
+        Optional<String> base = Optional.of(active.revision()).filter(each -> !each.isEmpty());
+        List<Commit> commits = source.commits(base, revision);
+        if (commits.isEmpty()) {
+            add(Commit.ofFolder(revision, Instant.EPOCH), Optional.empty(), candidate);
+        }
+        boolean followsGap = false;
         for (Commit commit : commits) {
-            Optional<Snapshot> after =
+            Optional<Tree> after =
                     commit.equals(commits.getLast())
                             ? Optional.of(candidate)
                             : read.apply(commit.sha());
-            if (before.isPresent() && after.isPresent()) {
-                changes.add(
-                        new CommitChange(
-                                commit.sha(),
-                                commit.subject(),
-                                commit.author(),
-                                keys(before.get(), after.get(), moves)));
+            if (after.isPresent()) {
+                add(
+                        followsGap ? commit.withoutWords() : commit,
+                        followsGap ? Optional.empty() : source.diff(base, commit.sha()),
+                        after.get());
             }
-            before = after;
+            followsGap = after.isEmpty();
         }
-        return changes;
+        return List.copyOf(changes);
     }
 
-    private static Set<String> keys(Snapshot before, Snapshot after, AgentMoves moves) {
-        Set<String> keys = new HashSet<>(RevisionImpact.changedKeys(before, after));
-        // Not the affected blueprints: one team's inventory affects a blueprint that all teams use.
-        RevisionImpact.between(before, after).stream()
-                .filter(key -> key.startsWith(FLEET))
-                .forEach(keys::add);
-        for (Departures from : moves.departures()) {
-            if (from.takenBy().keySet().stream()
-                    .anyMatch(taker ->
-                            !before.fleet(taker)
-                                    .map(Fleet::match)
-                                    .equals(after.fleet(taker).map(Fleet::match)))) {
-                keys.add(FLEET + from.fleet());
+    private void add(Commit commit, Optional<CommitChange.Diff> diff, Tree tree) {
+        Snapshot earlier = before.snapshot();
+        Snapshot after = withLastValidObjects(tree).withPublicUrl(active.publicUrl());
+        CommitComparison comparison = new CommitComparison(active, earlier, after, moves);
+        FleetEffects effects =
+                comparison.effects(fleets -> agents.renderingAlike(earlier, after, fleets, time));
+        Set<String> edited = new HashSet<>(tree.broken().keySet());
+        edited.addAll(before.broken().keySet());
+        edited.removeIf(file -> Objects.equals(tree.broken().get(file), before.broken().get(file)));
+        Set<String> users = usersOf(edited, after);
+        Set<String> keys = comparison.keys();
+        keys.addAll(users);
+        effects.parts()
+                .keySet()
+                .forEach(fleet -> keys.add(ObjectMeta.key(ObjectKind.FLEET, fleet)));
+        changes.add(
+                new CommitChange(
+                        commit.sha(),
+                        commit.subject(),
+                        commit.author(),
+                        keys,
+                        effects.plus(FleetEffects.ofKeys(users, Set.of())),
+                        diff));
+        for (String file : edited) {
+            Set<Integer> positions = edits.computeIfAbsent(file, _ -> new HashSet<>());
+            positions.add(changes.size() - 1);
+            if (!tree.broken().containsKey(file)) {
+                join(positions);
+                edits.remove(file);
             }
         }
+        before = new Tree(after, tree.broken());
+    }
+
+    /** The commits that break and repair a file are one change: none can be reverted alone. */
+    private void join(Set<Integer> positions) {
+        FleetEffects all =
+                positions.stream()
+                        .map(each -> changes.get(each).effects())
+                        .reduce(FleetEffects::plus)
+                        .orElseThrow();
+        for (int position : positions) {
+            CommitChange change = changes.get(position);
+            changes.set(position, change.with(change.effects().plus(all)));
+        }
+    }
+
+    private Snapshot withLastValidObjects(Tree tree) {
+        if (tree.broken().isEmpty()) {
+            return tree.snapshot();
+        }
+        Predicate<RepositoryObject> isBroken =
+                object -> tree.broken().containsKey(object.meta().origin().file());
+        Map<String, RepositoryObject> objects = new LinkedHashMap<>();
+        Stream.concat(
+                        tree.snapshot().objects().stream().filter(isBroken.negate()),
+                        before.snapshot().objects().stream().filter(isBroken))
+                .forEach(object -> objects.putIfAbsent(object.meta().key(), object));
+        return new Snapshot(tree.snapshot().revision(), List.copyOf(objects.values()));
+    }
+
+    /** The keys of the objects in these files, and of the fleets that use their blueprints. */
+    private static Set<String> usersOf(Set<String> files, Snapshot snapshot) {
+        Set<String> keys = new HashSet<>();
+        snapshot.objects().stream()
+                .filter(object -> files.contains(object.meta().origin().file()))
+                .forEach(object -> keys.add(object.meta().key()));
+        snapshot.fleetsByBlueprint()
+                .forEach((blueprint, fleets) -> {
+                    if (keys.contains(ObjectMeta.key(ObjectKind.BLUEPRINT, blueprint))) {
+                        fleets.forEach(fleet -> keys.add(ObjectMeta.key(ObjectKind.FLEET, fleet)));
+                    }
+                });
         return keys;
     }
 }

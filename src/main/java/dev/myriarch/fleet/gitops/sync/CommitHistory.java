@@ -2,7 +2,10 @@ package dev.myriarch.fleet.gitops.sync;
 
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.CommitChange;
+import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.RejectedRevision;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -30,12 +33,22 @@ public interface CommitHistory {
     /** As counted at the latest sync of the revision. */
     AgentMoves moves(String revision);
 
-    /** The commits that a valid revision brought, the oldest first; empty if they are not known. */
-    List<CommitChange> changes(String revision);
+    /**
+     * The commits of each revision since the one applied before, the oldest first; absent if not
+     * known.
+     */
+    Map<String, List<CommitChange>> changes(Collection<String> revisions);
+
+    /** The applied syncs since the oldest of these revisions. Read it once for all fleets. */
+    CommitLog log(Collection<String> revisions);
+
+    /** The latest revision, if it is invalid or on hold. */
+    Optional<RejectedRevision> rejected(Snapshot active);
 
     /**
      * @param lastChange the commit that gives it its title, if that is an earlier one
      * @param previous the revision that was applied before it
+     * @param shippedWith of a rejected or held revision, the later one that applied its commits
      * @param changedObjects keys of the objects that it added, edited or removed
      * @param affectedObjects keys of the fleets and blueprints whose rendering it can change
      */
@@ -43,6 +56,7 @@ public interface CommitHistory {
             Commit commit,
             Optional<String> lastChange,
             Optional<String> previous,
+            Optional<String> shippedWith,
             SyncResult result,
             Instant syncedAt,
             List<String> changedObjects,

@@ -2,14 +2,19 @@ package dev.myriarch.fleet.gitops.sync;
 
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.model.TimeBudget;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** Says how many agents a revision would take out of their fleets. Thread-safe. */
+/**
+ * Says how many agents a revision would take out of their fleets, and which fleets it leaves alone.
+ * Thread-safe.
+ */
 @FunctionalInterface
 public interface FleetLosses {
     Losses of(Snapshot candidate);
@@ -17,6 +22,12 @@ public interface FleetLosses {
     /** True only if it is known, without reading all agents, that none would leave its fleet. */
     default boolean keepsAllFleets(Snapshot active, Snapshot candidate) {
         return false;
+    }
+
+    /** Those of these fleets in which every agent is known to render the same from both. */
+    default Set<String> renderingAlike(
+            Snapshot before, Snapshot after, Set<String> fleets, TimeBudget time) {
+        return Set.of();
     }
 
     /**

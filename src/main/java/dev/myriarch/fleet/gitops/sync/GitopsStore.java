@@ -35,8 +35,8 @@ public interface GitopsStore {
             Snapshot snapshot, List<RepositoryFile> files, List<Issue> warnings, Instant now);
 
     /**
-     * Adds to the latest sync that applied or held the revision which fleets and blueprints it
-     * affected.
+     * Adds to the latest sync that applied, held or rejected the revision which fleets and
+     * blueprints it affected.
      *
      * @param affected keys, as {@link dev.myriarch.fleet.gitops.model.RevisionImpact} finds them
      */
@@ -84,8 +84,11 @@ public interface GitopsStore {
 
     AgentMoves moves(String revision);
 
-    /** An empty list keeps what is stored: a new leader may lack the history of a held revision. */
-    void recordChanges(String revision, List<CommitChange> changes, Instant now);
+    /**
+     * Stores the commits after {@code base}. Changes without titles do not replace stored ones from
+     * the same base: a new leader may lack the history of a held revision.
+     */
+    void recordChanges(String base, String revision, List<CommitChange> changes, Instant now);
 
     /**
      * @return what was approved; empty unless the latest revision is this one and awaits the

@@ -2,6 +2,7 @@ package dev.myriarch.fleet.gitops.sync;
 
 import dev.myriarch.fleet.gitops.model.AffectedAgents;
 import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.CommitChange;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.Issues;
 import dev.myriarch.fleet.gitops.model.RevisionImpact;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Brings the repository into the database. Confined to one thread, the one of the leader job.
@@ -197,14 +199,36 @@ public final class GitopsSyncer {
                 bus.publish(new BusEvent.GitopsSynced("", false));
                 yield new SyncOutcome.Failed(message);
             }
-            case SyncDecision.Reject(String revision, var issues) -> {
-                reject(revision, issues, now);
-                handled = Optional.of(revision);
-                heldBack = Optional.empty();
-                yield new SyncOutcome.Invalid(revision, issues);
-            }
+            case SyncDecision.Reject invalid -> rejectInvalid(invalid, now);
             case SyncDecision.Apply apply -> applyOrHold(apply, now);
         };
+    }
+
+    private SyncOutcome rejectInvalid(SyncDecision.Reject invalid, Instant now)
+            throws InterruptedException {
+        String revision = invalid.revision();
+        Snapshot base = declared(active.current());
+        // A stricter release may reject the applied revision, whose commits stay as they are.
+        List<CommitChange> changes =
+                store.appliedRevision().equals(Optional.of(revision))
+                        ? List.of()
+                        : check.changes(source, base, invalid);
+        store.recordChanges(base.revision(), revision, changes, now);
+        reject(revision, invalid.issues(), now);
+        if (!changes.isEmpty()) {
+            store.recordImpact(
+                    revision,
+                    changes.stream()
+                            .flatMap(each -> each.objects().stream())
+                            .collect(Collectors.toSet()));
+        }
+        handled = Optional.of(revision);
+        heldBack = Optional.empty();
+        return new SyncOutcome.Invalid(revision, invalid.issues());
+    }
+
+    private static Snapshot declared(Optional<Snapshot> applied) {
+        return applied.map(Snapshot::declared).orElseGet(() -> new Snapshot("", List.of()));
     }
 
     private void reject(String revision, List<Issue> issues, Instant now) {
@@ -225,7 +249,12 @@ public final class GitopsSyncer {
         AgentMoves moves =
                 store.recordMoves(
                         revision, AgentMoves.of(current, candidate, loss.departures()), now);
-        store.recordChanges(revision, check.changes(source, current, candidate, moves), now);
+        Snapshot base = declared(current);
+        store.recordChanges(
+                base.revision(),
+                revision,
+                check.changes(source, base, candidate, moves, losses),
+                now);
         boolean confirmed = store.isConfirmed(revision);
         List<Issue> objections = new ArrayList<>(moves.objections());
         MassRemoval.objection(current, candidate, _ -> loss)

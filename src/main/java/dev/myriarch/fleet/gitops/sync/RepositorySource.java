@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.gitops.sync;
 
 import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.CommitChange;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import java.util.List;
@@ -41,6 +42,11 @@ public interface RepositorySource {
      */
     default List<Commit> commits(Optional<String> base, String revision) {
         return List.of();
+    }
+
+    /** The files that one of {@link #commits} changes; empty if they are not known, or too many. */
+    default Optional<CommitChange.Diff> diff(Optional<String> base, String commit) {
+        return Optional.empty();
     }
 
     /** Reads one of {@link #commits}. */

@@ -3,6 +3,7 @@ package dev.myriarch.fleet.gitops.sync;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.CommitChange;
 import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.fleet.gitops.parse.ParsedFileCache;
@@ -17,8 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -97,34 +100,49 @@ final class RevisionCheck {
 
     private static SyncDecision reject(Fetch.Content content, IssueCode code, String message) {
         Issue issue = Issue.error(code, "", message);
-        return new SyncDecision.Reject(content.revision(), List.of(issue));
+        return new SyncDecision.Reject(content.revision(), List.of(issue), List.of());
     }
 
-    /** What each commit of a valid revision changes, as far as that is found in time. */
+    /** What each commit of a valid revision changes; empty if that is not found in time. */
     List<CommitChange> changes(
             RepositorySource source,
-            Optional<Snapshot> active,
+            Snapshot active,
             Snapshot candidate,
-            AgentMoves moves)
+            AgentMoves moves,
+            FleetLosses agents)
+            throws InterruptedException {
+        return attribute(time ->
+                new CommitAttribution(active, moves, agents, time)
+                        .upTo(
+                                new CommitAttribution.Tree(candidate, Map.of()),
+                                source,
+                                sha -> read(source, sha, time)));
+    }
+
+    /** The same for an invalid revision, which is not rendered for any agent. */
+    List<CommitChange> changes(
+            RepositorySource source, Snapshot active, SyncDecision.Reject rejected)
+            throws InterruptedException {
+        if (rejected.files().isEmpty() || !isWhole(rejected.issues())) {
+            return List.of();
+        }
+        return attribute(time ->
+                parse(rejected.revision(), rejected.files(), time)
+                        .map(tree ->
+                                new CommitAttribution(
+                                                active,
+                                                AgentMoves.NONE,
+                                                _ -> FleetLosses.Losses.NONE,
+                                                time)
+                                        .upTo(tree, source, sha -> read(source, sha, time)))
+                        .orElse(List.of()));
+    }
+
+    private List<CommitChange> attribute(Function<TimeBudget, List<CommitChange>> work)
             throws InterruptedException {
         Instant end = clock.instant().plus(budget.dividedBy(2));
         TimeLimiter.Result<List<CommitChange>> result =
-                reading.await(
-                        () ->
-                                CommitAttribution.of(
-                                        active.map(Snapshot::declared)
-                                                .orElseGet(() -> new Snapshot("", List.of())),
-                                        candidate,
-                                        source.commits(
-                                                active.map(Snapshot::revision),
-                                                candidate.revision()),
-                                        moves,
-                                        sha ->
-                                                read(
-                                                        source,
-                                                        sha,
-                                                        () -> clock.instant().isAfter(end))),
-                        budget);
+                reading.await(() -> work.apply(() -> clock.instant().isAfter(end)), budget);
         if (result instanceof TimeLimiter.Result.Crashed(Throwable cause)) {
             reading.report(cause);
         }
@@ -133,14 +151,29 @@ final class RevisionCheck {
                 : List.of();
     }
 
-    private Optional<Snapshot> read(RepositorySource source, String sha, TimeBudget time) {
-        if (time.isExceeded()
-                || !(source.read(sha) instanceof Fetch.Content content)
-                || SnapshotValidator.isTooMuch(content.issues())) {
-            return Optional.empty();
-        }
-        return Optional.of(RepositoryParser.parse(content.files(), time, cache).snapshot(sha))
-                .filter(_ -> !time.isExceeded());
+    private Optional<CommitAttribution.Tree> read(
+            RepositorySource source, String sha, TimeBudget time) {
+        return !time.isExceeded()
+                        && source.read(sha) instanceof Fetch.Content content
+                        && isWhole(content.issues())
+                ? parse(sha, content.files(), time)
+                : Optional.empty();
+    }
+
+    private Optional<CommitAttribution.Tree> parse(
+            String sha, List<RepositoryFile> files, TimeBudget time) {
+        return Optional.of(RepositoryParser.parse(files, time, cache))
+                .filter(parsed -> isWhole(parsed.issues()))
+                .map(parsed -> CommitAttribution.Tree.of(sha, files, parsed));
+    }
+
+    /** Whether no limit has ended the reading. */
+    private static boolean isWhole(List<Issue> issues) {
+        return !SnapshotValidator.isTooMuch(issues)
+                && issues.stream()
+                        .noneMatch(issue ->
+                                issue.is(IssueCode.TIME_BUDGET_EXCEEDED)
+                                        || issue.is(IssueCode.REPOSITORY_TOO_COMPLEX));
     }
 
     /**

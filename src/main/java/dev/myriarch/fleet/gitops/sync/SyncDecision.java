@@ -17,8 +17,13 @@ sealed interface SyncDecision {
     record Apply(Snapshot snapshot, List<RepositoryFile> files, List<Issue> warnings)
             implements SyncDecision {}
 
-    /** Keep the active one, tell the issues. */
-    record Reject(String revision, List<Issue> issues) implements SyncDecision {}
+    /**
+     * Keep the active one, tell the issues.
+     *
+     * @param files empty if their validation did not end
+     */
+    record Reject(String revision, List<Issue> issues, List<RepositoryFile> files)
+            implements SyncDecision {}
 
     /** Nothing new. */
     record Keep(String revision) implements SyncDecision {}
@@ -60,6 +65,6 @@ sealed interface SyncDecision {
                         Optional.empty());
         return result.snapshot().isPresent()
                 ? new Apply(result.snapshot().get(), content.files(), result.issues())
-                : new Reject(content.revision(), result.issues());
+                : new Reject(content.revision(), result.issues(), content.files());
     }
 }

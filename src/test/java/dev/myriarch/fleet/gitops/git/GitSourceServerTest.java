@@ -429,16 +429,14 @@ final class GitSourceServerTest {
     }
 
     @Test
-    void commitsOfARevisionAreThoseThatChangeThePathAsFarAsTheyAreFetched() {
+    void commitsOfARevisionAreThoseThatChangeThePathAlsoInANewClone() {
         String known = startMonorepo();
         String first = commitBy("ada", "otel/a.yaml");
         commitBy("bob", "apps/x");
         String second = commitBy("eve", "otel/b.yaml");
         String newest = commitBy("bob", "apps/y");
         content(Optional.empty());
-        assertThat(source.commits(Optional.of(known), newest)).isEmpty();
 
-        content(Optional.of(known));
         assertThat(source.commits(Optional.of(known), newest))
                 .extracting(Commit::sha)
                 .containsExactly(first, second);

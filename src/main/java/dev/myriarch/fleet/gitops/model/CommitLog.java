@@ -1,0 +1,171 @@
+package dev.myriarch.fleet.gitops.model;
+
+import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Applied revisions with their commits. Finds a fleet's own commits between two of them, also under
+ * its former names. A revision may be abbreviated. Pure.
+ *
+ * @param syncs the oldest first
+ * @param hotfixes revisions that no sync brought
+ */
+public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes) {
+    public static final CommitLog EMPTY = new CommitLog(List.of(), List.of());
+
+    private static final int SHORT_DIGITS = 12;
+
+    public CommitLog {
+        syncs = List.copyOf(syncs);
+        hotfixes = List.copyOf(hotfixes);
+    }
+
+    /**
+     * @param sources the revision below the hotfix, then those whose changes it adds
+     * @param parents for each added one, the revision after which its changes begin
+     */
+    public record Hotfix(String revision, List<String> sources, List<String> parents) {}
+
+    /**
+     * @param followsGap whether commits between the previous sync and these may be missing
+     * @param commits the oldest first
+     */
+    public record Sync(String revision, boolean followsGap, List<CommitChange> commits) {
+        public Sync {
+            commits = List.copyOf(commits);
+        }
+    }
+
+    /**
+     * A commit as one fleet sees it.
+     *
+     * @param fleet the fleet's name at that commit
+     * @param isOwn whether it is one of the commits that were asked for
+     */
+    record Item(CommitChange change, String revision, String fleet, boolean isOwn) {
+        FleetCommit commit() {
+            return change.in(revision);
+        }
+    }
+
+    /**
+     * @param items the commits of all fleets, from the latest one back to the start of the range
+     * @param isComplete whether none is missing
+     */
+    private record Walk(List<Item> items, boolean isComplete) {}
+
+    /** The syncs that a revision contains, by index: all up to one, and some later ones. */
+    private record Contents(int last, Set<Integer> picked) {
+        boolean has(int index) {
+            return index <= last || picked.contains(index);
+        }
+    }
+
+    /**
+     * The commits that change the fleet's configuration or versions, and that {@code to} has but
+     * {@code from} lacks; the newest first.
+     *
+     * @param from if empty or not known, the result has the commits of the latest sync that changes
+     *     the fleet
+     */
+    public List<FleetCommit> between(String fleet, String from, String to) {
+        return between(fleet, FleetEffects.CONTENT, from, to);
+    }
+
+    /** The same for the commits that change one of these parts. */
+    public List<FleetCommit> between(String fleet, Set<Part> parts, String from, String to) {
+        return walk(fleet, parts, from, to).items().stream()
+                .filter(Item::isOwn)
+                .map(Item::commit)
+                .toList();
+    }
+
+    /** How to undo the commits of {@link #between(String, String, String)} in Git. */
+    public GitRevert revert(String fleet, String from, String to, Snapshot active) {
+        return revert(fleet, FleetEffects.CONTENT, from, to, active);
+    }
+
+    /** The same for the commits that change one of these parts. */
+    public GitRevert revert(
+            String fleet, Set<Part> parts, String from, String to, Snapshot active) {
+        Walk walk = walk(fleet, parts, from, to);
+        return GitRevertPlanner.plan(walk.items(), walk.isComplete(), parts, active);
+    }
+
+    private Walk walk(String fleet, Set<Part> parts, String from, String to) {
+        Optional<Contents> end = contents(to, syncs.size() - 1);
+        if (end.isEmpty()) {
+            return new Walk(List.of(), false);
+        }
+        Optional<Contents> start = contents(from, end.get().last());
+        // After a force push, a revision occurs twice. The range ends at its first occurrence.
+        Contents upper = start.map(lower -> firstSince(lower.last(), end.get())).orElse(end.get());
+        boolean isComplete = start.isPresent() || from.isEmpty();
+        List<Item> items = new ArrayList<>();
+        String name = fleet;
+        for (int index = syncs.size() - 1; index > start.map(Contents::last).orElse(-1); index--) {
+            Sync sync = syncs.get(index);
+            boolean isInRange = upper.has(index) && (start.isEmpty() || !start.get().has(index));
+            boolean hasOwn = false;
+            for (CommitChange change : sync.commits().reversed()) {
+                boolean isOwn = isInRange && change.effects().changes(name, parts);
+                items.add(new Item(change, sync.revision(), name, isOwn));
+                hasOwn |= isOwn;
+                name = change.effects().formerNames().getOrDefault(name, name);
+            }
+            isComplete &= !sync.followsGap();
+            if (hasOwn && start.isEmpty()) {
+                break;
+            }
+        }
+        return new Walk(items, isComplete);
+    }
+
+    private Contents firstSince(int first, Contents end) {
+        int index = first;
+        while (!syncs.get(index).revision().equals(syncs.get(end.last()).revision())) {
+            index++;
+        }
+        return new Contents(index, end.picked());
+    }
+
+    private Optional<Contents> contents(String revision, int latest) {
+        Hotfix hotfix =
+                hotfixes.stream()
+                        .filter(each ->
+                                isNamed(each.revision(), revision)
+                                        || ShortRevision.of(each.revision()).equals(revision))
+                        .findFirst()
+                        .orElseGet(() -> new Hotfix(revision, List.of(revision), List.of()));
+        Set<Integer> picked = new HashSet<>();
+        for (int fix = 0; fix < hotfix.parents().size(); fix++) {
+            int end = lastIndex(hotfix.sources().get(fix + 1), syncs.size() - 1);
+            int parent = lastIndex(hotfix.parents().get(fix), end);
+            if (parent < 0) {
+                return Optional.empty();
+            }
+            IntStream.rangeClosed(parent + 1, end).forEach(picked::add);
+        }
+        int last = lastIndex(hotfix.sources().getFirst(), latest);
+        return last < 0 ? Optional.empty() : Optional.of(new Contents(last, picked));
+    }
+
+    private int lastIndex(String revision, int latest) {
+        int index = latest;
+        while (index >= 0 && !isNamed(syncs.get(index).revision(), revision)) {
+            index--;
+        }
+        return index;
+    }
+
+    private static boolean isNamed(String revision, String name) {
+        return revision.equals(name)
+                || (name.length() >= SHORT_DIGITS && revision.startsWith(name));
+    }
+}

@@ -1,0 +1,18 @@
+package dev.myriarch.fleet.gitops.model;
+
+import java.util.List;
+
+/**
+ * A commit that changes a fleet.
+ *
+ * @param subject empty, like the author, for a directory and for commits that the server could not
+ *     tell apart
+ * @param revision the revision with which it was synced
+ * @param fleets all that it touches, sorted
+ */
+public record FleetCommit(
+        String sha, String subject, String author, String revision, List<String> fleets) {
+    public FleetCommit {
+        fleets = List.copyOf(fleets);
+    }
+}
