@@ -73,6 +73,15 @@ public final class RolloutLab {
 
     public static RolloutLab annotated(
             PolicySnapshot policy, Value.Mapping annotations, int agents) {
+        return created(RolloutPurpose.CHANGE, policy, annotations, agents);
+    }
+
+    public static RolloutLab revert(PolicySnapshot policy, int agents) {
+        return created(RolloutPurpose.REVERT, policy, Value.emptyMapping(), agents);
+    }
+
+    private static RolloutLab created(
+            RolloutPurpose purpose, PolicySnapshot policy, Value.Mapping annotations, int agents) {
         RolloutLab lab = config(policy, agents);
         FleetView plain = fleet(RolloutKind.CONFIG, policy, List.copyOf(lab.agents.values()));
         Change.Create create =
@@ -84,7 +93,8 @@ public final class RolloutLab {
                                 new Rollout(
                                         rollout.id(),
                                         rollout.change(),
-                                        rollout.request(),
+                                        new Rollout.Request(
+                                                purpose, RolloutOrigin.GITOPS, "gitops", "", START),
                                         rollout.policy(),
                                         annotations,
                                         rollout.state(),

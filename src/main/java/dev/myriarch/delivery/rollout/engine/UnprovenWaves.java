@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.engine;
 
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.lib.base.Plural;
@@ -18,7 +19,7 @@ final class UnprovenWaves {
     static Optional<String> previous(RolloutDraft draft) {
         for (int index = draft.currentWave() - 1; index >= 0; index--) {
             WaveDraft wave = draft.waves().get(index);
-            if (wave.total() > 0) {
+            if (wave.total() > 0 && !isIgnored(draft, wave)) {
                 return wave.hasSuccess()
                         ? Optional.empty()
                         : Optional.of(WaveSteps.label(draft, index));
@@ -90,9 +91,19 @@ final class UnprovenWaves {
         return draft.waves().stream().mapToInt(WaveDraft::unhealthyBefore).sum();
     }
 
+    /** A revert restores what has run before, so hosts that were already broken do not stop it. */
+    private static boolean isIgnored(RolloutDraft draft, WaveDraft wave) {
+        return draft.context().rollout().purpose() == RolloutPurpose.REVERT
+                && wave.unhealthyBefore() > 0
+                && !wave.hasSuccess()
+                && wave.count(TargetStatus.FAILED) == 0;
+    }
+
     private static OptionalInt lastTried(RolloutDraft draft) {
+        boolean hasSuccess = draft.waves().stream().anyMatch(WaveDraft::hasSuccess);
         for (int index = draft.waves().size() - 1; index >= 0; index--) {
-            if (draft.waves().get(index).isTried()) {
+            WaveDraft wave = draft.waves().get(index);
+            if (wave.isTried() && !(hasSuccess && isIgnored(draft, wave))) {
                 return OptionalInt.of(index);
             }
         }

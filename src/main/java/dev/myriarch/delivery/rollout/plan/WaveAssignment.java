@@ -36,7 +36,7 @@ public final class WaveAssignment {
         AWAITING_FIX,
         /** Connected and healthy. */
         HEALTHY,
-        /** Connected and unhealthy. */
+        /** Connected, and unhealthy or rejecting its configuration. */
         UNHEALTHY,
         /** The server ended its connection, so it is expected back. */
         RECONNECTING,
@@ -56,7 +56,9 @@ public final class WaveAssignment {
         static Availability of(
                 AgentView agent, Duration gracePeriod, Instant servedSince, Instant now) {
             if (agent.link().online()) {
-                return TargetRefMatcher.isHealthy(agent) ? HEALTHY : UNHEALTHY;
+                return TargetRefMatcher.isHealthy(agent) && agent.wanted().failed().isEmpty()
+                        ? HEALTHY
+                        : UNHEALTHY;
             }
             Instant longAgo = now.minus(MAX_RECONNECT);
             boolean stayedAway =
@@ -159,6 +161,16 @@ public final class WaveAssignment {
         if (wave.count().isPresent()) {
             share = wave.count().get();
             candidates.sort(Comparator.comparing(Member::availability));
+        } else {
+            // A wave of hosts that were broken before would prove nothing.
+            candidates.stream()
+                    .filter(isEligible)
+                    .filter(each -> each.availability() != Availability.UNHEALTHY)
+                    .findFirst()
+                    .ifPresent(first -> {
+                        candidates.remove(first);
+                        candidates.addFirst(first);
+                    });
         }
         return candidates.stream()
                 .filter(isEligible)

@@ -16,6 +16,8 @@ import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A wave in which no agent succeeded neither opens the next one nor completes the rollout. */
 class UnprovenWavesTest {
@@ -63,6 +65,28 @@ class UnprovenWavesTest {
                 .as("a fix in Git replaces the rollout")
                 .contains(TargetStatus.SKIPPED);
         assertThat(lab.request(OperatorAction.RESUME).status()).isEqualTo(RolloutStatus.COMPLETED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aRevertCompletesWhenAWaveHasOnlyAHostThatWasBrokenBefore(int brokenWave) {
+        Policies policy = TOLERANT.waves(count("canary", 1), count("few", 2), share("all", 100));
+        RolloutLab lab = RolloutLab.revert(policy.policy(), 3);
+        lab.with(TargetStatus.PENDING).stream()
+                .filter(each -> each.wave() == brokenWave)
+                .forEach(each -> lab.agent(each.agent(), agent -> agent.refuses("no", HOUR_AGO)));
+
+        lab.tick();
+        for (int wave = 0; wave < 3; wave++) {
+            if (wave == brokenWave) {
+                allReject(lab);
+            } else {
+                lab.allApply().after(HEALTH_WAIT);
+            }
+        }
+
+        assertThat(lab.status()).isEqualTo(RolloutStatus.COMPLETED);
+        assertThat(lab.count(TargetStatus.SUCCEEDED)).isEqualTo(2);
     }
 
     @Test

@@ -91,6 +91,26 @@ class WaveAssignmentTest {
     }
 
     @Test
+    void aPercentageNeverConsistsOfBrokenHostsWhileAHealthyOneIsLeft() {
+        for (Member healthy : members(10)) {
+            List<Member> fleet =
+                    members(10).stream()
+                            .map(each ->
+                                    each.equals(healthy)
+                                            ? each
+                                            : new Member(
+                                                    each.agent(),
+                                                    Availability.UNHEALTHY,
+                                                    Map.of(),
+                                                    0))
+                            .toList();
+
+            assertThat(assign(ID, List.of(share(10), share(100)), fleet).getFirst())
+                    .containsExactly(healthy.agent());
+        }
+    }
+
+    @Test
     void noAgentIsInNoWave() {
         assertThatThrownBy(() -> assign(ID, List.of(share(50)), members(4)))
                 .isInstanceOf(IllegalArgumentException.class);
