@@ -296,7 +296,8 @@ public final class RolloutCapability implements Capability {
     }
 
     private void round() {
-        if (promotions.reconciler().isDue()) {
+        if (runner.catchUpWaits().takeDue(core.clock().instant())
+                || promotions.reconciler().isDue()) {
             scheduler.planSoon();
         }
         try {
@@ -540,6 +541,9 @@ public final class RolloutCapability implements Capability {
                     BusEvent.BusReconnected _ -> {
                 scheduler.planSoon();
             }
+            case BusEvent.AgentStateChanged(var agents)
+                    when runner.catchUpWaits().awaitsAny(agents) ->
+                    scheduler.planSoon();
             case BusEvent.AgentStateChanged _, BusEvent.RolloutChanged _ -> scheduler.decideSoon();
             case BusEvent.DesiredStateChanged _,
                     BusEvent.AgentCommanded _,

@@ -2,7 +2,9 @@ package dev.myriarch.delivery.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.plan.CatchUpWait;
 import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
 import java.util.List;
@@ -108,15 +110,89 @@ class OfflineFleetPgTest {
         finishWave();
         after(15);
 
+        reconnectAll();
         assertThat(fleet.rollouts().live()).isEmpty();
         assertThat(offered()).hasSize(AGENTS);
     }
 
     @Test
-    void withJoiningImmediateAllCatchUp() {
-        commitDuringOutage(POLICY.replace("joining: waves", "joining: immediate"), 60);
+    void withJoiningImmediateAgentsCatchUpWithinTheConcurrencyLimit() {
+        commitDuringOutage("maxConcurrent: 2", 60);
+        assertThat(offered()).isEmpty();
 
+        reconnectAll();
+        assertThat(offered()).hasSize(2);
+        assertThat(waits()).hasSize(8).containsOnly(Waiting.Code.CONCURRENCY);
+
+        fleet.applied(offered().getFirst());
+        after(0);
+        assertThat(offered()).hasSize(3);
+        after(11);
+        assertThat(offered()).as("after the apply timeout").hasSize(5);
+        assertThat(fleet.rollouts().live()).isEmpty();
+    }
+
+    @Test
+    void aLaterFreezeHoldsTheCatchUpInARolloutWithoutApproval() {
+        commitDuringOutage("maxConcurrent: 2", 60);
+        commit(
+                "r3",
+                """
+                maxConcurrent: 2
+                waves: [{name: all, percent: 100, requireApproval: true}]
+                freezes: [{name: audit, from: '2026-05-01T13:30', to: '2026-05-02T00:00'}]
+                """,
+                "extensions: {zpages: {}}\n");
+
+        fleet.reconnect(7);
+        after(0);
+        reconnectAll();
+        assertThat(offered()).isEmpty();
+        assertThat(CatchUpNote.isOn(fleet.rollout())).isTrue();
+        assertThat(fleet.rollout().counts().total()).isEqualTo(AGENTS);
+
+        after(24 * 60);
+        assertThat(offered()).hasSize(2);
+    }
+
+    @Test
+    void aCatchUpWaitsForTheMaintenanceWindow() {
+        commitDuringOutage("maintenanceWindows: [{start: '22:00', end: '23:00'}]", 60);
+
+        reconnectAll();
+        assertThat(offered()).isEmpty();
+        assertThat(waits()).containsOnly(Waiting.Code.WINDOW);
+
+        after(8 * 60);
         assertThat(offered()).hasSize(AGENTS);
+        assertThat(waits()).isEmpty();
+    }
+
+    @Test
+    void anOfflineAgentGetsNoNewRolloutWhenGitTakesAStoppedChangeBack() {
+        String policy = "maxConcurrent: 2";
+        commitDuringOutage(policy, 60);
+        fleet.reconnect(7);
+        after(0);
+        finishWave();
+        commit("r3", policy, "extensions: {pprof: {}}\n");
+        act(OperatorAction.ROLLBACK);
+        fleet.applied(7);
+        after(2);
+
+        commit("r4", policy, "extensions: {zpages: {}}\n");
+        assertThat(waits()).hasSize(9).containsOnly(Waiting.Code.OFFLINE);
+        fleet.reconnect(3);
+        after(0);
+
+        assertThat(offered()).containsExactly(3, 7);
+        assertThat(fleet.rollouts().live()).isEmpty();
+    }
+
+    private List<Waiting.Code> waits() {
+        RolloutRunner leader = fleet.replica();
+        leader.plan();
+        return leader.catchUpWaits("f").stream().map(CatchUpWait::code).toList();
     }
 
     private void commitDuringOutage(String policy, int minutesOffline) {

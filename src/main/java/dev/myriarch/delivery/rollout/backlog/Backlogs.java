@@ -4,25 +4,18 @@ import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /** Finds the backlogs of many agents, and compares each pair of configurations only once. */
 public final class Backlogs {
     /** Histories of one query; each takes some kilobytes. */
     public static final int PAGE = 200;
-
-    /** A template can give each host a configuration of its own, and each pair is parsed. */
-    private static final int MAX_OFFLINE_CHANGES = 200;
 
     private Backlogs() {}
 
@@ -58,27 +51,5 @@ public final class Backlogs {
             }
         }
         return backlogs;
-    }
-
-    /**
-     * An offline agent applies an offer when it connects, before it can report its queues.
-     *
-     * @return an unknown backlog for each agent whose restart is not known to be harmless
-     */
-    public static Map<AgentId, Backlog> ofOffline(
-            Map<AgentId, Restart> restarts, Function<ConfigHash, Optional<byte[]>> rendered) {
-        Set<Restart> harmless =
-                restarts.values().stream()
-                        .distinct()
-                        .limit(MAX_OFFLINE_CHANGES)
-                        .filter(restart -> {
-                            QueueChange change = restart.change(rendered);
-                            return !change.risksQueue() && !change.risksLines();
-                        })
-                        .collect(Collectors.toSet());
-        Backlog unknown = Backlog.unknown(Instant.EPOCH, Duration.ZERO);
-        return restarts.entrySet().stream()
-                .filter(each -> !harmless.contains(each.getValue()))
-                .collect(Collectors.toMap(Map.Entry::getKey, _ -> unknown));
     }
 }

@@ -3,16 +3,13 @@ package dev.myriarch.delivery.rollout.controller;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.analysis.CanaryChoice;
 import dev.myriarch.delivery.rollout.analysis.Configs;
-import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.backlog.Backlogs;
 import dev.myriarch.delivery.rollout.backlog.Backlogs.Planned;
-import dev.myriarch.delivery.rollout.backlog.Restart;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.FleetView;
-import dev.myriarch.delivery.rollout.decision.MissedTarget;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
 import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
 import dev.myriarch.fleet.dataflow.FlowStore;
@@ -32,7 +29,7 @@ import java.util.stream.Collectors;
 /**
  * Plans a new rollout again with what decides its canaries. Hosts that were waiting for an approval
  * keep waiting, hosts with traffic through the change go first, and a change that removes the data
- * flow check gets an approval. Agents catch up only if they have no backlog. Thread-safe.
+ * flow check gets an approval. Thread-safe.
  *
  * @param rendered the text of a configuration that the server rendered
  */
@@ -50,10 +47,8 @@ public record Canaries(
     /**
      * @param planner makes a plan of a view
      */
-    public Decision plan(FleetView bare, Function<FleetView, Decision> planner) {
-        Decision unchecked = planner.apply(bare);
-        FleetView view = bare.withBacklogs(ofCatchingUp(bare, unchecked));
-        Decision first = view.backlogs().isEmpty() ? unchecked : planner.apply(view);
+    public Decision plan(FleetView view, Function<FleetView, Decision> planner) {
+        Decision first = planner.apply(view);
         FleetView gated = created(first).map(create -> withUnapproved(view, create)).orElse(view);
         Decision plan = gated.unapproved().isEmpty() ? first : planner.apply(gated);
         return created(plan)
@@ -61,57 +56,6 @@ public record Canaries(
                 .filter(choice -> !choice.equals(CanaryChoice.NONE))
                 .map(choice -> planner.apply(gated.with(choice)))
                 .orElse(plan);
-    }
-
-    /** The backlogs of the agents that the plan offers a configuration outside a rollout. */
-    private Map<AgentId, Backlog> ofCatchingUp(FleetView view, Decision plan) {
-        Set<AgentId> offered =
-                plan.changes().stream()
-                        .filter(Change.OfferConfig.class::isInstance)
-                        .map(each -> ((Change.OfferConfig) each).agent())
-                        .collect(Collectors.toSet());
-        Map<AgentId, MissedTarget> missed = new HashMap<>();
-        for (FleetView.Candidate each : view.candidates()) {
-            AgentId agent = each.agent().id();
-            each.latest()
-                    .filter(_ -> offered.contains(agent))
-                    .map(latest ->
-                            new MissedTarget(
-                                    agent,
-                                    latest.target().refs(),
-                                    latest.isRevert(),
-                                    latest.isSkippedUnproven()))
-                    .ifPresent(target -> missed.put(agent, target));
-        }
-        return view.goal()
-                .map(goal -> ofCatchingUp(goal, view.candidates(), missed))
-                .orElse(Map.of());
-    }
-
-    /** The backlogs of those candidates that have missed a target. */
-    Map<AgentId, Backlog> ofCatchingUp(
-            FleetView.Goal goal,
-            List<FleetView.Candidate> candidates,
-            Map<AgentId, MissedTarget> missed) {
-        Map<AgentId, Planned> online = new HashMap<>();
-        Map<AgentId, Restart> offline = new HashMap<>();
-        for (FleetView.Candidate each : candidates) {
-            AgentView agent = each.agent();
-            Optional<Restart> restart =
-                    Optional.ofNullable(missed.get(agent.id()))
-                            .flatMap(target -> BacklogRules.guardedCatchUp(goal, agent, target));
-            if (restart.isPresent() && agent.link().online()) {
-                online.put(
-                        agent.id(),
-                        new Planned(
-                                restart.get(), BacklogRules.returned(goal.annotations(), agent)));
-            } else if (restart.isPresent()) {
-                offline.put(agent.id(), restart.get());
-            }
-        }
-        Map<AgentId, Backlog> backlogs = new HashMap<>(Backlogs.of(online, flows::find, rendered));
-        backlogs.putAll(Backlogs.ofOffline(offline, rendered));
-        return backlogs;
     }
 
     private static Optional<Change.Create> created(Decision plan) {

@@ -2,52 +2,74 @@ package dev.myriarch.delivery.rollout.controller;
 
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
+import dev.myriarch.delivery.rollout.backlog.Backlogs;
+import dev.myriarch.delivery.rollout.backlog.Backlogs.Planned;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.BacklogRules;
-import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.CatchUpFacts;
+import dev.myriarch.delivery.rollout.decision.CatchUpFacts.Missed;
 import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.MissedTarget;
+import dev.myriarch.delivery.rollout.plan.CatchUpRules;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/**
- * Lets agents catch up with a completed rollout although a later one was stopped. The planner only
- * gives an agent what Git has, and that is the stopped change. Thread-safe.
- */
+/** Reads what {@link CatchUpRules} decide on. Thread-safe. */
 record MissedChanges(RolloutRunner.Stores stores) {
-    /** Offers of the fleet's last good revision, for agents that are back and have no backlog. */
-    List<Change> offers(Snapshot current, String fleet, FleetView.Goal goal, Instant now) {
-        Map<AgentId, MissedTarget> missed = find(current, fleet, goal);
-        if (missed.isEmpty()) {
-            return List.of();
+    FleetView addTo(FleetView view, Snapshot current, Instant now) {
+        if (view.goal().isEmpty()) {
+            return view;
         }
-        List<FleetView.Candidate> candidates =
-                stores.views().candidates(fleet, goal.policy(), missed.keySet());
-        Map<AgentId, Backlog> backlogs = stores.canaries().ofCatchingUp(goal, candidates, missed);
-        List<Change> offers = new ArrayList<>();
-        for (FleetView.Candidate each : candidates) {
-            AgentView agent = each.agent();
-            if (BacklogRules.mayCatchUp(agent, backlogs, now)) {
-                ConfigHash next =
-                        new ConfigHash(Objects.requireNonNull(missed.get(agent.id())).refs().to());
-                offers.add(
-                        new Change.OfferConfig(agent.id(), fleet, agent.wanted().desired(), next));
-            }
-        }
-        return offers;
+        FleetView.Goal goal = view.goal().get();
+        Map<AgentId, MissedTarget> targets = beforeStop(current, view.fleet(), goal);
+        List<Missed> beforeStop =
+                stores.views().candidates(view.fleet(), goal.policy(), targets.keySet()).stream()
+                        .map(each ->
+                                new Missed(
+                                        each,
+                                        Objects.requireNonNull(targets.get(each.agent().id()))))
+                        .toList();
+        FleetView found = view.withCatchUp(new CatchUpFacts(beforeStop, Map.of(), Map.of()));
+        List<Missed> online =
+                CatchUpRules.missed(found).stream()
+                        .filter(each -> each.candidate().agent().link().online())
+                        .toList();
+        return online.isEmpty()
+                ? found
+                : view.withCatchUp(
+                        new CatchUpFacts(
+                                beforeStop,
+                                backlogs(goal, online),
+                                stores.views().applying(view.fleet(), goal.policy(), now)));
     }
 
-    private Map<AgentId, MissedTarget> find(Snapshot current, String fleet, FleetView.Goal goal) {
+    private Map<AgentId, Backlog> backlogs(FleetView.Goal goal, List<Missed> online) {
+        Map<AgentId, Planned> restarts = new HashMap<>();
+        for (Missed each : online) {
+            AgentView agent = each.candidate().agent();
+            BacklogRules.guardedCatchUp(goal, agent, each.target())
+                    .map(restart ->
+                            new Planned(restart, BacklogRules.returned(goal.annotations(), agent)))
+                    .ifPresent(planned -> restarts.put(agent.id(), planned));
+        }
+        return Backlogs.of(restarts, stores.canaries().flows()::find, stores.canaries().rendered());
+    }
+
+    /**
+     * The newest target of these agents is that of a stopped rollout, which hides the one that they
+     * missed.
+     */
+    private Map<AgentId, MissedTarget> beforeStop(
+            Snapshot current, String fleet, FleetView.Goal goal) {
         FleetRevisions revisions = stores.revisions().before(current).of(fleet);
         // Outside a rollout, nothing keeps two agents from restarting together.
         if (revisions.stopped().isEmpty() || goal.policy().gates().oneAtATime()) {

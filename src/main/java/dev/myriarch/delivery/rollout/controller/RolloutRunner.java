@@ -30,6 +30,8 @@ import dev.myriarch.delivery.rollout.engine.ActionRecord;
 import dev.myriarch.delivery.rollout.engine.ActionRules;
 import dev.myriarch.delivery.rollout.engine.RolloutDecider;
 import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
+import dev.myriarch.delivery.rollout.plan.CatchUpRules;
+import dev.myriarch.delivery.rollout.plan.CatchUpWait;
 import dev.myriarch.delivery.rollout.plan.OfflineFleet;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
@@ -92,6 +94,7 @@ public final class RolloutRunner {
     private final EffectDispatcher dispatcher;
     private final RolloutReconciler reconciler;
     private final BoundedCycle<String> planning;
+    private final CatchUpWaits catchUpWaits = new CatchUpWaits();
 
     /** The stores that the runner reads and writes. */
     public record Stores(
@@ -152,8 +155,9 @@ public final class RolloutRunner {
         if (current.isEmpty()) {
             return;
         }
-        planning.run(
-                stores.views().fleetsWithOpenConfigs(), fleet -> planConfigs(current.get(), fleet));
+        Set<String> fleets = stores.views().fleetsWithOpenConfigs();
+        catchUpWaits.retain(fleets);
+        planning.run(fleets, fleet -> planConfigs(current.get(), fleet));
     }
 
     private void planConfigs(Snapshot current, String fleet) {
@@ -182,7 +186,7 @@ public final class RolloutRunner {
                 return;
             }
             Optional<FleetView.Goal> goal = declared.map(found -> goal(current, found));
-            FleetView view =
+            FleetView bare =
                     new FleetView(
                             fleet,
                             RolloutKind.CONFIG,
@@ -192,11 +196,13 @@ public final class RolloutRunner {
                             Optional.empty(),
                             nextId(),
                             stores.stopped().among(current, fleet, assigned(candidates)));
+            Instant now = clock.instant();
+            FleetView view = new MissedChanges(stores).addTo(bare, current, now);
             Decision plan =
                     declared.map(found -> planOf(current, found, view))
                             .orElseGet(() -> RolloutPlanner.planDeleted(view, clock.instant()));
             if (inParts(plan).stream().allMatch(part -> write(part, GITOPS))) {
-                goal.ifPresent(found -> catchUp(current, fleet, found));
+                catchUpWaits.put(fleet, CatchUpRules.decide(view, now).waits(), now);
                 return;
             }
         }
@@ -219,12 +225,13 @@ public final class RolloutRunner {
                         withCanaries(view, each -> RolloutPlanner.plan(each, clock.instant())));
     }
 
-    /** The next pass repeats an offer that has lost a race. */
-    private void catchUp(Snapshot current, String fleet, FleetView.Goal goal) {
-        List<Change> offers =
-                new MissedChanges(stores).offers(current, fleet, goal, clock.instant());
-        inParts(new Decision(offers, List.of(), Optional.empty(), ""))
-                .forEach(part -> write(part, GITOPS));
+    /** The agents of a fleet that the last {@link #plan} left waiting to catch up. */
+    public List<CatchUpWait> catchUpWaits(String fleet) {
+        return catchUpWaits.of(fleet);
+    }
+
+    public CatchUpWaits catchUpWaits() {
+        return catchUpWaits;
     }
 
     /** See {@link Canaries}. */

@@ -12,10 +12,8 @@ import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.backlog.Restart;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 
 /** Which targets wait for a {@link Backlog}, and which restarts are checked for lost data. Pure. */
@@ -82,22 +80,14 @@ public final class BacklogRules {
                                 .map(at -> new Backlog.Return(at, interval)));
     }
 
-    /** An offline agent would apply an offer when it connects, before it can report its queues. */
-    public static boolean mayCatchUp(AgentView agent, Map<AgentId, Backlog> backlogs, Instant now) {
-        Backlog backlog = backlogs.get(agent.id());
-        return backlog == null
-                || (agent.link().online() && !backlog.isCurrent(agent.link().since(), now));
-    }
-
     /** The restart of an agent that missed its rollout; empty if no backlog can delay it. */
     public static Optional<Restart> guardedCatchUp(
             FleetView.Goal goal, AgentView agent, MissedTarget missed) {
         String desired = desired(agent);
         return DataFlowNotes.interval(goal.annotations()).isEmpty()
                         || goal.purpose() == RolloutPurpose.REVERT
-                        || missed.isRevert()
+                        || missed.undoesChange()
                         || desired.isEmpty()
-                        || missed.refs().from().equals(missed.refs().to())
                         || TargetRefMatcher.has(RolloutKind.CONFIG, agent, missed.refs().to())
                 ? Optional.empty()
                 : Optional.of(new Restart(desired, missed.refs().to()));

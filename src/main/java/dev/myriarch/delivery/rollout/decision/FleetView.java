@@ -6,7 +6,6 @@ import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.delivery.rollout.analysis.CanaryChoice;
-import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
@@ -33,7 +32,6 @@ import java.util.Set;
  *     back or aborted, whether or not they were its targets
  * @param canaries what the traffic of the candidates says about a new rollout
  * @param unapproved candidates that an earlier, unfinished rollout left behind an approval
- * @param backlogs of the candidates that are about to catch up
  * @param refusals why candidates cannot take a host package
  */
 public record FleetView(
@@ -47,7 +45,7 @@ public record FleetView(
         Set<AgentId> stopped,
         CanaryChoice canaries,
         Set<AgentId> unapproved,
-        Map<AgentId, Backlog> backlogs,
+        CatchUpFacts catchUp,
         Map<AgentId, String> refusals) {
     public FleetView {
         Objects.requireNonNull(fleet, "fleet");
@@ -56,7 +54,7 @@ public record FleetView(
         Objects.requireNonNull(nextId, "nextId");
         stopped = Set.copyOf(stopped);
         unapproved = Set.copyOf(unapproved);
-        backlogs = Map.copyOf(backlogs);
+
         refusals = Map.copyOf(refusals);
     }
 
@@ -81,7 +79,7 @@ public record FleetView(
                 stopped,
                 CanaryChoice.NONE,
                 Set.of(),
-                Map.of(),
+                CatchUpFacts.NONE,
                 Map.of());
     }
 
@@ -97,7 +95,7 @@ public record FleetView(
                 stopped,
                 choice,
                 unapproved,
-                backlogs,
+                catchUp,
                 refusals);
     }
 
@@ -113,11 +111,11 @@ public record FleetView(
                 stopped,
                 canaries,
                 agents,
-                backlogs,
+                catchUp,
                 refusals);
     }
 
-    public FleetView withBacklogs(Map<AgentId, Backlog> found) {
+    public FleetView withCatchUp(CatchUpFacts found) {
         return new FleetView(
                 fleet,
                 kind,
@@ -145,7 +143,7 @@ public record FleetView(
                 stopped,
                 canaries,
                 unapproved,
-                backlogs,
+                catchUp,
                 reasons);
     }
 

@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -123,11 +124,18 @@ public interface RolloutViews {
     Set<AgentId> unapproved(String fleet, RolloutKind kind, List<AgentId> agents);
 
     /**
-     * Of each connected agent of the fleet, the newest target that one of these completed rollouts
-     * skipped as offline. It leaves out agents that are assigned or offered that configuration,
-     * that a live rollout has as a target, or that got their configuration from a later rollout.
+     * Of each agent of the fleet, the newest target that one of these completed rollouts skipped as
+     * offline. It leaves out agents that are offered that configuration, that are offline and
+     * assigned another one, that a live rollout has as a target, or that got their configuration
+     * from a later rollout.
      */
     List<MissedTarget> missed(String fleet, List<RolloutId> rollouts);
+
+    /**
+     * How many connected agents of each site have yet to apply an offer, within the policy's
+     * timeout.
+     */
+    Map<String, Integer> applying(String fleet, PolicySnapshot policy, Instant now);
 
     /** Fleets with such collectors. */
     Set<String> fleetsWithOpenVersions();

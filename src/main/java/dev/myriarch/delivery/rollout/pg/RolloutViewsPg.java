@@ -16,6 +16,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutView.Needed;
 import dev.myriarch.delivery.rollout.decision.RolloutView.Surroundings;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
+import dev.myriarch.delivery.rollout.decision.RolloutViews.Moving;
 import dev.myriarch.delivery.rollout.decision.TargetView;
 import dev.myriarch.delivery.rollout.decision.UpdaterView;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
@@ -25,6 +26,7 @@ import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -411,6 +413,11 @@ public final class RolloutViewsPg implements RolloutViews {
     @Override
     public List<MissedTarget> missed(String fleet, List<RolloutId> completed) {
         return MissedTargetsPg.find(database, fleet, completed);
+    }
+
+    @Override
+    public Map<String, Integer> applying(String fleet, PolicySnapshot policy, Instant now) {
+        return MissedTargetsPg.applying(database, fleet, policy, now);
     }
 
     @Override

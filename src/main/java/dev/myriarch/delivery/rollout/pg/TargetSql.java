@@ -204,7 +204,7 @@ final class TargetSql {
               FROM unnest(?::uuid[]) AS wanted (id))
             SELECT CASE WHEN r.fleet = (SELECT fleet FROM asked) THEN r.status ELSE 'superseded' END AS rollout_status,
               r.purpose = 'revert' AS is_revert, %s,
-              CASE WHEN t.status = 'skipped' THEN (SELECT true FROM rollout_counts c WHERE c.rollout_id = r.id
+              CASE WHEN t.status = 'skipped' AND r.annotations -> 'catchUp' IS NULL THEN (SELECT true FROM rollout_counts c WHERE c.rollout_id = r.id
                 AND c.status = 'succeeded' AND c.targets > 0 LIMIT 1) IS NULL ELSE false END AS skipped_unproven
             FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id
             WHERE t.ctid = ANY (ARRAY(SELECT place FROM found)) AND NOT %s

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.plan;
 
 import dev.myriarch.delivery.rollout.CarriedApprovalNote;
+import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Observations.Before;
@@ -65,7 +66,7 @@ final class NewRollout {
                 losesCheck(view, goal)
                         ? withAgents(assigned).skip(1).findFirst()
                         : OptionalInt.empty();
-        OptionalInt carried = carriedApproval(view, policy, assigned, unchecked);
+        OptionalInt carried = carriedApproval(view, goal, policy, assigned, unchecked);
         List<Rollout.Wave> waves = new ArrayList<>();
         List<RolloutTarget> targets = new ArrayList<>();
         for (int wave = 0; wave < assigned.size(); wave++) {
@@ -114,6 +115,7 @@ final class NewRollout {
      */
     private static OptionalInt carriedApproval(
             FleetView view,
+            Goal goal,
             PolicySnapshot policy,
             List<List<AgentId>> assigned,
             OptionalInt unchecked) {
@@ -125,7 +127,7 @@ final class NewRollout {
                 IntStream.range(0, assigned.size())
                         .filter(asks)
                         .findFirst()
-                        .orElse(losesCheck(view, view.goal().orElseThrow()) ? assigned.size() : 0);
+                        .orElse(losesCheck(view, goal) ? assigned.size() : 0);
         return IntStream.range(0, firstApproval)
                 .filter(wave -> assigned.get(wave).stream().anyMatch(view.unapproved()::contains))
                 .findFirst();
@@ -166,6 +168,7 @@ final class NewRollout {
     /** If the change removes the data flow check, the wave after the canary needs an approval. */
     private static boolean losesCheck(FleetView view, Goal goal) {
         return view.canaries().losesTelemetry()
+                && !CatchUpNote.isIn(goal.annotations())
                 && DataFlowNotes.interval(goal.annotations()).isEmpty()
                 && goal.purpose() == RolloutPurpose.CHANGE;
     }

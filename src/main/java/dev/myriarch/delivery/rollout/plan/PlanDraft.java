@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.plan;
 
+import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutEvent;
@@ -11,9 +12,7 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.VersionNotes;
-import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.decision.AgentView;
-import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.Effect;
@@ -28,8 +27,13 @@ import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The steps of one plan. Confined to it. */
 final class PlanDraft {
@@ -60,16 +64,23 @@ final class PlanDraft {
         outdated.ifPresent(why -> supersede(live.orElseThrow(), why));
         Optional<RolloutId> ended =
                 outdated.isPresent() ? live.map(each -> each.rollout().id()) : Optional.empty();
-        List<Candidate> lacking = lacking(ended);
+        List<Candidate> unchanged = lacking(ended);
+        List<Candidate> returned = catchUp(unchanged);
+        List<Candidate> lacking = Stream.concat(unchanged.stream(), returned.stream()).toList();
         Optional<RolloutId> rollout = Optional.empty();
         if (live.isPresent() && outdated.isEmpty()) {
             rollout = Optional.of(live.get().rollout().id());
-            if (isOfThisCommit(live.get())) {
+            if (CatchUpNote.isOn(live.get().rollout())) {
+                // Any other agent would bypass the waves and approvals.
+                addLate(live.get(), returned);
+            } else if (isOfThisCommit(live.get())) {
                 addLate(live.get(), lacking);
             }
         } else if (!lacking.isEmpty()) {
             rollout = Optional.of(view.nextId());
-            create(UnjudgedAgents.addTo(lacking, view, ended));
+            Goal goal = view.goal().orElseThrow();
+            List<Candidate> members = UnjudgedAgents.addTo(lacking, view, ended);
+            create(members.size() == returned.size() ? CatchUpRules.goal(goal) : goal, members);
         }
         record(rollout);
         return new Decision(changes, effects, Optional.empty(), reason);
@@ -87,7 +98,7 @@ final class PlanDraft {
                                         || wanted(goal, each.agent()).isPresent())
                         .toList();
         if (!members.isEmpty()) {
-            create(members);
+            create(goal, members);
         }
         return new Decision(changes, effects, Optional.empty(), reason);
     }
@@ -132,42 +143,43 @@ final class PlanDraft {
         reason = why;
     }
 
+    /** Offers what agents have missed, and returns those that wait for it in a rollout. */
+    private List<Candidate> catchUp(List<Candidate> gettingNewer) {
+        CatchUpRules.Result result = CatchUpRules.decide(view, now);
+        Set<AgentId> excluded =
+                gettingNewer.stream().map(each -> each.agent().id()).collect(Collectors.toSet());
+        List<Change.OfferConfig> offers =
+                result.offers().stream().filter(each -> !excluded.contains(each.agent())).toList();
+        if (!offers.isEmpty()) {
+            changes.addAll(offers);
+            effects.add(
+                    new Effect.PushConfig(offers.stream().map(Change.OfferConfig::agent).toList()));
+        }
+        return result.inRollout();
+    }
+
     /**
-     * The agents that need a rollout. An agent that merely missed its rollout is offered the change
-     * here and is not returned, except as {@link OfflineFleet} says. One with a backlog needs a
-     * rollout, which shows the wait and lets an operator override it. So does each one under {@code
-     * oneAtATime}, when it is back.
+     * The agents that need a rollout with the policy's waves. One that merely missed its rollout is
+     * not among them, except as {@link OfflineFleet} says.
      */
     private List<Candidate> lacking(Optional<RolloutId> ended) {
         List<Candidate> lacking = new ArrayList<>();
-        List<AgentId> caughtUp = new ArrayList<>();
+        Map<AgentId, String> missed = new HashMap<>();
+        CatchUpRules.missed(view)
+                .forEach(each -> missed.put(each.target().agent(), each.target().refs().to()));
         List<Candidate> unproven = new ArrayList<>();
         for (Candidate candidate : view.candidates()) {
             Optional<String> wanted = view.goal().flatMap(goal -> wanted(goal, candidate.agent()));
-            if (wanted.isEmpty() || isStopped(candidate, wanted.get())) {
+            if (wanted.isEmpty()
+                    || wanted.get().equals(missed.get(candidate.agent().id()))
+                    || isStopped(candidate, wanted.get())) {
                 continue;
             }
             switch (RolloutNeed.of(view.kind(), candidate, wanted.get(), ended)) {
                 case NONE -> {}
                 case ROLL_OUT -> lacking.add(candidate);
-                case CATCH_UP -> {
-                    if (OfflineFleet.missedUnprovenChange(view, candidate)) {
-                        unproven.add(candidate);
-                    } else if (view.goal().orElseThrow().policy().gates().oneAtATime()) {
-                        if (candidate.agent().link().online()) {
-                            lacking.add(candidate);
-                        }
-                    } else if (backlog(candidate).filter(each -> !each.isUnknown()).isPresent()) {
-                        lacking.add(candidate);
-                    } else if (BacklogRules.mayCatchUp(candidate.agent(), view.backlogs(), now)) {
-                        changes.add(offer(candidate.agent(), wanted.get()));
-                        caughtUp.add(candidate.agent().id());
-                    }
-                }
+                case CATCH_UP -> unproven.add(candidate);
             }
-        }
-        if (!caughtUp.isEmpty()) {
-            effects.add(new Effect.PushConfig(caughtUp));
         }
         // As late joiners of a live rollout, they would all be in its last wave.
         if ((view.live().isEmpty() || ended.isPresent())
@@ -175,11 +187,6 @@ final class PlanDraft {
             lacking.addAll(unproven);
         }
         return lacking;
-    }
-
-    private Optional<Backlog> backlog(Candidate candidate) {
-        return Optional.ofNullable(view.backlogs().get(candidate.agent().id()))
-                .filter(each -> each.isCurrent(candidate.agent().link().since(), now));
     }
 
     /**
@@ -194,11 +201,6 @@ final class PlanDraft {
                         .filter(latest -> latest.status() != RolloutStatus.SUPERSEDED)
                         .filter(latest -> latest.target().refs().to().equals(wanted))
                         .isEmpty();
-    }
-
-    private Change offer(AgentView agent, String hash) {
-        return new Change.OfferConfig(
-                agent.id(), view.fleet(), agent.wanted().desired(), new ConfigHash(hash));
     }
 
     /** What the agent is to have and has not; empty when there is nothing. */
@@ -231,8 +233,7 @@ final class PlanDraft {
         };
     }
 
-    private void create(List<Candidate> lacking) {
-        Goal goal = view.goal().orElseThrow();
+    private void create(Goal goal, List<Candidate> lacking) {
         Change.Create create = NewRollout.of(view, goal, lacking, now);
         changes.add(create);
         effects.add(

@@ -161,6 +161,30 @@ public record PolicySnapshot(
                 source, all, maxConcurrent, timing, failureThreshold, onFailure, windows, gates);
     }
 
+    /**
+     * For a change that has passed the waves: one wave, without approval and automatic rollback.
+     */
+    public PolicySnapshot forCatchUp() {
+        Wave wave =
+                new Wave(
+                        "catch-up",
+                        Optional.empty(),
+                        Optional.of(100),
+                        Optional.empty(),
+                        false,
+                        waves.getLast().checks());
+        return new PolicySnapshot(
+                        source,
+                        List.of(wave),
+                        maxConcurrent,
+                        timing,
+                        failureThreshold,
+                        onFailure,
+                        windows,
+                        gates)
+                .pausingOnFailure();
+    }
+
     /** Without approvals and maintenance windows. Waves, checks, limits and freezes stay. */
     public PolicySnapshot expedited() {
         return new PolicySnapshot(

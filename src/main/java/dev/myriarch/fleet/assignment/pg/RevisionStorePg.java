@@ -22,11 +22,17 @@ import java.util.stream.Collectors;
 
 /** Revisions, pins and kept files, and what agents and targets show of them. Thread-safe. */
 public final class RevisionStorePg implements RevisionStore {
-    /** As the index {@code agents_open_configs} has it, without agents that cannot be rendered. */
+    /**
+     * As the index {@code agents_open_configs} has it, without agents that cannot be rendered or
+     * that only have to catch up with a good revision.
+     */
     public static final String WAITING =
             """
             a.assigned_config_hash IS NOT NULL AND a.fleet_name IS NOT NULL
-              AND a.assigned_config_hash IS DISTINCT FROM a.desired_config_hash AND a.assignment_error = ''\
+              AND a.assigned_config_hash IS DISTINCT FROM a.desired_config_hash AND a.assignment_error = ''
+              AND (SELECT true FROM fleet_revisions good WHERE good.fleet = a.fleet_name AND good.state = 'good'
+                AND (SELECT missed.status = 'skipped' AND missed.to_ref = a.assigned_config_hash FROM rollout_targets missed
+                  WHERE missed.rollout_id = good.rollout_id AND missed.agent_id = a.id) LIMIT 1) IS NULL\
             """;
 
     /** As the index {@code rollouts_unrecorded} has it. */

@@ -246,9 +246,10 @@ final class BacklogPgTest {
     }
 
     @Test
-    void anOfflineAgentIsOfferedAChangeThatNoBacklogCouldDelay() {
+    void aReturningAgentNeedsNoReportForAChangeThatNoBacklogCouldDelay() {
         fleet.disconnect(3);
         fleet.rollOut("other", Rates.HEALTHY);
+        fleet.reconnect(3);
         fleet.plan();
 
         assertThat(fleet.rollout().state().status()).isEqualTo(RolloutStatus.COMPLETED);

@@ -745,7 +745,7 @@ enum PlantedMistake implements Mind {
                         view.stopped(),
                         view.canaries(),
                         view.unapproved(),
-                        view.backlogs(),
+                        view.catchUp(),
                         view.refusals());
         return decision(Mind.super.plan(seen, now));
     }

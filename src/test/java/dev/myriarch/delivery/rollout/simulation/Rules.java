@@ -367,12 +367,10 @@ final class Rules {
         }
     }
 
-    private boolean awaitsReturn(AgentRow row, LatestTarget latest) {
+    private static boolean awaitsReturn(AgentRow row, LatestTarget latest) {
         return !row.view().link().online()
-                && (mustReportQueues(latest)
-                        || (latest.isSkippedUnproven()
-                                && JoiningRules.joinsInWaves(
-                                        world, row.view().fleet().orElseThrow())));
+                && latest.status() == RolloutStatus.COMPLETED
+                && latest.target().state().status() == TargetStatus.SKIPPED;
     }
 
     private boolean mustReportQueues(LatestTarget latest) {
