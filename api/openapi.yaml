@@ -1397,6 +1397,33 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/FleetPromotion"}
         default: {$ref: "#/components/responses/Problem"}
+  /fleets/{name}/promotion-plan:
+    get:
+      operationId: getFleetPromotionPlan
+      x-permission: read
+      x-fleet-scoped: true
+      tags: [fleets]
+      summary: Get the commits, failures and diff that promoting a revision now would bring
+      description: |
+        Changes nothing. Errors: precondition_failed when the revision is not waiting.
+      parameters:
+        - {$ref: "#/components/parameters/fleetName"}
+        - name: revision
+          in: query
+          description: As in the promote action
+          schema: {type: string, maxLength: 128}
+        - name: only
+          in: query
+          description: As in the promote action
+          schema: {type: string, maxLength: 128}
+      responses:
+        "200":
+          description: What the promotion would do
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/PromotionPlan"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /fleets/{name}/actions/promote:
     post:
       operationId: promoteFleet
@@ -1406,8 +1433,9 @@ paths:
       tags: [fleets]
       summary: Give a fleet a revision without waiting for its upstream fleets
       description: |
-        The revision includes all commits before it, also one that is held. It rolls out under the fleet's policy.
-        Errors: precondition_failed when the revision is not waiting.
+        The revision includes all commits before it, also one that is held, unless it is given as "only". It rolls out
+        under the fleet's policy. Errors: precondition_failed when the revision is not waiting and for the refusal of the
+        promotion plan, conflict when the plan is no longer that of planId.
       parameters:
         - {$ref: "#/components/parameters/fleetName"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -5736,6 +5764,8 @@ components:
       properties:
         reason: {type: string, maxLength: 1000, description: For the audit log}
         revision: {type: string, maxLength: 128, description: "A waiting revision or its first digits; the latest if omitted"}
+        only: {type: string, maxLength: 128, description: "In place of revision: promotes only the files that this revision changed, as a hotfix"}
+        planId: {type: string, maxLength: 64, description: "From the promotion plan, so that nothing else is promoted than it showed"}
     PromotionPlan:
       type: object
       description: What promoting a revision now would give a fleet
@@ -8308,6 +8338,10 @@ components:
         fromRef: {type: string, description: Previous revision or version}
         toRef: {type: string, description: Repository revision or collector version}
         gitCommit: {type: string, description: Revision that triggered it}
+        sources:
+          type: array
+          description: "Present if that revision has hotfixes: the promoted revision, then each hotfix"
+          items: {type: string}
         status: {type: string, description: "Final or current status"}
         statusReason: {type: string, description: Human-readable reason for the status}
         createdBy: {type: string, description: "Principal reference, or gitops"}

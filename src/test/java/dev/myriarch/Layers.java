@@ -29,12 +29,12 @@ final class Layers {
                     parts("gitops", "model schema parse validate sync io git pg api"),
                     parts(
                             "rollout",
-                            "senders backlog flow check . policy analysis decision engine plan promotion controller io pg api"),
+                            "senders backlog flow check . policy analysis decision engine plan hotfix promotion controller io pg api"),
                     parts("opamp", "throttle wire decision spi session ."),
                     parts("app", "alias serverconfig observe settings module server cli dev ."),
                     parts(
                             "myrctl",
-                            "report remote adopt inventory mcp cli view collector distribution pipeline fix repo server verify ."),
+                            "report remote adopt inventory mcp cli view collector distribution pipeline fix repo promote server verify ."),
                     parts("sim", "agent connection torture ."));
 
     private Layers() {}

@@ -228,6 +228,7 @@ final class PackageTable {
                         "dataflow: each wave is checked against it",
                         "blueprint.collector: a renamed component continues the series of its old name",
                         "gitops.model, gitops.sync: policies",
+                        "gitops.parse, gitops.validate: the files of a hotfix are validated as those of a commit",
                         "version: the versions that fleets are to have"),
                 adapter(
                         "rollout.pg",
@@ -371,6 +372,23 @@ final class PackageTable {
                         "temporary",
                         "otlp: summarizes a sample",
                         "agent, agent.api: the agents that the caller may change"),
+                core(
+                        "promote",
+                        "assignment, agent, blueprint.render: what a waiting revision renders",
+                        "gitops.model, gitops.parse: the fleet, and the files of a hotfix",
+                        "revert: compares as a revert does",
+                        "rollout.promotion: what waits"),
+                api(
+                        "promote.api",
+                        "promote",
+                        "assignment: configurations that agents have now",
+                        "blueprint: where an object is declared",
+                        "gitops.model, gitops.sync: the fleet and its commits",
+                        "preview: limits renderings",
+                        "redaction: no secrets in comparisons of configurations",
+                        "revert: the diff",
+                        "rollout, rollout.engine, rollout.hotfix, rollout.promotion: what is promoted, and who may approve it",
+                        "rollout.api: shows changes as rollouts do"),
                 core(
                         "revert",
                         "agent: the agents that are reverted or restarted",

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.api.EvidenceHandlers;
+import dev.myriarch.delivery.rollout.pg.HotfixRevisionsPg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.distribution.artifact.Artifact;
 import dev.myriarch.distribution.artifact.ArtifactStore;
@@ -46,7 +47,8 @@ public final class EvidenceCapability implements Capability {
                                                         new RolloutStorePg(core.database())
                                                                 .outcomes(rollout.id()))
                                                 : files(artifacts, rollout),
-                                statement -> core.knownSecrets().removeFromFields(statement)),
+                                statement -> core.knownSecrets().removeFromFields(statement),
+                                revision -> HotfixRevisionsPg.sources(core.database(), revision)),
                         keys(core, key)::current);
     }
 

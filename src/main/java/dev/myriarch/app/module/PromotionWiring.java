@@ -1,13 +1,17 @@
 package dev.myriarch.app.module;
 
-import dev.myriarch.delivery.rollout.api.PromotionHandlers;
+import dev.myriarch.delivery.promote.PromotionPlanner;
+import dev.myriarch.delivery.promote.api.PromotionHandlers;
+import dev.myriarch.delivery.promote.api.PromotionPlanBodies;
 import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.rollout.pg.PromotionStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
+import dev.myriarch.delivery.rollout.promotion.HotfixCheck;
 import dev.myriarch.delivery.rollout.promotion.PromotionEvent;
 import dev.myriarch.delivery.rollout.promotion.PromotionReconciler;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
+import dev.myriarch.delivery.rollout.promotion.SoakSkips;
 import dev.myriarch.delivery.rollout.promotion.SoakWatches;
 import dev.myriarch.delivery.rollout.promotion.Stage;
 import dev.myriarch.delivery.rollout.promotion.Stages;
@@ -15,7 +19,9 @@ import dev.myriarch.delivery.rollout.promotion.UpstreamObserver;
 import dev.myriarch.fleet.assignment.FleetComparison;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.RevisionCache;
+import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
 import dev.myriarch.lib.http.rest.ApiHandler;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
@@ -23,9 +29,11 @@ import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.Operation;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Builds the promotion between fleets on behalf of {@link RolloutCapability}. */
 final class PromotionWiring {
@@ -36,14 +44,14 @@ final class PromotionWiring {
     private final PromotionHandlers handlers;
     private volatile Consumer<PromotionEvent> listener = _ -> {};
 
-    PromotionWiring(Core core, SoakWatches watches) {
+    PromotionWiring(Core core, SoakWatches watches, SecretRedactor redactor) {
         this.store = store(core);
         RevisionCache revisions = core.repository().revisions();
+        FleetRenderer renderer = new FleetRenderer(core.stores().inventory().agents(), revisions);
         this.reconciler =
                 new PromotionReconciler(
                         revisions,
-                        new FleetComparison(
-                                new FleetRenderer(core.stores().inventory().agents(), revisions)),
+                        new FleetComparison(renderer),
                         UpstreamObserver.of(
                                 store,
                                 new RolloutStorePg(core.database()),
@@ -61,9 +69,21 @@ final class PromotionWiring {
                                                 "could not check the promotion of fleet " + fleet,
                                                 e)),
                         core.clock());
+        Supplier<List<String>> olderReplicas = core.stores().replicas()::withoutHotfixes;
+        HotfixCheck hotfixes = new HotfixCheck(revisions.store(), olderReplicas, core.clock());
         this.handlers =
                 new PromotionHandlers(
-                        core.repository().snapshot(), store, core.bus(), core.clock());
+                        core.repository().snapshot(),
+                        new SoakSkips(store, revisions.store(), hotfixes),
+                        new PromotionPlanner(revisions, renderer, hotfixes),
+                        new PromotionPlanBodies(
+                                new CommitHistoryPg(core.database()),
+                                core.stores().repository().rendered(),
+                                redactor,
+                                olderReplicas),
+                        core.repository().renderings(),
+                        core.bus(),
+                        core.clock());
     }
 
     static PromotionStore store(Core core) {

@@ -248,7 +248,7 @@ public final class RolloutCapability implements Capability {
                         new StoppedChanges(
                                 core.stores().inventory().agents(), core.repository().revisions()));
         this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops);
-        this.promotions = new PromotionWiring(core, rounds);
+        this.promotions = new PromotionWiring(core, rounds, redactor);
         this.commits =
                 new CommitHandlers(
                         lookup,

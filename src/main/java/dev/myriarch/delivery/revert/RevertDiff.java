@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * What a revert changes on the agents of a fleet.
+ * What a revert or a promotion changes on the agents of a fleet.
  *
  * @param agents how many were compared
  * @param complete false when the time limit ended the comparison
@@ -36,14 +36,15 @@ public record RevertDiff(
         String error,
         List<RolloutStore.RefChange> changes,
         Map<ConfigHash, byte[]> texts) {
-    static final RevertDiff NONE = new RevertDiff(0, true, 0, false, 0, "", List.of(), Map.of());
+    public static final RevertDiff NONE =
+            new RevertDiff(0, true, 0, false, 0, "", List.of(), Map.of());
 
     /** Where each host has its own configuration, the first ones stand for the others. */
     private static final int MAX_GROUPS = 200;
 
     private static final int MAX_SHOWN = 10;
 
-    static RevertDiff of(
+    public static RevertDiff of(
             Iterator<Agent> members, Function<Agent, RenderResult> render, BooleanSupplier isOver) {
         Map<RolloutTarget.Refs, RolloutStore.RefChange> groups = new LinkedHashMap<>();
         Map<ConfigHash, byte[]> texts = new HashMap<>();

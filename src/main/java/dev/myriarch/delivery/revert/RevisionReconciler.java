@@ -9,6 +9,7 @@ import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.audit.AuditEvent;
@@ -27,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The leader's work on the revisions of fleets, before each plan. It records revisions that need no
@@ -46,6 +48,9 @@ public final class RevisionReconciler {
      * By fleet, the revision that was last compared with its stopped change; it only saves work.
      */
     private final Map<String, String> compared = new ConcurrentHashMap<>();
+
+    /** The pins whose revert had started when the revisions were last recorded. */
+    private volatile Set<UUID> started = Set.of();
 
     /**
      * @param reassign evaluates agents with the current pins
@@ -67,6 +72,12 @@ public final class RevisionReconciler {
         if (!read.revision().equals(active.revision())) {
             return false;
         }
+        started =
+                read.fleets().values().stream()
+                        .flatMap(each -> each.pin().stream())
+                        .filter(pin -> pin.state() != Pin.State.REQUESTED)
+                        .map(Pin::id)
+                        .collect(Collectors.toUnmodifiableSet());
         Set<String> kept = store.keptRevisions();
         Map<String, FleetRevisions> next = new TreeMap<>(read.fleets());
         active.fleets()
@@ -280,6 +291,11 @@ public final class RevisionReconciler {
     /** Returns whether it stored another state. */
     private boolean step(Snapshot active, Pin pin) {
         if (pin.state() == Pin.State.RELEASING) {
+            if (!started.contains(pin.id())
+                    && HotfixId.parse(active.revisionOf(pin.fleet())).isPresent()) {
+                // The next pass first drops the hotfix that this pin has reverted.
+                return false;
+            }
             evaluate(active, pin)
                     .filter(_ -> context.store().endsWithStoppedRevert(pin.fleet()))
                     .ifPresent(context.requested()::followGit);
@@ -329,7 +345,8 @@ public final class RevisionReconciler {
     }
 
     private AuditEvent unpinned(Snapshot active, Pin pin, String why) {
-        String reason = "revision %s %s".formatted(ShortRevision.of(active.revision()), why);
+        String reason =
+                "revision %s %s".formatted(ShortRevision.of(active.revisionOf(pin.fleet())), why);
         return context.unpinned(pin, "gitops", reason);
     }
 

@@ -5,6 +5,7 @@ import java.util.Objects;
 /** A server did not do what it was asked for; the message is for the user. */
 public final class RemoteException extends RuntimeException {
     private final Kind kind;
+    private final int status;
 
     /** What a caller can do about it. */
     public enum Kind {
@@ -19,8 +20,18 @@ public final class RemoteException extends RuntimeException {
     }
 
     public RemoteException(Kind kind, String message) {
+        this(kind, 0, message);
+    }
+
+    RemoteException(Kind kind, int status, String message) {
         super(message);
+        this.status = status;
         this.kind = Objects.requireNonNull(kind, "kind");
+    }
+
+    /** Of the HTTP response; 0 without one. */
+    public int status() {
+        return status;
     }
 
     public Kind kind() {

@@ -250,7 +250,7 @@ public final class RestClient implements AutoCloseable {
                     case 502, 503, 504 -> Kind.UNREACHABLE;
                     default -> Kind.TROUBLE;
                 };
-        return new RemoteException(kind, "%s says: %s".formatted(access.server(), said));
+        return new RemoteException(kind, status, "%s says: %s".formatted(access.server(), said));
     }
 
     @Override

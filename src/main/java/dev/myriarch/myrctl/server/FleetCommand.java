@@ -6,6 +6,8 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.promote.PromoteOptions;
+import dev.myriarch.myrctl.promote.PromotionPlanText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.platform.gen.Operation;
@@ -108,24 +110,27 @@ public final class FleetCommand {
     @Command(
             name = "promote",
             description =
-                    "Gives a fleet a revision without waiting for its upstream fleets. Its own waves, approvals and checks still apply.")
+                    "Shows the commits and the diff, then gives a fleet a revision without waiting for its upstream fleets. Its own waves, approvals and checks still apply.")
     int promote(
             @Parameters(paramLabel = "FLEET", description = "Fleet name.") String fleet,
-            @Option(
-                            names = "--revision",
-                            paramLabel = "REVISION",
-                            defaultValue = "",
-                            description =
-                                    "A waiting revision, with all commits before it. Default: the latest.")
-                    String revision,
+            @Mixin PromoteOptions promotion,
             @Mixin ReasonOption reason,
             @Mixin ActionOptions options) {
-        Map<String, Value> body = reason.body();
-        if (body.isEmpty()) {
-            throw CommandException.trouble("add --reason; it goes into the audit log");
+        promotion.check(reason.body());
+        try (RestClient server = options.connect(cli)) {
+            PromotionPlanText text = new PromotionPlanText(PlanFormatter::diff);
+            if (promotion.isDryRun()) {
+                Value plan = promotion.plan(server, fleet);
+                options.print(cli, plan, text::of);
+                PromoteOptions.requireAccepted(plan);
+            } else {
+                options.print(
+                        cli,
+                        promotion.promote(cli, server, fleet, reason.body(), text),
+                        RevertFormatter::result);
+            }
         }
-        body.put("revision", Value.of(revision));
-        return post(options, Operation.PROMOTE_FLEET, fleet, body);
+        return 0;
     }
 
     @Command(

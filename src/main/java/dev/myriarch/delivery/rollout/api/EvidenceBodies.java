@@ -37,7 +37,10 @@ record EvidenceBodies(
         List<EvidenceArtifactDto> artifacts,
         Map<String, String> names,
         Function<String, List<String>> layers) {
-    RolloutEvidenceDto evidence() {
+    /**
+     * @param sources of a revision with hotfixes
+     */
+    RolloutEvidenceDto evidence(List<String> sources) {
         Rollout.Change change = rollout.change();
         Rollout.Request request = rollout.request();
         Rollout.State state = rollout.state();
@@ -53,6 +56,7 @@ record EvidenceBodies(
                 present(change.from()),
                 change.to(),
                 RolloutBodies.commit(rollout),
+                Optional.of(sources).filter(each -> !each.isEmpty()),
                 state.status().text(),
                 present(state.reason()),
                 request.createdBy(),

@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Signs what a rollout did, for people who trust neither the server nor us. Thread-safe. */
 public final class EvidenceHandlers {
@@ -46,12 +47,14 @@ public final class EvidenceHandlers {
      * @param layers by fleet and hash, what a configuration was made of
      * @param artifacts the files of a rollout of versions
      * @param redaction removes the known secrets from the statement
+     * @param sources what a revision with hotfixes is composed of; empty for any other
      */
     public record Facts(
             Function<Set<String>, Map<String, String>> names,
             BiFunction<String, String, List<String>> layers,
             Function<Rollout, List<EvidenceArtifactDto>> artifacts,
-            UnaryOperator<Value> redaction) {}
+            UnaryOperator<Value> redaction,
+            Function<String, List<String>> sources) {}
 
     public EvidenceHandlers(RolloutStore rollouts, Facts facts, Supplier<SigningKey> key) {
         this.rollouts = rollouts;
@@ -77,6 +80,7 @@ public final class EvidenceHandlers {
         List<RolloutTarget> targets = rollouts.outcomes(rollout.id());
         List<EvidenceArtifactDto> artifacts =
                 isConfig ? List.of() : facts.artifacts().apply(rollout);
+        List<String> sources = RolloutBodies.commit(rollout).map(facts.sources()).orElse(List.of());
         Value.Mapping predicate =
                 new EvidenceBodies(
                                 rollout,
@@ -85,11 +89,11 @@ public final class EvidenceHandlers {
                                 artifacts,
                                 facts.names().apply(people),
                                 hash -> isConfig ? facts.layers().apply(fleet, hash) : List.of())
-                        .evidence()
+                        .evidence(sources)
                         .toValue();
         return ApiResponse.json(
                         Envelope.sign(
-                                subjects(rollout, targets, artifacts),
+                                subjects(rollout, sources, targets, artifacts),
                                 Envelope.ROLLOUT,
                                 (Value.Mapping) facts.redaction().apply(predicate),
                                 key.get()))
@@ -117,13 +121,16 @@ public final class EvidenceHandlers {
 
     /** What the statement is about, so that tools find it by a digest that they have. */
     private static List<Value> subjects(
-            Rollout rollout, List<RolloutTarget> targets, List<EvidenceArtifactDto> artifacts) {
+            Rollout rollout,
+            List<String> sources,
+            List<RolloutTarget> targets,
+            List<EvidenceArtifactDto> artifacts) {
         List<Value> subjects = new ArrayList<>();
-        RolloutBodies.commit(rollout)
+        Stream.concat(RolloutBodies.commit(rollout).stream(), sources.stream())
                 .filter(commit -> commit.matches("[0-9a-f]+"))
                 .filter(commit ->
                         commit.length() == GIT_DIGITS || commit.length() == SHA_256_DIGITS)
-                .ifPresent(commit ->
+                .forEach(commit ->
                         subjects.add(
                                 subject(
                                         "revision",

@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class PromotionBodies {
     private PromotionBodies() {}
 
-    static FleetPromotionDto promotion(
+    public static FleetPromotionDto promotion(
             Fleet fleet, Optional<Promotion> promotion, FleetScope scope) {
         return new FleetPromotionDto(
                 fleet.name(),

@@ -25,6 +25,9 @@ public final class SeparateApproverRule {
     /** Annotation: the principal whose unpin released what the rollout brings. */
     private static final String UNPINNED_BY = "unpinnedBy";
 
+    /** Annotation: the principals who promoted the hotfixes of the revision, each in a line. */
+    private static final String HOTFIX_BY = "hotfixBy";
+
     /** How references of people begin. */
     private static final String USER = "user:";
 
@@ -40,6 +43,13 @@ public final class SeparateApproverRule {
             entries.put(UNPINNED_BY, unpinnedBy);
         }
         return Value.ofTexts(entries);
+    }
+
+    public static Value.Mapping withHotfixOperators(
+            Value.Mapping annotations, List<String> operators) {
+        Map<String, Value> entries = new TreeMap<>(annotations.entries());
+        entries.put(HOTFIX_BY, Value.of(String.join("\n", operators)));
+        return new Value.Mapping(entries);
     }
 
     public static boolean followsUnpin(Value.Mapping annotations) {
@@ -61,6 +71,16 @@ public final class SeparateApproverRule {
             return purpose == RolloutPurpose.CHANGE
                     ? refusal(request.createdBy(), person.reference())
                     : refusal(purpose, request.createdBy(), person.reference());
+        }
+        if (view.rollout().annotations().at(HOTFIX_BY) instanceof Value.Text(String operators)) {
+            if (operators.lines().anyMatch(person.reference()::equals)) {
+                return Optional.of(
+                        "you promoted the hotfix, so the policy requires another person");
+            }
+            if (!operators.lines().allMatch(SeparateApproverRule::isPerson)) {
+                return Optional.of(
+                        "the policy requires another person, but a hotfix was promoted with a token: revert it, or promote a revision that contains it");
+            }
         }
         if (view.rollout().annotations().at(UNPINNED_BY) instanceof Value.Text(String by)
                 && (by.equals(person.reference()) || !isPerson(by))) {

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
 import java.util.ArrayList;
@@ -62,6 +63,7 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
                 ON s.at > l.created_at AND s.at <= l.ended_at
               WHERE s.result = 'applied' AND s.changed_objects <> '[]') brought
             LEFT JOIN gitops_commits c USING (revision)
+            WHERE NOT EXISTS (SELECT FROM hotfix_revisions WHERE revision = brought.revision)
             UNION
             SELECT coalesce(emails, ''), status IN ('aborted', 'failed', 'rolled_back') FROM last, unnest(authors) AS emails
             WHERE status <> 'completed' OR (SELECT policy ->> 'joining' = 'waves' FROM rollouts WHERE id = last.id)
@@ -92,6 +94,30 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
             WHERE ? = 'config' AND p.state IN ('releasing', 'released') AND p.released_by IS DISTINCT FROM 'gitops'
             """;
 
+    /**
+     * The authors of each source of a revision with hotfixes. The promoted one may have left the
+     * history.
+     */
+    private static final String HOTFIX_EMAILS =
+            """
+            SELECT coalesce(c.author_email, '') AS emails, false AS stopped
+            FROM hotfix_revisions h CROSS JOIN LATERAL (
+              SELECT unnest(sources) AS revision
+              UNION
+              SELECT s.revision FROM unnest(parents, sources[2:]) AS fix (parent, revision) JOIN gitops_syncs s
+                ON s.id > (SELECT max(id) FROM gitops_syncs WHERE revision = fix.parent AND result = 'applied')
+                AND s.id < (SELECT max(id) FROM gitops_syncs WHERE revision = fix.revision AND result = 'applied')
+              WHERE s.result = 'applied') source
+            LEFT JOIN gitops_commits c ON c.revision = source.revision
+            WHERE h.revision = ? AND (c.revision IS NOT NULL OR source.revision <> sources[1])
+            """;
+
+    private static final String HOTFIX_OPERATORS =
+            """
+            SELECT DISTINCT fix ->> 'by' AS operator FROM fleet_promotions, jsonb_array_elements(hotfixes -> 'wanted') AS fix
+            WHERE fleet = ? ORDER BY 1
+            """;
+
     private final Jdbc jdbc;
     private final AuthorAliases aliases;
 
@@ -112,6 +138,26 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
 
     @Override
     public Value.Mapping annotations(String fleet, RolloutKind kind, String revision) {
+        if (HotfixId.parse(revision).isEmpty()) {
+            return annotations(fleet, kind, revision, List.of());
+        }
+        return SeparateApproverRule.withHotfixOperators(
+                annotations(
+                        fleet,
+                        kind,
+                        revision,
+                        jdbc.list(
+                                HOTFIX_EMAILS,
+                                parameters -> parameters.text(revision),
+                                Authors::new)),
+                jdbc.list(
+                        HOTFIX_OPERATORS,
+                        parameters -> parameters.text(fleet),
+                        row -> row.text("operator")));
+    }
+
+    private Value.Mapping annotations(
+            String fleet, RolloutKind kind, String revision, List<Authors> ofHotfixes) {
         List<Authors> authors =
                 new ArrayList<>(
                         jdbc.list(
@@ -124,6 +170,7 @@ public final class CommitAuthorsPg implements RolloutRunner.CommitAuthors {
                         UNPINNED,
                         parameters -> parameters.text(fleet).text(kind.text()),
                         row -> Map.entry(row.text("released_by"), new Authors(row)));
+        authors.addAll(ofHotfixes);
         released.forEach(each -> authors.add(each.getValue()));
         String unpinnedBy =
                 released.stream()

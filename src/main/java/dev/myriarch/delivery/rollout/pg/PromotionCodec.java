@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.Proof;
 import dev.myriarch.delivery.rollout.promotion.Step;
@@ -55,7 +56,7 @@ final class PromotionCodec {
                                 Value.of(promotion.isEvaluated()))));
     }
 
-    static Promotion read(String fleet, String json) {
+    static Promotion read(String fleet, String json, Hotfixes hotfixes) {
         JsonObject stored = JsonObject.readStored(json, "the promotion of a fleet");
         return new Promotion(
                 fleet,
@@ -71,7 +72,8 @@ final class PromotionCodec {
                                         each.text("detail"))),
                 Instant.parse(stored.text("observedAt")),
                 stored.texts("brought"),
-                stored.flag("evaluated"));
+                stored.flag("evaluated"),
+                hotfixes);
     }
 
     private static Value condition(Upstream.Condition condition) {

@@ -1,10 +1,12 @@
 package dev.myriarch.delivery.rollout.pg;
 
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.hotfix.HotfixSources;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.PromotionEvent;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.fleet.agent.pg.HostPackageSql;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
@@ -21,17 +23,18 @@ import java.util.stream.Collectors;
 
 /** The table {@code fleet_promotions}, and the agents of upstream fleets. Thread-safe. */
 public final class PromotionStorePg implements PromotionStore {
-    private static final String ALL = "SELECT fleet, state::text AS state FROM fleet_promotions";
+    private static final String ALL =
+            "SELECT fleet, state::text AS state, hotfixes::text AS hotfixes FROM fleet_promotions";
     private static final String FIND = ALL + " WHERE fleet = ?";
 
     private static final String INSERT =
             """
-            INSERT INTO fleet_promotions (promoted, kept, brought, state, fleet) VALUES (?, ?, ?, ?, ?)
+            INSERT INTO fleet_promotions (promoted, kept, brought, state, hotfixes, fleet) VALUES (?, ?, ?, ?, ?, ?)
             ON CONFLICT DO NOTHING
             """;
 
     private static final String UPDATE =
-            "UPDATE fleet_promotions SET promoted = ?, kept = ?, brought = ?, state = ? WHERE fleet = ? AND state = ?";
+            "UPDATE fleet_promotions SET promoted = ?, kept = ?, brought = ?, state = ?, hotfixes = ? WHERE fleet = ? AND state = ? AND hotfixes = ?";
 
     private static final String DELETE = "DELETE FROM fleet_promotions WHERE fleet = ?";
 
@@ -87,7 +90,8 @@ public final class PromotionStorePg implements PromotionStore {
     }
 
     private static Promotion promotion(Row row) {
-        return PromotionCodec.read(row.text("fleet"), row.text("state"));
+        return PromotionCodec.read(
+                row.text("fleet"), row.text("state"), HotfixCodec.read(row.text("hotfixes")));
     }
 
     @Override
@@ -99,8 +103,12 @@ public final class PromotionStorePg implements PromotionStore {
                             .texts(next.keptRevisions())
                             .texts(next.brought())
                             .json(PromotionCodec.write(next))
+                            .json(HotfixCodec.write(next.hotfixes()))
                             .text(next.fleet());
-                    expected.ifPresent(each -> parameters.json(PromotionCodec.write(each)));
+                    expected.ifPresent(each ->
+                            parameters
+                                    .json(PromotionCodec.write(each))
+                                    .json(HotfixCodec.write(each.hotfixes())));
                 };
         return database.inTransaction(transaction -> {
             boolean hit = transaction.update(expected.isPresent() ? UPDATE : INSERT, binder) == 1;
@@ -110,6 +118,11 @@ public final class PromotionStorePg implements PromotionStore {
             }
             return hit;
         });
+    }
+
+    @Override
+    public void keep(String revision, HotfixSources sources, List<RepositoryFile> files) {
+        HotfixRevisionsPg.keep(database, revision, sources, files);
     }
 
     @Override

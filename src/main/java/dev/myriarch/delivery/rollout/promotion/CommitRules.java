@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.promotion;
 
+import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetChange.Program;
 import dev.myriarch.fleet.assignment.FleetChange.Setting;
@@ -41,7 +42,14 @@ final class CommitRules {
         Step first =
                 new Step(0, source, now, FleetChange.NONE, Map.of(), Set.of(), Step.Progress.NEW);
         return new Promotion(
-                fleet, after, List.of(first.ranEarlier()), Map.of(), now, List.of(), false);
+                fleet,
+                after,
+                List.of(first.ranEarlier()),
+                Map.of(),
+                now,
+                List.of(),
+                false,
+                Hotfixes.NONE);
     }
 
     /** With a further revision that the fleet has run without waiting. */
@@ -68,7 +76,8 @@ final class CommitRules {
         for (var each : unsettled.entrySet()) {
             first = waitingFor(each.getKey(), each.getValue(), first);
         }
-        return new Promotion(fleet, after, List.of(first), Map.of(), now, List.of(), false);
+        return new Promotion(
+                fleet, after, List.of(first), Map.of(), now, List.of(), false, Hotfixes.NONE);
     }
 
     private static Step waitingFor(String upstream, FleetChange change, Step step) {

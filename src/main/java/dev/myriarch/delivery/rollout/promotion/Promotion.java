@@ -1,7 +1,9 @@
 package dev.myriarch.delivery.rollout.promotion;
 
+import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
+import dev.myriarch.lib.base.names.HotfixId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,8 @@ public record Promotion(
         Map<String, Upstream.Condition> conditions,
         Instant observedAt,
         List<String> brought,
-        boolean isEvaluated) {
+        boolean isEvaluated,
+        Hotfixes hotfixes) {
 
     public Promotion {
         steps = List.copyOf(steps);
@@ -40,7 +43,13 @@ public record Promotion(
         return Optional.of(promoted().revision()).filter(each -> !each.isEmpty());
     }
 
+    /** What the fleet follows: {@link #base} with the hotfixes that it lacks. */
     public PromotedRevision promoted() {
+        return hotfixes.composed().orElseGet(this::base);
+    }
+
+    /** Of the promoted step. */
+    public PromotedRevision base() {
         int index = promotedIndex();
         return index >= 0
                 ? steps.get(index).source()
@@ -52,9 +61,14 @@ public record Promotion(
         return lastIndex(step -> !step.isPending());
     }
 
-    /** -1 for an unknown revision. */
+    /** -1 for an unknown revision; for one with hotfixes, the step below them. */
     int indexOf(String revision) {
-        return lastIndex(step -> step.revision().equals(revision));
+        int index = lastIndex(step -> step.revision().equals(revision));
+        return index >= 0
+                ? index
+                : HotfixId.parse(revision)
+                        .map(id -> lastIndex(step -> id.hasBase(step.revision())))
+                        .orElse(-1);
     }
 
     int lastIndex(Predicate<Step> test) {
@@ -86,7 +100,10 @@ public record Promotion(
     /** The revisions whose files it may still need. */
     public List<String> keptRevisions() {
         return Stream.concat(
-                        revision().stream(),
+                        Stream.concat(
+                                        Stream.of(promoted().revision(), base().revision()),
+                                        hotfixes.keptRevisions())
+                                .filter(each -> !each.isEmpty()),
                         Stream.concat(revertTargets().stream(), pending().stream())
                                 .map(Step::revision))
                 .distinct()
@@ -100,20 +117,32 @@ public record Promotion(
     /** Another promoted revision has to be evaluated. */
     Promotion with(List<Step> next) {
         Promotion changed =
-                new Promotion(fleet, after, next, conditions, observedAt, brought, isEvaluated);
+                new Promotion(
+                        fleet, after, next, conditions, observedAt, brought, isEvaluated, hotfixes);
+        return replacedBy(changed);
+    }
+
+    Promotion with(Hotfixes next) {
+        return replacedBy(
+                new Promotion(
+                        fleet, after, steps, conditions, observedAt, brought, isEvaluated, next));
+    }
+
+    private Promotion replacedBy(Promotion changed) {
         return changed.promoted().equals(promoted()) ? changed : changed.evaluated(false);
     }
 
     Promotion evaluated(boolean next) {
-        return new Promotion(fleet, after, steps, conditions, observedAt, brought, next);
+        return new Promotion(fleet, after, steps, conditions, observedAt, brought, next, hotfixes);
     }
 
     Promotion bringing(List<String> commits) {
-        return new Promotion(fleet, after, steps, conditions, observedAt, commits, isEvaluated);
+        return new Promotion(
+                fleet, after, steps, conditions, observedAt, commits, isEvaluated, hotfixes);
     }
 
     Promotion observed(Map<String, Upstream.Condition> next, Instant at) {
-        return new Promotion(fleet, after, steps, next, at, brought, isEvaluated);
+        return new Promotion(fleet, after, steps, next, at, brought, isEvaluated, hotfixes);
     }
 
     /** For a fleet that replaces this one, or for other settings. */
@@ -125,6 +154,7 @@ public record Promotion(
                 conditions,
                 observedAt,
                 brought,
-                isEvaluated && name.equals(fleet));
+                isEvaluated && name.equals(fleet),
+                hotfixes);
     }
 }

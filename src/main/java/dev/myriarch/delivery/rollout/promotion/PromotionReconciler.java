@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.hotfix.HotfixComposer;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetComparison;
 import dev.myriarch.fleet.assignment.FleetRevisions;
@@ -46,6 +47,7 @@ public final class PromotionReconciler {
     private final RevisionCache revisions;
     private final FleetComparison comparison;
     private final UpstreamObserver observer;
+    private final HotfixReconciler hotfixes;
     private final Effects effects;
     private final InstantSource clock;
     private Instant nextAt = Instant.MAX;
@@ -75,6 +77,9 @@ public final class PromotionReconciler {
         this.revisions = revisions;
         this.comparison = comparison;
         this.observer = observer;
+        this.hotfixes =
+                new HotfixReconciler(
+                        new HotfixComposer(revisions.store()::files, clock), observer.store());
         this.effects = effects;
         this.clock = clock;
     }
@@ -216,12 +221,21 @@ public final class PromotionReconciler {
             Optional<String> good = own.good().map(FleetRevisions.Entry::revision);
             Optional<Promotion> before = Optional.ofNullable(stored.get(fleet.name()));
             Promotion taken =
-                    new PromotionIntake(history, stored, comparison, observer, now).of(fleet);
-            Promotion decided =
-                    PromotionRules.advance(
-                            SoakRules.observe(taken, observe(taken, good, now), good, now),
-                            good,
-                            now);
+                    hotfixes.dropReverted(
+                            new PromotionIntake(history, stored, comparison, observer, now)
+                                    .of(fleet),
+                            own,
+                            before.filter(each ->
+                                            each.steps()
+                                                    .getLast()
+                                                    .revision()
+                                                    .equals(active.revision()))
+                                    .isEmpty());
+            Promotion observed =
+                    hotfixes.keepingBase(
+                            before.orElse(taken),
+                            SoakRules.observe(taken, observe(taken, good, now), good, now));
+            Promotion decided = hotfixes.compose(PromotionRules.advance(observed, good, now));
             Promotion next =
                     before.filter(each ->
                                     !decided.isEvaluated() && isUnaffected(history, each, decided))
@@ -338,6 +352,9 @@ public final class PromotionReconciler {
                                 && step.number()
                                         == before.steps().get(before.promotedIndex()).number())) {
             reason = "the promoted change was reverted";
+        } else if (before.hotfixes().composed().isPresent()
+                && !before.promoted().equals(next.promoted())) {
+            reason = "the hotfixes of the fleet, or the revision below them, have changed";
         } else {
             return Optional.empty();
         }

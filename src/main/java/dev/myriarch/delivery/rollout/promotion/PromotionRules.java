@@ -30,6 +30,7 @@ final class PromotionRules {
 
     private static boolean isReady(Promotion promotion, int index) {
         return !promotion.steps().get(index).progress().isReplaced()
+                && HotfixRules.allows(promotion, index)
                 && unmet(promotion, index).findAny().isEmpty();
     }
 

@@ -1,6 +1,8 @@
 package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.hotfix.HotfixSources;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.audit.AuditEvent;
 import java.time.Instant;
@@ -20,6 +22,9 @@ public interface PromotionStore {
      * @return false when the stored one is not {@code expected}
      */
     boolean write(Optional<Promotion> expected, Promotion next, List<AuditEvent> records);
+
+    /** Stores a revision with hotfixes, before a promotion that follows it is written. */
+    void keep(String revision, HotfixSources sources, List<RepositoryFile> files);
 
     void delete(String fleet);
 

@@ -1,52 +1,67 @@
 package dev.myriarch.delivery.rollout.promotion;
 
+import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.audit.AuditEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Stores an operator's decision not to wait, on any replica; the leader promotes. Thread-safe. */
-public record SoakSkips(PromotionStore store) {
+public record SoakSkips(PromotionStore store, RevisionStore revisions, HotfixCheck hotfixes) {
     /** The leader writes a soaking promotion every few seconds. */
     private static final int ATTEMPTS = 5;
 
-    private static final int MIN_PREFIX = 4;
-
     /**
-     * @param wanted a waiting revision or its first digits; empty for the latest
-     * @return its stage before the skip
+     * Changes nothing.
+     *
      * @throws MyriarchException when that revision does not wait
      */
-    public Stage skip(String fleet, String wanted, Step.Skip skip) {
+    public PromotionChoice preview(String fleet, PromotionChoice.Request request) {
+        Promotion promotion =
+                store.find(fleet)
+                        .filter(each -> !each.pending().isEmpty())
+                        .orElseThrow(() ->
+                                new MyriarchException(
+                                        ErrorCode.PRECONDITION_FAILED,
+                                        "no revision is waiting for fleet " + fleet));
+        return PromotionChoice.of(promotion, request, hotfixes);
+    }
+
+    /**
+     * @param shown the ID of the preview that the operator saw; empty for none
+     * @return what was stored, unless its outcome is a refusal
+     * @throws MyriarchException when that revision does not wait, or the preview is outdated
+     */
+    public PromotionChoice skip(
+            String fleet, PromotionChoice.Request request, String shown, Step.Skip skip) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Promotion promotion =
-                    store.find(fleet)
-                            .filter(each -> !each.pending().isEmpty())
-                            .orElseThrow(
-                                    () -> rejected("no revision is waiting for fleet " + fleet));
-            Step step = find(promotion, wanted);
-            Stage stage = Stages.of(promotion, step.revision()).orElseThrow();
-            Map<String, String> details =
-                    Map.of(
-                            "revision",
-                            step.revision(),
-                            "state",
-                            stage.state().text(),
-                            "reason",
-                            skip.reason());
-            AuditEvent record =
-                    AuditAction.SKIP_SOAK.event(
-                            skip.at(), skip.by(), fleet, true, Value.ofTexts(details));
-            if (store.write(
-                    Optional.of(promotion),
-                    PromotionRules.skip(promotion, promotion.indexOf(step.revision()), skip),
-                    List.of(record))) {
-                return stage;
+            PromotionChoice choice = preview(fleet, request);
+            if (choice.target().isEmpty()) {
+                return choice;
+            }
+            if (!shown.isEmpty() && !shown.equals(choice.id())) {
+                throw new MyriarchException(
+                        ErrorCode.CONFLICT,
+                        "what the promotion carries to fleet %s has changed since it was shown; check it and try again"
+                                .formatted(fleet));
+            }
+            Promotion promotion = choice.promotion();
+            int index = promotion.indexOf(choice.revision());
+            Promotion next =
+                    request.isHotfix()
+                            ? HotfixRules.plus(
+                                    promotion,
+                                    index,
+                                    skip,
+                                    HotfixRules.lastRevert(revisions.read().of(fleet)))
+                            : PromotionRules.skip(promotion, index, skip);
+            if (store.write(Optional.of(promotion), next, List.of(audit(choice, skip)))) {
+                return choice;
             }
         }
         throw new MyriarchException(
@@ -54,36 +69,20 @@ public record SoakSkips(PromotionStore store) {
                 "the promotion of fleet %s has changed meanwhile; try again".formatted(fleet));
     }
 
-    private static Step find(Promotion promotion, String wanted) {
-        if (wanted.isEmpty()) {
-            return promotion.steps().getLast();
+    private static AuditEvent audit(PromotionChoice choice, Step.Skip skip) {
+        Map<String, String> details =
+                new TreeMap<>(
+                        Map.of(
+                                "revision",
+                                choice.revision(),
+                                "state",
+                                choice.stage().state().text(),
+                                "reason",
+                                skip.reason()));
+        if (choice.isHotfix()) {
+            details.put("hotfix", choice.target().orElseThrow().revision());
         }
-        List<Step> found =
-                promotion.pending().stream()
-                        .filter(step ->
-                                step.revision().equals(wanted)
-                                        || (wanted.length() >= MIN_PREFIX
-                                                && (step.revision().startsWith(wanted)
-                                                        || ShortRevision.of(step.revision())
-                                                                .startsWith(wanted))))
-                        .toList();
-        if (found.stream().map(Step::revision).distinct().count() != 1) {
-            throw rejected(
-                    "%s waiting revision of fleet %s matches; the latest is %s"
-                            .formatted(
-                                    found.isEmpty() ? "no" : "more than one",
-                                    promotion.fleet(),
-                                    ShortRevision.of(promotion.steps().getLast().revision())));
-        }
-        if (Stages.of(promotion, found.getLast().revision()).orElseThrow().state()
-                == Stage.State.REPLACED) {
-            throw rejected(
-                    "a later commit has undone or changed a value of that revision; promote the later one");
-        }
-        return found.getLast();
-    }
-
-    private static MyriarchException rejected(String message) {
-        return new MyriarchException(ErrorCode.PRECONDITION_FAILED, message);
+        return AuditAction.SKIP_SOAK.event(
+                skip.at(), skip.by(), choice.promotion().fleet(), true, Value.ofTexts(details));
     }
 }

@@ -27,6 +27,7 @@ public final class Stages {
         return IntStream.range(promotion.promotedIndex() + 1, promotion.steps().size())
                 .filter(index -> !promotion.steps().get(index).own().isEmpty())
                 .mapToObj(index -> at(promotion, index))
+                .filter(stage -> stage.state() != Stage.State.PROMOTED)
                 .toList();
     }
 
@@ -44,21 +45,29 @@ public final class Stages {
 
     private static Stage at(Promotion promotion, int index) {
         Step step = promotion.steps().get(index);
+        Optional<Stage> asHotfix = HotfixRules.stage(promotion, step);
+        if (asHotfix.isPresent()) {
+            return asHotfix.get();
+        }
         int last = promotion.steps().size() - 1;
+        int earliest = Math.max(index, HotfixRules.floor(promotion));
         List<Need> unmet =
-                step.isPending() ? PromotionRules.unmet(promotion, index).toList() : List.of();
+                step.isPending() ? PromotionRules.unmet(promotion, earliest).toList() : List.of();
         boolean isReplaced =
                 step.progress().isReplaced()
                         || unmet.stream()
                                 .anyMatch(need ->
-                                        need.isRejectedAt(index) && !need.isRejectedAt(last));
+                                        need.isRejectedAt(earliest) && !need.isRejectedAt(last));
         Map<String, Wait> worst = new TreeMap<>();
         for (Need need : isReplaced ? List.<Need>of() : unmet) {
             worst.merge(
                     need.upstream(),
-                    waitOf(promotion, need, index),
+                    waitOf(promotion, need, earliest),
                     (earlier, later) -> SEVERITY.compare(earlier, later) > 0 ? earlier : later);
         }
+        HotfixRules.hold(promotion, earliest)
+                .filter(_ -> step.isPending() && !isReplaced)
+                .ifPresent(hold -> worst.put(hold.upstream(), hold));
         List<Wait> waits = List.copyOf(worst.values());
         boolean isTimed = waits.stream().allMatch(each -> each.until().isPresent());
         return new Stage(

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.gitops.io;
 
 import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.DirectoryHash;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.sync.RepositorySource;

@@ -61,7 +61,8 @@ final class CheckEvidenceServerTest {
                                                         _ -> Map.of(),
                                                         (_, _) -> List.of(),
                                                         _ -> List.of(),
-                                                        statement -> statement),
+                                                        statement -> statement,
+                                                        _ -> List.of()),
                                                 () -> KEY)
                                         .handlers(),
                                 List.of(viewer()))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.controller.RolloutCommits;
+import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
@@ -84,7 +85,8 @@ final class PromotedCommitsPgTest {
                         stored.conditions(),
                         stored.observedAt(),
                         stored.brought(),
-                        false);
+                        false,
+                        Hotfixes.NONE);
         assertThat(database.promotionStore().write(Optional.of(stored), unevaluated, List.of()))
                 .isTrue();
         assertThat(results()).as("not evaluated").containsExactly("1 pending", "1 completed");

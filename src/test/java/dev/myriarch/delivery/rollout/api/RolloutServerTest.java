@@ -106,7 +106,8 @@ final class RolloutServerTest {
                                         _ -> Map.of("user:7", "Ada"),
                                         (name, _) -> List.of("base of " + name),
                                         _ -> List.of(),
-                                        statement -> statement),
+                                        statement -> statement,
+                                        _ -> List.of()),
                                 () -> KEY)
                         .handlers());
         server = ApiServer.start(all, List.<ApiFilter>of(this::asViewer, new QueryCheck()));

@@ -10,6 +10,7 @@ import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.UuidV7;
@@ -44,6 +45,7 @@ final class PromotionLab implements AutoCloseable {
     String other = "a";
     String policy = "";
     String inventory = "";
+    List<String> olderReplicas = List.of();
 
     /** Further extensions, each after a comma. */
     String extensions = "";
@@ -182,11 +184,34 @@ final class PromotionLab implements AutoCloseable {
                 .collect(Collectors.joining(" "));
     }
 
+    SoakSkips skips() {
+        RevisionStore revisions = database.fleetContext().revisions().store();
+        return new SoakSkips(
+                database.promotionStore(),
+                revisions,
+                new HotfixCheck(revisions, () -> olderReplicas, database.clock()));
+    }
+
+    /** As an operator of production. The leader has not seen it yet. */
+    PromotionChoice promote(String revision, boolean isHotfix) {
+        return skips().skip(
+                        "production",
+                        new PromotionChoice.Request(revision, isHotfix),
+                        "",
+                        new Step.Skip("user:1", "outage", database.clock().instant()));
+    }
+
     Snapshot active() {
         return database.snapshot().current().orElseThrow();
     }
 
     void revert(String fleet) {
+        requestRevert(fleet);
+        settle();
+    }
+
+    /** The leader has not seen it yet. */
+    void requestRevert(String fleet) {
         FleetReverts reverts = new FleetReverts(database.fleetContext());
         Instant now = database.clock().instant();
         RevertPlan plan =
@@ -200,7 +225,6 @@ final class PromotionLab implements AutoCloseable {
                                         new Pin.Request("user:1", "bad", false, now))
                                 .holds())
                 .isTrue();
-        settle();
     }
 
     /** Aborts the only live rollout. */

@@ -732,15 +732,14 @@ final class PromotionPgTest {
     @Test
     void anOperatorSkipsTheWaitUpToOneRevision() {
         lab.start();
-        SoakSkips skips = new SoakSkips(lab.database.promotionStore());
-        Step.Skip skip = new Step.Skip("user:1", "outage", lab.database.clock().instant());
-        assertThatThrownBy(() -> skips.skip("production", "", skip))
+
+        assertThatThrownBy(() -> lab.promote("", false))
                 .hasMessage("no revision is waiting for fleet production");
         String first = lab.commit("b");
         lab.other = "x";
         String second = lab.commit();
 
-        assertThat(skips.skip("production", first, skip).state()).isEqualTo(Stage.State.SOAKING);
+        assertThat(lab.promote(first, false).stage().state()).isEqualTo(Stage.State.SOAKING);
         lab.settle();
 
         assertThat(lab.offered(2)).isEqualTo("b a a");

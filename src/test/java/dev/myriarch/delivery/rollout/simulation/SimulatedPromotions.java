@@ -4,6 +4,7 @@ import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.hotfix.HotfixSources;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.PromotionReconciler;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
@@ -13,6 +14,7 @@ import dev.myriarch.delivery.rollout.promotion.UpstreamObserver;
 import dev.myriarch.fleet.assignment.AssignmentChange;
 import dev.myriarch.fleet.assignment.FleetComparison;
 import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.audit.AuditEvent;
@@ -191,6 +193,11 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
                     });
         }
         return true;
+    }
+
+    @Override
+    public void keep(String revision, HotfixSources sources, List<RepositoryFile> files) {
+        throw new AssertionError("the leader composes a hotfix that no operator asked for");
     }
 
     @Override

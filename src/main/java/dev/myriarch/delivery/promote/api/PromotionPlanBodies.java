@@ -1,0 +1,97 @@
+package dev.myriarch.delivery.promote.api;
+
+import dev.myriarch.delivery.promote.PromotionPlan;
+import dev.myriarch.delivery.revert.RevertDiff;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.api.RolloutChanges;
+import dev.myriarch.delivery.rollout.promotion.PromotionChoice;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.gitops.model.CommitLog;
+import dev.myriarch.fleet.gitops.model.PromotedRevision;
+import dev.myriarch.fleet.gitops.sync.CommitHistory;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.CommitTitleDto;
+import dev.myriarch.platform.gen.PromotionPlanDto;
+import dev.myriarch.platform.gen.PromotionPlanRevisionDto;
+import dev.myriarch.platform.gen.PromotionPlanVersionDto;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Promotion plans as the API shows them. They list only commits that change the fleet, which every
+ * user of the fleet may see. Thread-safe.
+ *
+ * @param olderReplicas names of live replicas that would reject a request with a plan ID
+ */
+public record PromotionPlanBodies(
+        CommitHistory commits,
+        RenderedConfigs rendered,
+        SecretRedactor redactor,
+        Supplier<List<String>> olderReplicas) {
+    PromotionPlanDto plan(PromotionPlan plan, PromotionRefusals refusals) {
+        PromotionChoice choice = plan.choice();
+        Optional<String> refusal = refusals.of(choice);
+        RevertDiff diff = plan.diff();
+        return new PromotionPlanDto(
+                choice.promotion().fleet(),
+                Optional.of(choice.id())
+                        .filter(_ -> refusal.isEmpty() && olderReplicas.get().isEmpty()),
+                choice.revision(),
+                choice.isHotfix(),
+                choice.promotion().revision(),
+                choice.target().filter(_ -> refusal.isEmpty()).map(PromotedRevision::revision),
+                refusal,
+                revisions(choice, refusals.caller().fleets()),
+                choice.staysWaiting(),
+                diff.agents(),
+                diff.changed(),
+                new RolloutChanges(
+                                hash ->
+                                        Optional.ofNullable(diff.texts().get(hash))
+                                                .or(() -> rendered.find(hash)),
+                                redactor)
+                        .compare(RolloutKind.CONFIG, diff.changes()),
+                plan.versions().stream()
+                        .map(each ->
+                                new PromotionPlanVersionDto(
+                                        each.program().name().toLowerCase(Locale.ROOT),
+                                        each.from(),
+                                        each.to()))
+                        .toList(),
+                refusals.fleet().updates().configPolicy(),
+                plan.warnings());
+    }
+
+    private List<PromotionPlanRevisionDto> revisions(PromotionChoice choice, FleetScope scope) {
+        CommitLog log =
+                commits.log(
+                        choice.carried().stream()
+                                .flatMap(each -> Stream.of(each.parent(), each.stage().revision()))
+                                .toList());
+        return choice.carried().stream()
+                .map(each ->
+                        new PromotionPlanRevisionDto(
+                                each.stage().revision(),
+                                each.stage().state().text(),
+                                each.hasFailed(),
+                                each.stage().message(scope),
+                                log
+                                        .between(
+                                                choice.promotion().fleet(),
+                                                each.parent(),
+                                                each.stage().revision())
+                                        .reversed()
+                                        .stream()
+                                        .map(commit ->
+                                                new CommitTitleDto(
+                                                        commit.sha(),
+                                                        commit.subject(),
+                                                        commit.author()))
+                                        .toList()))
+                .toList();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.myriarch.delivery.rollout.promotion;
+
+import dev.myriarch.delivery.rollout.hotfix.Hotfix;
+import dev.myriarch.delivery.rollout.hotfix.HotfixSources;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.lib.base.names.HotfixId;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What hotfixes mean for the steps of a promotion. The step of a hotfix stays pending and soaks as
+ * any other, so a hotfix releases nothing else. Pure.
+ */
+public final class HotfixRules {
+    private HotfixRules() {}
+
+    /** The first step that contains the hotfix. */
+    static int indexOf(Promotion promotion, Hotfix fix) {
+        return Math.min(
+                promotion.lastIndex(step -> step.number() < fix.step()) + 1,
+                promotion.steps().size() - 1);
+    }
+
+    /** The wanted hotfixes that the promoted step does not contain. */
+    static List<Hotfix> ahead(Promotion promotion) {
+        return promotion.hotfixes().wanted().stream()
+                .filter(fix -> indexOf(promotion, fix) > promotion.promotedIndex())
+                .toList();
+    }
+
+    static HotfixSources sources(Promotion promotion) {
+        List<Hotfix> fixes = ahead(promotion);
+        return new HotfixSources(
+                promotion.base(),
+                fixes.stream().map(Hotfix::patch).toList(),
+                fixes.stream()
+                        .map(fix ->
+                                promotion
+                                        .steps()
+                                        .get(indexOf(promotion, fix))
+                                        .source()
+                                        .declaredAs())
+                        .toList());
+    }
+
+    /** The hotfix as which a pending step is promoted. */
+    static Optional<Hotfix> of(Promotion promotion, Step step) {
+        return promotion.hotfixes().wanted().stream()
+                .filter(fix ->
+                        step.isPending()
+                                && fix.step() == step.number()
+                                && fix.revision().equals(step.revision()))
+                .findFirst();
+    }
+
+    /** Present for a pending step that is promoted as a hotfix. */
+    static Optional<Stage> stage(Promotion promotion, Step step) {
+        return of(promotion, step)
+                .map(fix ->
+                        new Stage(
+                                step.revision(),
+                                Stage.State.PROMOTED,
+                                !step.own().isEmpty(),
+                                List.of(),
+                                Optional.empty(),
+                                Optional.of(fix.at()),
+                                Optional.of(new Step.Skip(fix.by(), fix.reason(), fix.at())),
+                                List.of()));
+    }
+
+    /** With a request for the step at this index, which is not the first. */
+    static Promotion plus(Promotion promotion, int index, Step.Skip request, Instant lastRevert) {
+        Step step = promotion.steps().get(index);
+        var patch = new Hotfix.Patch(promotion.steps().get(index - 1).revision(), step.revision());
+        return promotion.with(
+                promotion
+                        .hotfixes()
+                        .plus(
+                                new Hotfix(
+                                        step.number(),
+                                        patch,
+                                        request.by(),
+                                        request.reason(),
+                                        request.at(),
+                                        lastRevert)));
+    }
+
+    /** The first step that may be promoted, because it contains every hotfix; 0 without one. */
+    static int floor(Promotion promotion) {
+        return promotion.hotfixes().wanted().stream()
+                .mapToInt(fix -> indexOf(promotion, fix))
+                .max()
+                .orElse(0);
+    }
+
+    /** The first revision that contains this waiting one and every hotfix. */
+    public static String promotable(Promotion promotion, String revision) {
+        return promotion
+                .steps()
+                .get(Math.max(promotion.indexOf(revision), floor(promotion)))
+                .revision();
+    }
+
+    /** Present if the step would bring back a hotfix that an operator has reverted. */
+    static Optional<Stage.Wait> hold(Promotion promotion, int index) {
+        return promotion.hotfixes().reverted().stream()
+                .filter(_ -> !promotion.after().fleets().isEmpty())
+                .map(fix -> indexOf(promotion, fix))
+                .filter(first -> first <= index)
+                .sorted()
+                .map(promotion.steps()::get)
+                .filter(step -> step.isPending() && step.progress().skip().isEmpty())
+                .findFirst()
+                .map(step ->
+                        new Stage.Wait(
+                                promotion.fleet(),
+                                Stage.Reason.REVERTED,
+                                step.revision(),
+                                "an operator reverted this hotfix, and Git still has it",
+                                Optional.empty()));
+    }
+
+    static boolean allows(Promotion promotion, int index) {
+        return index >= floor(promotion) && hold(promotion, index).isEmpty();
+    }
+
+    /** See {@link Hotfix#lastRevert}. */
+    static Instant lastRevert(FleetRevisions own) {
+        return own.entries().stream()
+                .filter(FleetRevisions.Entry::byRevert)
+                .map(FleetRevisions.Entry::at)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+    }
+
+    /**
+     * Applies the fleet's own reverts, and forgets the hotfixes that a completed revision contains.
+     */
+    static Promotion following(Promotion promotion, FleetRevisions own) {
+        int completed =
+                Math.min(
+                        promotion.promotedIndex(),
+                        own.good().map(each -> promotion.indexOf(each.revision())).orElse(-1));
+        // Without the hotfix the pin ends, and would not start the rollout that the operator asked
+        // for.
+        boolean isStarting =
+                own.pin().filter(pin -> pin.state() == Pin.State.REQUESTED).isPresent();
+        return promotion.with(
+                promotion
+                        .hotfixes()
+                        .without(fix ->
+                                indexOf(promotion, fix) <= completed || isOrphan(promotion, fix))
+                        .reverting(fix ->
+                                !isStarting
+                                        && own.entries().stream()
+                                                .anyMatch(entry -> reverts(entry, fix))));
+    }
+
+    /** After a downgrade, a leader of an earlier release has numbered the steps anew. */
+    private static boolean isOrphan(Promotion promotion, Hotfix fix) {
+        int index = indexOf(promotion, fix);
+        return index < 1
+                || !promotion.steps().get(index - 1).revision().equals(fix.patch().parent());
+    }
+
+    private static boolean reverts(FleetRevisions.Entry entry, Hotfix fix) {
+        return entry.byRevert()
+                && entry.at().isAfter(fix.lastRevert())
+                && HotfixId.parse(entry.revision())
+                        .filter(id -> id.hasFix(fix.revision()))
+                        .isEmpty();
+    }
+}

@@ -1,0 +1,139 @@
+package dev.myriarch.myrctl.promote;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.ConfirmationPrompt;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.RemoteException;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.platform.gen.Operation;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of {@code fleet promote}, and its requests: it shows a plan, then promotes exactly
+ * that.
+ */
+public final class PromoteOptions {
+    private static final int NOT_FOUND = 404;
+    private static final int CONFLICT = 409;
+
+    /** How often a plan is shown when it keeps changing before the request arrives. */
+    private static final int ATTEMPTS = 3;
+
+    @Option(
+            names = "--revision",
+            paramLabel = "REVISION",
+            defaultValue = "",
+            description = "A waiting revision, with all commits before it. Default: the latest.")
+    private String revision = "";
+
+    @Option(
+            names = "--only",
+            paramLabel = "REVISION",
+            description =
+                    "A hotfix: only the files that this waiting revision changed, without the commits before it.")
+    private @Nullable String only;
+
+    @Option(
+            names = "--dry-run",
+            description = "Shows the commits and the diff, and changes nothing.")
+    private boolean isDryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Skips the confirmation prompt, which appears only on a terminal.")
+    private boolean isConfirmed;
+
+    public boolean isDryRun() {
+        return isDryRun;
+    }
+
+    /**
+     * @throws CommandException for a usage error
+     */
+    public void check(Map<String, Value> reason) {
+        if (only != null && (only.isBlank() || !revision.isEmpty())) {
+            throw CommandException.trouble(
+                    "--only needs a revision, and cannot be combined with --revision");
+        }
+        if (reason.isEmpty() && !isDryRun) {
+            throw CommandException.trouble("add --reason; it goes into the audit log");
+        }
+    }
+
+    public Value plan(RestClient server, String fleet) {
+        String name = only == null ? revision : only;
+        return server.get(
+                Operation.GET_FLEET_PROMOTION_PLAN,
+                Map.of("name", fleet),
+                name.isEmpty() ? List.of() : List.of(new RestClient.Parameter(field(), name)));
+    }
+
+    public static void requireAccepted(Value plan) {
+        String refusal = OutputText.plain(ResponseFields.text(plan, "refusal"));
+        if (!refusal.isEmpty()) {
+            throw CommandException.negative(refusal);
+        }
+    }
+
+    /** The plan goes to standard error, so that the output is only the result. */
+    public Value promote(
+            CliContext cli,
+            RestClient server,
+            String fleet,
+            Map<String, Value> reason,
+            PromotionPlanText text) {
+        for (int attempt = 1; ; attempt++) {
+            Optional<Value> plan = planIfOffered(server, fleet);
+            plan.ifPresent(PromoteOptions::requireAccepted);
+            cli.err()
+                    .print(
+                            plan.map(text::of)
+                                    .orElse("! the server has no preview of this promotion\n"));
+            cli.err().flush();
+            if (cli.hasPerson() && !isConfirmed) {
+                ConfirmationPrompt.prompt(cli, "Promote to fleet " + OutputText.plain(fleet));
+            }
+            Map<String, Value> body = new LinkedHashMap<>(reason);
+            body.put(field(), plan.map(each -> each.at("revision")).orElse(Value.of(revision)));
+            plan.map(each -> ResponseFields.text(each, "planId"))
+                    .filter(id -> !id.isEmpty())
+                    .ifPresent(id -> body.put("planId", Value.of(id)));
+            try {
+                return server.post(
+                        Operation.PROMOTE_FLEET, Map.of("name", fleet), new Value.Mapping(body));
+            } catch (RemoteException e) {
+                if (e.status() != CONFLICT || attempt == ATTEMPTS) {
+                    throw e;
+                }
+                cli.err().println("! the promotion has changed since it was shown");
+            }
+        }
+    }
+
+    /**
+     * A server of an earlier release has no plans. For an unknown fleet, the action gives the
+     * error.
+     */
+    private Optional<Value> planIfOffered(RestClient server, String fleet) {
+        try {
+            return Optional.of(plan(server, fleet));
+        } catch (RemoteException e) {
+            if (e.status() != NOT_FOUND || only != null) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private String field() {
+        return only == null ? "revision" : "only";
+    }
+}

@@ -1,0 +1,97 @@
+package dev.myriarch.myrctl.promote;
+
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Formats a promotion plan. Failures come after the diff, next to the prompt.
+ *
+ * @param diff formats one change of a configuration
+ */
+public record PromotionPlanText(Function<Value, String> diff) {
+    public String of(Value plan) {
+        StringBuilder out = new StringBuilder();
+        List<Value> revisions = ResponseFields.list(plan, "revisions");
+        revisions.forEach(each -> out.append(commits(each)));
+        ResponseFields.list(plan, "changes").forEach(each -> out.append(diff.apply(each)));
+        for (Value each : ResponseFields.list(plan, "versions")) {
+            out.append(
+                    "%s: %s -> %s\n"
+                            .formatted(
+                                    plain(each, "program"),
+                                    version(each, "from"),
+                                    version(each, "to")));
+        }
+        revisions.stream()
+                .filter(PromotionPlanText::hasFailed)
+                .forEach(each ->
+                        out.append(
+                                "! revision %s has failed: %s\n"
+                                        .formatted(
+                                                ShortRevision.compact(plain(each, "revision")),
+                                                plain(each, "message"))));
+        plan.at("warnings")
+                .textsOrEmpty()
+                .forEach(each -> out.append("! ").append(OutputText.plain(each)).append('\n'));
+        return out + (plain(plan, "to").isEmpty() ? "" : summary(plan));
+    }
+
+    private static String commits(Value revision) {
+        String state = hasFailed(revision) ? "FAILED" : plain(revision, "state");
+        List<Value> commits = ResponseFields.list(revision, "commits");
+        return commits.isEmpty()
+                ? line(plain(revision, "revision"), state, "", "")
+                : commits.stream()
+                        .map(each ->
+                                line(
+                                        plain(each, "sha"),
+                                        state,
+                                        plain(each, "subject"),
+                                        plain(each, "author")))
+                        .collect(Collectors.joining());
+    }
+
+    private static String line(String sha, String state, String subject, String author) {
+        return "%s  %-8s  %s%s"
+                        .formatted(
+                                ShortRevision.compact(sha),
+                                state,
+                                subject,
+                                author.isEmpty() ? "" : " (" + author + ")")
+                        .stripTrailing()
+                + "\n";
+    }
+
+    private static String summary(Value plan) {
+        long waiting = ResponseFields.number(plan, "staysWaiting");
+        return "promoting %s to %s changes the configuration of %d of %s, in the waves of the policy %s%s\n"
+                .formatted(
+                        ShortRevision.compact(plain(plan, "to")),
+                        plain(plan, "fleet"),
+                        ResponseFields.number(plan, "changed"),
+                        Plural.of(ResponseFields.number(plan, "agents"), "agent"),
+                        plain(plan, "policyName"),
+                        waiting == 0
+                                ? ""
+                                : "; it leaves %s waiting"
+                                        .formatted(Plural.of(waiting, "revision")));
+    }
+
+    private static boolean hasFailed(Value revision) {
+        return revision.at("failed").equals(Value.of(true));
+    }
+
+    private static String version(Value change, String side) {
+        return plain(change, side).isEmpty() ? "not managed" : plain(change, side);
+    }
+
+    private static String plain(Value value, String path) {
+        return OutputText.plain(ResponseFields.text(value, path));
+    }
+}
