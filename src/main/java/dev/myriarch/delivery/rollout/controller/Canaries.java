@@ -3,10 +3,12 @@ package dev.myriarch.delivery.rollout.controller;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.analysis.CanaryChoice;
 import dev.myriarch.delivery.rollout.analysis.Configs;
+import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.backlog.Backlogs;
 import dev.myriarch.delivery.rollout.backlog.Backlogs.Planned;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.BacklogRules;
+import dev.myriarch.delivery.rollout.decision.CatchUpFacts.Missed;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.FleetView;
@@ -56,6 +58,19 @@ public record Canaries(
                 .filter(choice -> !choice.equals(CanaryChoice.NONE))
                 .map(choice -> planner.apply(gated.with(choice)))
                 .orElse(plan);
+    }
+
+    /** The backlogs of connected agents that have to catch up. */
+    public Map<AgentId, Backlog> backlogs(FleetView.Goal goal, List<Missed> online) {
+        Map<AgentId, Planned> restarts = new HashMap<>();
+        for (Missed each : online) {
+            AgentView agent = each.candidate().agent();
+            BacklogRules.guardedCatchUp(goal, agent, each.target())
+                    .map(restart ->
+                            new Planned(restart, BacklogRules.returned(goal.annotations(), agent)))
+                    .ifPresent(planned -> restarts.put(agent.id(), planned));
+        }
+        return Backlogs.of(restarts, flows::find, rendered);
     }
 
     private static Optional<Change.Create> created(Decision plan) {

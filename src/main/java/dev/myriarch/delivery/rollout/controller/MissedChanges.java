@@ -1,11 +1,6 @@
 package dev.myriarch.delivery.rollout.controller;
 
 import dev.myriarch.delivery.rollout.RolloutId;
-import dev.myriarch.delivery.rollout.backlog.Backlog;
-import dev.myriarch.delivery.rollout.backlog.Backlogs;
-import dev.myriarch.delivery.rollout.backlog.Backlogs.Planned;
-import dev.myriarch.delivery.rollout.decision.AgentView;
-import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.CatchUpFacts;
 import dev.myriarch.delivery.rollout.decision.CatchUpFacts.Missed;
 import dev.myriarch.delivery.rollout.decision.FleetView;
@@ -48,20 +43,8 @@ record MissedChanges(RolloutRunner.Stores stores) {
                 : view.withCatchUp(
                         new CatchUpFacts(
                                 beforeStop,
-                                backlogs(goal, online),
+                                stores.canaries().backlogs(goal, online),
                                 stores.views().applying(view.fleet(), goal.policy(), now)));
-    }
-
-    private Map<AgentId, Backlog> backlogs(FleetView.Goal goal, List<Missed> online) {
-        Map<AgentId, Planned> restarts = new HashMap<>();
-        for (Missed each : online) {
-            AgentView agent = each.candidate().agent();
-            BacklogRules.guardedCatchUp(goal, agent, each.target())
-                    .map(restart ->
-                            new Planned(restart, BacklogRules.returned(goal.annotations(), agent)))
-                    .ifPresent(planned -> restarts.put(agent.id(), planned));
-        }
-        return Backlogs.of(restarts, stores.canaries().flows()::find, stores.canaries().rendered());
     }
 
     /**

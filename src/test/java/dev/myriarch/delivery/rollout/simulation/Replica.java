@@ -6,12 +6,14 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.controller.PlannerGoals;
 import dev.myriarch.delivery.rollout.controller.TargetWorkQueue;
+import dev.myriarch.delivery.rollout.decision.CatchUpFacts;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.engine.ActionRules;
+import dev.myriarch.delivery.rollout.plan.CatchUpRules;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,6 +130,13 @@ final class Replica {
                 });
     }
 
+    private FleetView withBacklogs(FleetView view) {
+        return view.goal()
+                .map(goal -> world.services().canaries().backlogs(goal, CatchUpRules.missed(view)))
+                .map(backlogs -> view.withCatchUp(new CatchUpFacts(List.of(), backlogs, Map.of())))
+                .orElse(view);
+    }
+
     private void plan(String fleet) {
         if (world.surroundings().readOnly()) {
             busy.remove(fleet);
@@ -146,10 +155,14 @@ final class Replica {
                         world.assignments().stopped(fleet));
         then(() -> {
             busy.remove(fleet);
+            FleetView checked = withBacklogs(view);
+            CatchUpRules.decide(checked, clock())
+                    .waits()
+                    .forEach(wait -> wait.until().ifPresent(world::planAgainAt));
             Decision decision =
                     world.services()
                             .canaries()
-                            .plan(view, each -> world.mind().plan(each, clock()));
+                            .plan(checked, each -> world.mind().plan(each, clock()));
             if (!world.write(decision, Optional.empty(), clock())) {
                 world.stir();
                 return;

@@ -9,7 +9,6 @@ import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
 import dev.myriarch.delivery.rollout.RolloutTarget;
-import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Decision;
@@ -371,14 +370,6 @@ final class Rules {
         return !row.view().link().online()
                 && latest.status() == RolloutStatus.COMPLETED
                 && latest.target().state().status() == TargetStatus.SKIPPED;
-    }
-
-    private boolean mustReportQueues(LatestTarget latest) {
-        return world.hasSelfTelemetry()
-                && !latest.isRevert()
-                && latest.status() == RolloutStatus.COMPLETED
-                && latest.target().state().status() == TargetStatus.SKIPPED
-                && latest.target().state().reason().equals(TargetReason.OFFLINE.text());
     }
 
     private static boolean isStopped(LatestTarget latest) {

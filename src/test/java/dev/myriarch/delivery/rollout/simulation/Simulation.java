@@ -99,7 +99,9 @@ final class Simulation {
         // The planner also looks without an event, and may find agents that missed the last one.
         // Twice, because a plan that is still under way keeps the next one from starting.
         restingRounds =
-                live.isEmpty() && restingSince == world.store().writes() ? restingRounds + 1 : 0;
+                live.isEmpty() && !world.awaitsCatchUp() && restingSince == world.store().writes()
+                        ? restingRounds + 1
+                        : 0;
         isOver = restingRounds == 2;
         restingSince = world.store().writes();
         world.stir();

@@ -12,6 +12,7 @@ import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -66,6 +67,7 @@ final class World {
     private final List<String> story = new ArrayList<>();
     private final Set<Situation> situations = EnumSet.noneOf(Situation.class);
     private final boolean isTold;
+    private Instant catchUpAt = Instant.MIN;
     private Instant nextPass = Instant.MAX;
     private Instant readOnlySince = Instant.MAX;
     private Instant changesSince = Instant.EPOCH;
@@ -351,6 +353,16 @@ final class World {
     /** Something has changed: the leader hears of it, or finds it with its next tick. */
     void stir() {
         passAt(now().plus(chance.upTo(Duration.ofSeconds(chance.percent(85) ? 1 : 5))));
+    }
+
+    /** An agent waits to catch up until then. */
+    void planAgainAt(Instant at) {
+        catchUpAt = Collections.max(List.of(catchUpAt, at));
+        passAt(at);
+    }
+
+    boolean awaitsCatchUp() {
+        return now().isBefore(catchUpAt);
     }
 
     private void passAt(Instant at) {
