@@ -5006,6 +5006,7 @@ components:
         queueSize: {type: number, description: "In the unit of the queue, by default requests"}
         queueCapacity: {type: number, description: "The most that the queue holds, in the unit of queueSize"}
         bytes: {$ref: "#/components/schemas/FlowBytes"}
+        silentLoss: {type: boolean, description: "True if failed includes items that entered the exporter and were not reported as sent, failed or queued"}
     FlowError:
       type: object
       description: The last warning or error that a component logged
@@ -5024,6 +5025,19 @@ components:
         signals: {type: array, items: {$ref: "#/components/schemas/FlowComponentSignal"}}
         lastError: {$ref: "#/components/schemas/FlowError"}
         bytes: {$ref: "#/components/schemas/FlowBytes"}
+    DestinationOutage:
+      type: object
+      description: A destination to which several fleets cannot deliver. Names and figures cover only the fleets that the response is about
+      required: [destination, since, fleets, agents, agentsQueued, message]
+      properties:
+        destination: {type: string, description: Host and port}
+        since: {type: string, format: date-time}
+        fleets: {type: array, items: {type: string}}
+        agents: {type: integer, description: Agents that cannot deliver}
+        agentsQueued: {type: integer, description: Those of them that have lost nothing}
+        fullAt: {type: string, format: date-time, description: "When the first queue is full at its present growth; absent if none grows"}
+        cause: {type: string, description: The error that one of them logged}
+        message: {type: string}
     FlowDropping:
       type: object
       description: Present while an agent is dropping data
@@ -5035,6 +5049,9 @@ components:
         signal: {type: string, enum: [logs, metrics, traces, profiles]}
         reason: {type: string, enum: [export_failed, queue_stalled, refused]}
         message: {type: string}
+        queued: {type: boolean, description: True if the data waits in a queue and nothing is lost so far}
+        fullAt: {type: string, format: date-time, description: "When the first queue is full at its present growth; absent if none grows"}
+        silentLoss: {type: boolean, description: "True if the exporter loses items without reporting it, as with a full disk"}
     FlowPoint:
       type: object
       required: [time, totals]
@@ -5065,6 +5082,7 @@ components:
         agentsReporting: {type: integer, description: Agents whose self-telemetry is arriving}
         agentsDropping: {type: integer, description: Agents that are dropping data}
         totals: {$ref: "#/components/schemas/FlowTotals"}
+        agentsQueued: {type: integer, description: Those of agentsDropping whose data waits in a queue and that have lost nothing}
     FlowOverview:
       type: object
       required: [agentsReporting, agentsDropping, totals, fleets]
@@ -5077,6 +5095,8 @@ components:
           type: array
           description: Those agents of the parameter `agent` that are reporting; absent without the parameter
           items: {$ref: "#/components/schemas/FlowAgent"}
+        agentsQueued: {type: integer, description: Those of agentsDropping whose data waits in a queue and that have lost nothing}
+        outages: {type: array, items: {$ref: "#/components/schemas/DestinationOutage"}, description: The destinations that are down}
     FleetFlow:
       type: object
       required: [fleet, agentsReporting, agentsDropping, totals, components, topAgents]
@@ -5088,6 +5108,8 @@ components:
         totals: {$ref: "#/components/schemas/FlowTotals"}
         components: {type: array, items: {$ref: "#/components/schemas/FlowComponent"}}
         topAgents: {type: array, items: {$ref: "#/components/schemas/FlowAgent"}, description: "Up to 50: those that are dropping data, then the busiest"}
+        agentsQueued: {type: integer, description: Those of agentsDropping whose data waits in a queue and that have lost nothing}
+        outages: {type: array, items: {$ref: "#/components/schemas/DestinationOutage"}, description: The destinations that are down}
     AgentFlow:
       type: object
       required: [reporting, totals, components, history]
@@ -7642,6 +7664,7 @@ components:
         changeBytesPerDay: {type: number, description: Negative for a saving; absent if the difference is within the margin}
         marginBytesPerDay: {type: number, description: The difference that uneven traffic could explain}
         unmeasuredExporters: {type: array, items: {type: string}, description: Up to 10 exporters with items that are not in the figures}
+        inputFell: {type: boolean, description: "True if the receivers that the change touches accept fewer items; changeBytesPerDay then shows no saving"}
     DroppedByRestarts:
       type: object
       description: >-

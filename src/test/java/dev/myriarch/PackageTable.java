@@ -120,7 +120,11 @@ final class PackageTable {
                                 "metrics: requests are counted",
                                 "redaction: logs are stored without secrets")
                         .with("com.google.protobuf"),
-                adapter("dataflow.pg", "dataflow", "db: its SQL"),
+                adapter(
+                        "dataflow.pg",
+                        "dataflow",
+                        "db: its SQL",
+                        "redaction: reads the pipelines of stored configurations"),
                 api(
                         "dataflow.api",
                         "dataflow",
@@ -468,6 +472,7 @@ final class PackageTable {
                         "notify",
                         "gitops.model, gitops.sync: why a revision was rejected",
                         "release: what a release changes",
+                        "dataflow: outages and queued data",
                         "rollout, rollout.promotion: what became of a rollout or a promotion"),
                 adapter(
                         "notify.io",
@@ -478,6 +483,7 @@ final class PackageTable {
                         "notify.pg",
                         "notify",
                         "dataflow: the error of a collector that drops data",
+                        "dataflow.pg: agents in an outage raise no alert for their fleet",
                         "db: its SQL",
                         "cluster: how sending went is a shared value"),
                 adapter(
@@ -486,6 +492,7 @@ final class PackageTable {
                         "notify.io, notify.pg: sends, and stores what was sent",
                         "gitops.model, gitops.sync: rejected revisions",
                         "release, release.pg: new releases",
+                        "dataflow: outages",
                         "rollout, rollout.policy, rollout.decision, rollout.pg, rollout.promotion: what became of a rollout or a promotion"),
                 api("notify.api", "notify", "notify.io: tries a channel out"),
                 core("retention"),

@@ -2,6 +2,7 @@ package dev.myriarch.app.module;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import dev.myriarch.delivery.rollout.pg.OutageDetectorPg;
 import dev.myriarch.fleet.agent.api.VisibleAgents;
 import dev.myriarch.fleet.dataflow.DroppingChange;
 import dev.myriarch.fleet.dataflow.api.FlowHandlers;
@@ -33,9 +34,15 @@ public final class DataFlowCapability implements Capability {
     private static final Duration DISCARD_INTERVAL = Duration.ofSeconds(2);
     private static final Duration SUM_INTERVAL = Duration.ofSeconds(10);
 
+    /**
+     * Below every report interval: an outage must be known before the analysis raises a finding.
+     */
+    private static final Duration OUTAGE_INTERVAL = Duration.ofSeconds(3);
+
     private final Core core;
     private final FlowHandlers handlers;
     private final FleetSummaryPg summary;
+    private final OutageDetectorPg outages;
     private final ReportQueue queue;
     private final DiscardedReports discarded;
     private final ReportWriterPg writer;
@@ -55,6 +62,7 @@ public final class DataFlowCapability implements Capability {
                         this::fleetExists,
                         core.clock());
         summary = new FleetSummaryPg(core.database());
+        outages = new OutageDetectorPg(core.database(), redactor::removeKnown);
         writer = new ReportWriterPg(core.database());
         endpoint =
                 new SelfTelemetryEndpoint(
@@ -124,5 +132,11 @@ public final class DataFlowCapability implements Capability {
         jobs.start(
                 Job.onLeader("data-flow-sums", SUM_INTERVAL, this::sumFleets)
                         .restingUpTo(Duration.ofMinutes(1)));
+        jobs.start(
+                Job.onLeader(
+                                "data-flow-outages",
+                                OUTAGE_INTERVAL,
+                                () -> outages.check(core.clock().instant()))
+                        .restingUpTo(Duration.ofSeconds(30)));
     }
 }

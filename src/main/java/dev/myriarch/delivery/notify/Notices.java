@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.distribution.release.Release;
+import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
@@ -299,19 +300,41 @@ public final class Notices {
             DroppingFleet fleet, boolean isWidespread, Instant now) {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("Most common cause", fleet.cause());
+        fleet.queued().ifPresent(queued -> facts.put("Queued", queued.describe(now)));
         fleet.error().ifPresent(error -> facts.put("Collector's error", error));
         return new Notification(
                 NotificationEvent.AGENT_DROPPING_DATA,
                 fleet.name() + (isWidespread ? " widespread" : ""),
-                "%d of %d agents of %s %s dropping data"
+                "%d of %d agents of %s %s %s data"
                         .formatted(
                                 fleet.dropping(),
                                 fleet.total(),
                                 fleet.name(),
-                                fleet.dropping() == 1 ? "is" : "are"),
+                                fleet.dropping() == 1 ? "is" : "are",
+                                fleet.queued().isPresent() ? "queueing" : "dropping"),
                 "If it began with a rollout, roll back. Otherwise check the backend, its credentials and the network.",
                 facts,
                 "agents?fleet=%s&healthState=dropping_data".formatted(fleet.name()),
+                now);
+    }
+
+    /**
+     * Replaces the messages of the fleets, and has their event so that it reaches the same
+     * channels.
+     */
+    public static Notification outage(Outage outage, Instant now) {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("Destination", outage.destination());
+        facts.put("Fleets", String.join(", ", outage.fleets()));
+        outage.cause().ifPresent(cause -> facts.put("Collector's error", cause));
+        return new Notification(
+                NotificationEvent.AGENT_DROPPING_DATA,
+                "outage %s %s".formatted(outage.destination(), outage.since()),
+                "The destination %s is down".formatted(outage.destination()),
+                sentence(outage.describe(now))
+                        + " Unchanged agents fail too, so check the destination and the network.",
+                facts,
+                "agents?healthState=dropping_data",
                 now);
     }
 

@@ -11,6 +11,7 @@ package dev.myriarch.fleet.dataflow;
  * @param queueSize of an exporter at the end of the period, in the unit of its queue
  * @param isBatching whether the queue only holds a batch that is still filling: it is not empty,
  *     and no request is in flight. False when the collector is too old to report requests.
+ * @param hasSilentLoss whether {@code failed} includes items that the exporter did not report
  */
 public record ComponentFigures(
         double accepted,
@@ -19,7 +20,8 @@ public record ComponentFigures(
         double failed,
         double queueSize,
         double queueCapacity,
-        boolean isBatching) {
+        boolean isBatching,
+        boolean hasSilentLoss) {
     public static final ComponentFigures ZERO = new ComponentFigures(0, 0, 0, 0, 0, 0);
 
     /** A queue that counts bytes or items is full as soon as the next request does not fit. */
@@ -32,7 +34,7 @@ public record ComponentFigures(
             double failed,
             double queueSize,
             double queueCapacity) {
-        this(accepted, refused, sent, failed, queueSize, queueCapacity, false);
+        this(accepted, refused, sent, failed, queueSize, queueCapacity, false, false);
     }
 
     public double lost() {
@@ -57,7 +59,8 @@ public record ComponentFigures(
                 failed + other.failed,
                 queueSize + other.queueSize,
                 queueCapacity + other.queueCapacity,
-                (isBatching || other.isBatching) && !isSending() && !other.isSending());
+                (isBatching || other.isBatching) && !isSending() && !other.isSending(),
+                hasSilentLoss || other.hasSilentLoss);
     }
 
     private boolean isSending() {
@@ -67,7 +70,14 @@ public record ComponentFigures(
     /** These figures of an exporter that has no request in flight. */
     public ComponentFigures withoutRequests() {
         return new ComponentFigures(
-                accepted, refused, sent, failed, queueSize, queueCapacity, queueSize > 0);
+                accepted,
+                refused,
+                sent,
+                failed,
+                queueSize,
+                queueCapacity,
+                queueSize > 0,
+                hasSilentLoss);
     }
 
     /** An exporter counts the items that its backend rejected as sent. */
@@ -79,7 +89,20 @@ public record ComponentFigures(
                 failed + items,
                 queueSize,
                 queueCapacity,
-                isBatching);
+                isBatching,
+                hasSilentLoss);
+    }
+
+    ComponentFigures withSilentLoss(double items) {
+        return new ComponentFigures(
+                accepted,
+                refused,
+                sent,
+                failed + items,
+                queueSize,
+                queueCapacity,
+                isBatching,
+                true);
     }
 
     ComponentFigures times(double factor) {
@@ -90,7 +113,8 @@ public record ComponentFigures(
                 failed * factor,
                 queueSize * factor,
                 queueCapacity * factor,
-                isBatching);
+                isBatching,
+                hasSilentLoss);
     }
 
     ComponentFigures withQueueOf(ComponentFigures other) {
@@ -101,7 +125,8 @@ public record ComponentFigures(
                 failed,
                 other.queueSize,
                 other.queueCapacity,
-                other.isBatching);
+                other.isBatching,
+                hasSilentLoss);
     }
 
     /** The growth of the counts since an earlier report. */
@@ -113,7 +138,8 @@ public record ComponentFigures(
                 growth(earlier.failed, failed),
                 queueSize,
                 queueCapacity,
-                isBatching);
+                isBatching,
+                hasSilentLoss);
     }
 
     /** A counter that fell was reset, and has counted from zero since. */

@@ -15,7 +15,8 @@ public record CurrentFlow(
         String fleet,
         FlowFigures figures,
         Map<ComponentRef, ComponentError> errors,
-        Optional<Dropping> dropping) {
+        Optional<Dropping> dropping,
+        Optional<Queued> queued) {
     public CurrentFlow {
         errors = Map.copyOf(errors);
     }

@@ -7,8 +7,13 @@ import java.util.Locale;
  * The state "dropping data" of an agent, as {@link DroppingRule} decides it.
  *
  * @param since when the agent entered the state, whatever the component was then
+ * @param isSilent the exporter does not report its loss; see {@link ExportBalance}
  */
-public record Dropping(Instant since, ComponentSignal source, Reason reason) {
+public record Dropping(Instant since, ComponentSignal source, Reason reason, boolean isSilent) {
+    public Dropping(Instant since, ComponentSignal source, Reason reason) {
+        this(since, source, reason, false);
+    }
+
     /** Causes come before their effects: a stalled queue leads to refused data. */
     public enum Reason {
         EXPORT_FAILED,
@@ -26,7 +31,11 @@ public record Dropping(Instant since, ComponentSignal source, Reason reason) {
         return source.component().id()
                 + ": "
                 + switch (reason) {
-                    case EXPORT_FAILED -> "exports of " + signal + " are failing";
+                    case EXPORT_FAILED ->
+                            isSilent
+                                    ? signal
+                                            + " are lost without an error; check the disk of its queue"
+                                    : "exports of " + signal + " are failing";
                     case QUEUE_STALLED -> signal + " are queued and nothing is sent";
                     case REFUSED -> signal + " are being refused";
                 };

@@ -63,7 +63,15 @@ public final class DroppingRule {
                         problem(key, process, ENTER_SHARE)
                                 .filter(each ->
                                         each.isConfirmed() && each.until().equals(latest.to()))
-                                .map(each -> new Dropping(since, key, each.reason()))
+                                .map(each ->
+                                        new Dropping(
+                                                since,
+                                                key,
+                                                each.reason(),
+                                                each.reason() == Dropping.Reason.EXPORT_FAILED
+                                                        && latest.figures()
+                                                                .of(key)
+                                                                .hasSilentLoss()))
                                 .stream())
                 .min(Comparator.comparing(Dropping::reason).thenComparing(Dropping::source));
     }

@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 
 /** Reduces a collector's log message about a failed export to its cause. */
 public final class ErrorCause {
+    public static final String PARTIAL_SUCCESS = "Partial success response";
+
     private static final int MAX_LENGTH = 200;
 
     private static final Pattern HTTP_STATUS =
@@ -57,6 +59,11 @@ public final class ErrorCause {
     public static String rejection(String message) {
         Matcher status = REJECTION.matcher(message);
         return status.find() ? status.group() : "";
+    }
+
+    /** Whether the backend gave an answer that no retry changes. */
+    public static boolean isRejection(String message) {
+        return message.startsWith(PARTIAL_SUCCESS) || !rejection(message).isEmpty();
     }
 
     private static String status(Matcher http) {

@@ -9,6 +9,7 @@ import java.util.Map;
  * The sum over the agents of a fleet that are reporting.
  *
  * @param fleet empty text for the agents without a fleet
+ * @param agentsQueued those of {@code agentsDropping} that are {@link Queued}
  * @param errors the latest of each component, from any agent
  * @param topAgents those that drop data, then the busiest
  */
@@ -17,6 +18,7 @@ public record FleetFlow(
         Instant at,
         int agentsReporting,
         int agentsDropping,
+        int agentsQueued,
         FlowFigures figures,
         Map<ComponentRef, ComponentError> errors,
         List<AgentId> topAgents) {

@@ -27,11 +27,13 @@ public final class FleetSum {
     private final ByteTotals bytes = new ByteTotals();
     private int reporting;
     private int dropping;
+    private int queued;
 
     public void add(CurrentFlow agent) {
         reporting++;
         if (agent.dropping().isPresent()) {
             dropping++;
+            queued += agent.queued().isPresent() ? 1 : 0;
         }
         bytes.add(agent.figures());
         figures.add(agent.figures());
@@ -58,6 +60,7 @@ public final class FleetSum {
                 at,
                 reporting,
                 dropping,
+                queued,
                 FlowFigures.sum(figures).withBytes(bytes.sums()),
                 errors,
                 top.stream().sorted(LOWEST_FIRST.reversed()).map(Rank::agent).toList());

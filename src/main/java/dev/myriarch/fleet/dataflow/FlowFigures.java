@@ -173,6 +173,34 @@ public record FlowFigures(
         return new FlowFigures(changed, memoryBytes, cpu, bytes);
     }
 
+    /**
+     * These counts with items that exporters lost as failed, and without their share of the bytes.
+     */
+    FlowFigures withSilentLoss(Map<ComponentSignal, Double> lost) {
+        if (lost.isEmpty()) {
+            return this;
+        }
+        Map<ComponentSignal, ComponentFigures> changed = new TreeMap<>(components);
+        lost.forEach((key, items) -> changed.put(key, of(key).withSilentLoss(items)));
+        return new FlowFigures(
+                changed,
+                memoryBytes,
+                cpu,
+                mappedBytes((key, each) -> ByteFigures.of(each.bytes() * keptShare(key, lost))));
+    }
+
+    private double keptShare(ByteKey bytesKey, Map<ComponentSignal, Double> lost) {
+        double kept = 0;
+        double gone = 0;
+        for (FlowSignal signal :
+                bytesKey.signal().map(List::of).orElse(List.of(FlowSignal.values()))) {
+            ComponentSignal key = new ComponentSignal(bytesKey.component(), signal);
+            kept += of(key).sent() + of(key).lost();
+            gone += lost.getOrDefault(key, 0.0);
+        }
+        return gone == 0 ? 1 : kept / (kept + gone);
+    }
+
     private Map<ByteKey, ByteFigures> mappedBytes(
             BiFunction<ByteKey, ByteFigures, ByteFigures> change) {
         Map<ByteKey, ByteFigures> changed = new TreeMap<>(bytes);

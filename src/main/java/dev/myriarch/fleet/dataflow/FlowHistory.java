@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Turns the metrics reports of one agent into a short history of rates. The history has a fixed
@@ -15,9 +16,13 @@ import java.util.Optional;
  * @param last the report from which the next one is counted
  * @param samples oldest first
  * @param rejected logged since the last report; the next sample counts them as failed
+ * @param balance as of the last report
  */
 public record FlowHistory(
-        Optional<Last> last, List<FlowSample> samples, List<RejectedItems> rejected) {
+        Optional<Last> last,
+        List<FlowSample> samples,
+        List<RejectedItems> rejected,
+        ExportBalance balance) {
     public static final FlowHistory EMPTY = new FlowHistory(Optional.empty(), List.of(), List.of());
 
     /** This many of the newest samples each stand for one report. */
@@ -56,6 +61,11 @@ public record FlowHistory(
         rejected = List.copyOf(rejected);
     }
 
+    public FlowHistory(
+            Optional<Last> last, List<FlowSample> samples, List<RejectedItems> rejected) {
+        this(last, samples, rejected, ExportBalance.EVEN);
+    }
+
     /**
      * The history with these counts waiting. They stay apart while there is room, because only the
      * next report shows which of them belong to a process that has ended.
@@ -76,11 +86,21 @@ public record FlowHistory(
                 waiting.set(latest, waiting.get(latest).plus(each));
             }
         }
-        return new FlowHistory(last, samples, waiting);
+        return new FlowHistory(last, samples, waiting, balance);
     }
 
     /** The history after a report; unchanged by a duplicate and by one that was overtaken. */
     public FlowHistory add(MetricsReport report, Instant receivedAt) {
+        return add(report, receivedAt, () -> ExporterFeeds.NONE);
+    }
+
+    /**
+     * The same for a collector whose configuration is known, so that a silent loss shows.
+     *
+     * @param feeds of the running configuration; asked only if an exporter may be missing items
+     */
+    public FlowHistory add(
+            MetricsReport report, Instant receivedAt, Supplier<ExporterFeeds> feeds) {
         if (last.filter(previous -> isOvertaken(report, previous.report)).isPresent()) {
             return this;
         }
@@ -88,7 +108,7 @@ public record FlowHistory(
         Instant earliest = last.map(previous -> previous.receivedAt.plus(TICK)).orElse(Instant.MIN);
         Instant to = max(receivedAt.truncatedTo(ChronoUnit.MILLIS), earliest);
         return last.filter(previous -> isSameProcess(report, previous.report))
-                .map(previous -> continued(previous, report, to))
+                .map(previous -> continued(previous, report, to, feeds))
                 .orElseGet(() -> restarted(report, to));
     }
 
@@ -96,6 +116,10 @@ public record FlowHistory(
     public Optional<FlowSample> sampleAfter(FlowHistory earlier) {
         Instant known = earlier.last.map(Last::receivedAt).orElse(Instant.MIN);
         return samples.reversed().stream().findFirst().filter(each -> each.to().isAfter(known));
+    }
+
+    public FlowHistory withBalance(ExportBalance other) {
+        return new FlowHistory(last, samples, rejected, other);
     }
 
     private static boolean isOvertaken(MetricsReport report, MetricsReport previous) {
@@ -115,7 +139,8 @@ public record FlowHistory(
                 : report.startNanos() == previous.startNanos();
     }
 
-    private FlowHistory continued(Last previous, MetricsReport report, Instant to) {
+    private FlowHistory continued(
+            Last previous, MetricsReport report, Instant to, Supplier<ExporterFeeds> feeds) {
         Duration elapsed = Duration.between(previous.receivedAt, to);
         Duration reported = Duration.ofNanos(report.timeNanos() - previous.report.timeNanos());
         boolean isPlausible =
@@ -126,11 +151,14 @@ public record FlowHistory(
                         : report.counts().since(previous.report.counts());
         // Rate times span must give the exact count of what a stopping collector dropped.
         boolean isFinal = previous.report.counts().hasQueues() && !report.counts().hasQueues();
+        Duration span = isPlausible && !isFinal ? reported : elapsed;
+        ExportBalance.Step step = balance.next(counts, span, feeds);
         return appended(
-                new Last(report, to, previous.processStart),
-                previous.receivedAt,
-                counts.withRejected(rejected),
-                isPlausible && !isFinal ? reported : elapsed);
+                        new Last(report, to, previous.processStart),
+                        previous.receivedAt,
+                        counts.withRejected(rejected).withSilentLoss(step.lost()),
+                        span)
+                .withBalance(step.balance());
     }
 
     private FlowHistory restarted(MetricsReport report, Instant to) {

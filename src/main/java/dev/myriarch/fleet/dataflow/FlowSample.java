@@ -8,12 +8,23 @@ import java.util.List;
  * The rates of one collector process between two reports. Times are on the server's clock.
  *
  * @param processStart equal in all samples of a process
+ * @param isStartPlanned the server has caused the start of the process. Not stored: the canary
+ *     analysis derives it
  */
-public record FlowSample(Instant processStart, Instant from, Instant to, FlowFigures figures) {
+public record FlowSample(
+        Instant processStart,
+        Instant from,
+        Instant to,
+        FlowFigures figures,
+        boolean isStartPlanned) {
     public FlowSample {
         if (!to.isAfter(from)) {
             throw new IllegalArgumentException("a sample must end after it starts");
         }
+    }
+
+    public FlowSample(Instant processStart, Instant from, Instant to, FlowFigures figures) {
+        this(processStart, from, to, figures, false);
     }
 
     public Duration span() {

@@ -45,4 +45,7 @@ public interface FlowStore {
     /** The stored points of these fleets from this time on. */
     List<SeriesPoint> series(
             Collection<String> fleets, SeriesPoint.Resolution resolution, Instant from);
+
+    /** The destinations that are down, by name. */
+    List<Outage> outages(Instant now);
 }

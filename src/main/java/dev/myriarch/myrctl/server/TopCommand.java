@@ -159,7 +159,13 @@ public final class TopCommand implements Callable<Integer> {
     private void print(Value flow, String evidence, Function<Value, String> text) {
         boolean isEmpty = ResponseFields.text(flow, evidence).isEmpty();
         if (isEmpty) {
-            cli.err().println("no data flow is reported; to monitor it, " + HOW_TO_ENABLE);
+            cli.err()
+                    .println(
+                            "no data flow is reported; the first figures take one report interval and up to a minute. If self-telemetry is off, "
+                                    + HOW_TO_ENABLE);
+        }
+        if (options.isText()) {
+            FlowTables.outages(flow).lines().forEach(cli.err()::println);
         }
         if (!isEmpty || !options.isText()) {
             options.print(cli, flow, text);

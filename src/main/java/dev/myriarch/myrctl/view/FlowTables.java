@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The tables of {@code myrctl top}. Rates are items per second, and uncompressed bytes per day. */
@@ -37,6 +38,10 @@ public final class FlowTables {
                                 Column.of("REPORTING", "agentsReporting"),
                                 Column.of("DROPPING", "agentsDropping")));
         addBytes(columns, fleets);
+        addQueueUse(columns, fleets, row -> row.at("totals"));
+        if (fleets.stream().anyMatch(each -> ResponseFields.number(each, "agentsQueued") > 0)) {
+            columns.add(Column.of("QUEUED-AGENTS", "agentsQueued"));
+        }
         return TextTable.of(columns, fleets);
     }
 
@@ -48,6 +53,7 @@ public final class FlowTables {
                                 Column.of("ID", "agentId", ShortId::of)));
         columns.add(Column.of("DROPPING", "dropping.message"));
         addBytes(columns, agents);
+        addQueueUse(columns, agents, row -> row.at("totals"));
         return TextTable.of(columns, agents);
     }
 
@@ -56,6 +62,31 @@ public final class FlowTables {
         if (rows.stream().anyMatch(row -> ResponseFields.at(row, SENT_BYTES).isPresent())) {
             columns.add(new Column("BYTES/DAY", row -> bytes(row, SENT_BYTES)));
         }
+    }
+
+    /** The size of a queue that counts bytes is hard to read. */
+    private static void addQueueUse(
+            List<Column> columns, List<Value> rows, UnaryOperator<Value> figures) {
+        if (rows.stream()
+                .map(figures)
+                .anyMatch(each -> ResponseFields.decimal(each, "queueCapacity") >= MEBIBYTE)) {
+            columns.add(new Column("QUEUE-USED", row -> queueUse(figures.apply(row))));
+        }
+    }
+
+    private static String queueUse(Value figures) {
+        double capacity = ResponseFields.decimal(figures, "queueCapacity");
+        return capacity == 0
+                ? "-"
+                : rate(100 * ResponseFields.decimal(figures, "queueSize") / capacity) + "%";
+    }
+
+    /** A line for each destination that is down. */
+    public static String outages(Value flow) {
+        DescriptionBuilder out = new DescriptionBuilder(flow);
+        out.list("outages")
+                .forEach(each -> out.field("Outage", ResponseFields.text(each, "message")));
+        return out.toString();
     }
 
     /** Names the agents that a sum covers if it misses some. */
@@ -78,13 +109,16 @@ public final class FlowTables {
         out.field(
                 "Agents",
                 out.phrase("%s reporting", "agentsReporting"),
-                out.phrase("%s dropping data", "agentsDropping"));
+                out.phrase("%s dropping data", "agentsDropping"),
+                ResponseFields.number(flow, "agentsQueued") > 0
+                        ? out.phrase("%s of them queued without loss", "agentsQueued")
+                        : "");
         out.field(
                 "Last report",
                 Durations.ago(out.text("reportedAt")),
                 out.text("reporting").equals("false") ? "no longer reporting" : "");
         out.field(
-                "Dropping data",
+                out.text("dropping.queued").equals("true") ? "Queued" : "Dropping data",
                 out.text("dropping.message"),
                 DescriptionBuilder.around("for %s", Durations.since(out.text("dropping.since"))));
         out.field("CPU", cpu(flow));
@@ -95,17 +129,20 @@ public final class FlowTables {
                                 Comparator.comparingInt(each ->
                                         PIPELINE_ORDER.indexOf(ResponseFields.text(each, "kind"))))
                         .toList();
-        out.table(
-                "Components",
-                components.stream().flatMap(FlowTables::rows).toList(),
-                Column.of("KIND", "kind"),
-                Column.of("NAME", "id"),
-                Column.of("SIGNAL", "signal"),
-                rateUnless("exporter", "IN/S", "accepted"),
-                rateUnless("receiver", "OUT/S", "sent"),
-                rateUnless("processor", "REFUSED/S", "refused"),
-                rateUnless("processor", "FAILED/S", "failed"),
-                new Column("QUEUE", FlowTables::queue));
+        List<Value> rows = components.stream().flatMap(FlowTables::rows).toList();
+        List<Column> columns =
+                new ArrayList<>(
+                        List.of(
+                                Column.of("KIND", "kind"),
+                                Column.of("NAME", "id"),
+                                Column.of("SIGNAL", "signal"),
+                                rateUnless("exporter", "IN/S", "accepted"),
+                                rateUnless("receiver", "OUT/S", "sent"),
+                                rateUnless("processor", "REFUSED/S", "refused"),
+                                rateUnless("processor", "FAILED/S", "failed"),
+                                new Column("QUEUE", FlowTables::queue)));
+        addQueueUse(columns, rows, UnaryOperator.identity());
+        out.table("Components", rows, columns.toArray(Column[]::new));
         if (components.stream().anyMatch(each -> ResponseFields.at(each, "bytes").isPresent())) {
             out.table(
                     "Volume (uncompressed)",

@@ -87,7 +87,8 @@ final class Replay {
             CaseRecording.Report report = reports.remove();
             clock.advance(Duration.between(clock.instant(), report.at()));
             decoder.decode(report.body(), report.isLogs())
-                    .forEach(each -> fleet.agent(each.agent()).add(each));
+                    .forEach(each ->
+                            fleet.agent(each.agent()).add(each, () -> fleet.feeds(each.agent())));
         }
         clock.advance(Duration.between(clock.instant(), time));
     }

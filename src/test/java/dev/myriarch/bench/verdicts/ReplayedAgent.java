@@ -1,12 +1,16 @@
 package dev.myriarch.bench.verdicts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.AgentReport;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.ComponentError;
+import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.Dropping;
 import dev.myriarch.fleet.dataflow.DroppingRule;
+import dev.myriarch.fleet.dataflow.ExporterFeeds;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowStore;
 import dev.myriarch.fleet.dataflow.LogsReport;
@@ -17,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What the data flow tables hold about one agent. Confined to one thread. */
 final class ReplayedAgent {
@@ -25,10 +30,13 @@ final class ReplayedAgent {
     private Map<ComponentRef, ComponentError> errors = Map.of();
     private Optional<Dropping> dropping = Optional.empty();
 
-    void add(AgentReport received) {
+    /** No recorded collector loses items silently, whatever else is wrong with it. */
+    void add(AgentReport received, Supplier<ExporterFeeds> feeds) {
         switch (received.report()) {
             case MetricsReport metrics -> {
-                history = history.add(metrics, received.receivedAt());
+                history = history.add(metrics, received.receivedAt(), feeds);
+                assertThat(FlowHistory.current(history.samples()).components().values())
+                        .noneMatch(ComponentFigures::hasSilentLoss);
                 dropping = DroppingRule.next(dropping, history.samples());
             }
             case LogsReport report -> {

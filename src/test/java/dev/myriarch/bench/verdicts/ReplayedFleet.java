@@ -12,7 +12,9 @@ import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.fleet.dataflow.ExporterFeeds;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.ConfigText;
 import dev.myriarch.platform.domain.AgentId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -31,6 +33,7 @@ import java.util.stream.Collectors;
 final class ReplayedFleet implements AnalysisSource {
     private final Value rollout;
     private final InstantSource clock;
+    private final Map<String, ExporterFeeds> feeds = new HashMap<>();
     private final Map<AgentId, ReplayedAgent> agents = new HashMap<>();
     private final Map<AgentId, Optional<FlowBaseline>> baselines = new HashMap<>();
     private final Map<AgentId, TargetFlow> results = new HashMap<>();
@@ -47,6 +50,28 @@ final class ReplayedFleet implements AnalysisSource {
 
     ReplayedAgent agent(AgentId id) {
         return agents.computeIfAbsent(id, _ -> new ReplayedAgent());
+    }
+
+    /** Unknown for a sender, and while a target applies the change. */
+    ExporterFeeds feeds(AgentId agent) {
+        return targets().stream()
+                .filter(each ->
+                        each.agent().equals(agent)
+                                && each.state().status() != TargetStatus.IN_PROGRESS)
+                .findFirst()
+                .map(each ->
+                        (each.state().startedAt().isEmpty() ? "before " : "after ") + agent.uuid())
+                .map(hash ->
+                        feeds.computeIfAbsent(
+                                hash,
+                                _ ->
+                                        ConfigText.parse(
+                                                        new String(
+                                                                config(hash).orElseThrow(),
+                                                                StandardCharsets.UTF_8))
+                                                .map(ExporterFeeds::of)
+                                                .orElseThrow()))
+                .orElse(ExporterFeeds.NONE);
     }
 
     /** Of the targets that have just started. */

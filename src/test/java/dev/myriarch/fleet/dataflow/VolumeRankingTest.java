@@ -205,6 +205,7 @@ class VolumeRankingTest {
                                 "a",
                                 each,
                                 Map.of(),
+                                Optional.empty(),
                                 Optional.empty())));
         return sum.result("a", NOW);
     }

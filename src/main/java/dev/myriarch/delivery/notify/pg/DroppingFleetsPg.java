@@ -3,8 +3,12 @@ package dev.myriarch.delivery.notify.pg;
 import dev.myriarch.delivery.notify.DroppingFleet;
 import dev.myriarch.fleet.dataflow.ComponentError;
 import dev.myriarch.fleet.dataflow.FlowStore;
+import dev.myriarch.fleet.dataflow.Outage;
+import dev.myriarch.fleet.dataflow.Queued;
+import dev.myriarch.fleet.dataflow.pg.OutageStorePg;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -14,13 +18,19 @@ public final class DroppingFleetsPg {
     private static final String COUNT =
             """
             WITH causes AS (
-              SELECT fleet, flow_cause, count(*) FILTER (WHERE health = 'dropping_data') AS dropping,
+              SELECT fleet, flow_cause, count(*) FILTER (WHERE health = 'dropping_data' AND delayed.id IS NULL) AS dropping,
+                count(*) FILTER (WHERE health = 'dropping_data' AND delayed.id IS NULL AND is_queued) AS queued,
+                min(queue_full_at) AS full_at,
                 count(*) AS unrecovered, min(agent_id::text)::uuid AS example
               FROM agent_dropping CROSS JOIN LATERAL (
                 SELECT fleet, health, flow_cause FROM agent_listing
                 WHERE agent_id = agent_dropping.agent_id LIMIT 1) AS listing
+              CROSS JOIN LATERAL (SELECT is_queued, queue_full_at FROM agent_flows
+                WHERE agent_id = agent_dropping.agent_id LIMIT 1) AS flow
+              LEFT JOIN (SELECT DISTINCT id FROM (%s) AS found (id)) AS delayed ON delayed.id = agent_id
               GROUP BY fleet, flow_cause)
             SELECT DISTINCT ON (fleet) fleet, total, COALESCE(flow_cause, '') AS cause, example,
+              sum(queued) OVER whole = sum(dropping) OVER whole IS TRUE AS is_queued, min(full_at) OVER whole AS full_at,
               COALESCE(sum(dropping) OVER whole, 0)::bigint AS dropping,
               COALESCE(sum(unrecovered) OVER whole, 0)::bigint AS unrecovered
             FROM (
@@ -29,7 +39,8 @@ public final class DroppingFleetsPg {
             LEFT JOIN causes USING (fleet)
             WINDOW whole AS (PARTITION BY fleet)
             ORDER BY fleet, causes.dropping DESC, flow_cause
-            """;
+            """
+                    .formatted(OutageStorePg.DELAYED_AGENTS);
 
     private final Jdbc jdbc;
     private final FlowStore flows;
@@ -45,14 +56,15 @@ public final class DroppingFleetsPg {
             long unrecovered,
             long total,
             String cause,
-            Optional<UUID> example) {}
+            Optional<UUID> example,
+            Optional<Queued> queued) {}
 
     /** Every fleet that has collectors, by name. */
-    public List<DroppingFleet> count() {
+    public List<DroppingFleet> count(Instant now) {
         return jdbc
                 .list(
                         COUNT,
-                        Jdbc.Binder.NONE,
+                        parameters -> parameters.instant(now).instant(now),
                         row ->
                                 new Counted(
                                         row.text("fleet"),
@@ -60,7 +72,9 @@ public final class DroppingFleetsPg {
                                         row.bigint("unrecovered"),
                                         row.bigint("total"),
                                         row.text("cause"),
-                                        row.optionalUuid("example")))
+                                        row.optionalUuid("example"),
+                                        Optional.of(new Queued(row.optionalInstant("full_at")))
+                                                .filter(_ -> row.bool("is_queued"))))
                 .stream()
                 .map(fleet ->
                         new DroppingFleet(
@@ -69,8 +83,13 @@ public final class DroppingFleetsPg {
                                 fleet.unrecovered(),
                                 fleet.total(),
                                 fleet.cause(),
-                                fleet.example().map(AgentId::new).flatMap(this::error)))
+                                fleet.example().map(AgentId::new).flatMap(this::error),
+                                fleet.queued()))
                 .toList();
+    }
+
+    public List<Outage> outages(Instant now) {
+        return flows.outages(now);
     }
 
     private Optional<String> error(AgentId agent) {

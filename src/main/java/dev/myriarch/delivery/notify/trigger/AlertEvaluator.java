@@ -70,7 +70,8 @@ public final class AlertEvaluator {
             notifier.send(Notices.syncFailed(status, now));
         }
         offline.count(now.minus(threshold.duration())).forEach(fleet -> evaluate(fleet, now));
-        dropping.count().forEach(fleet -> evaluate(fleet, now));
+        dropping.outages(now).forEach(outage -> notifier.send(Notices.outage(outage, now)));
+        dropping.count(now).forEach(fleet -> evaluate(fleet, now));
         rollouts.live().stream()
                 .filter(rollout -> isStuck(rollout, now))
                 .forEach(rollout ->

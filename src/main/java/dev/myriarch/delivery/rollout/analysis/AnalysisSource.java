@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.List;
@@ -76,6 +77,11 @@ public interface AnalysisSource {
      * addresses. Without routes, failing senders only pause a rollout.
      */
     default Map<AgentId, Set<AgentId>> routes(SenderFailure sender, List<AgentId> changed) {
+        return Map.of();
+    }
+
+    /** The agents of the fleet whose exports fail because their destination is down. */
+    default Map<AgentId, Outage> outages(Instant now) {
         return Map.of();
     }
 }

@@ -1,15 +1,20 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.flow.ByteChange;
+import dev.myriarch.delivery.rollout.flow.InputChange;
+import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** Measures what a change has done to the bytes that one agent exports. Pure. */
 final class ByteChanges {
@@ -31,7 +36,9 @@ final class ByteChanges {
         List<FlowSample> after = window(process.subList(1, process.size()));
         List<FlowSample> before = window(seen.before().samples().reversed()).reversed();
         if (Math.min(before.size(), after.size()) < MIN_SAMPLES
-                || after.getFirst().from().isAfter(before.getLast().to().plus(MAX_GAP))) {
+                || after.getFirst().from().isAfter(before.getLast().to().plus(MAX_GAP))
+                || hasSilentLoss(before)
+                || hasSilentLoss(after)) {
             return ByteChange.NONE;
         }
         // Items that move to or from an exporter without a queue are neither saved nor added.
@@ -48,9 +55,41 @@ final class ByteChanges {
                 1,
                 earlier * traffic,
                 mean(after, ByteChanges::sent),
-                variance(before, input) * traffic * traffic + variance(after, input),
+                variance(before, ByteChanges::sent, input::level) * traffic * traffic
+                        + variance(after, ByteChanges::sent, input::level),
                 mix,
-                unmeasured);
+                unmeasured,
+                changedInputs(seen, before, after));
+    }
+
+    private static boolean hasSilentLoss(List<FlowSample> samples) {
+        return samples.stream()
+                .flatMap(each -> each.figures().components().values().stream())
+                .anyMatch(ComponentFigures::hasSilentLoss);
+    }
+
+    private static Map<String, InputChange> changedInputs(
+            Observation seen, List<FlowSample> before, List<FlowSample> after) {
+        Map<String, InputChange> inputs = new HashMap<>();
+        seen.scope().endpoints().stream()
+                .filter(each -> !each.isExporter() && each.fate() != ChangeScope.Fate.KEPT)
+                .flatMap(each -> each.keys().stream())
+                .collect(Collectors.groupingBy(ComponentSignal::signal, Collectors.toSet()))
+                .forEach((signal, keys) -> {
+                    ToDoubleFunction<FlowSample> accepted =
+                            sample ->
+                                    keys.stream()
+                                            .mapToDouble(key -> sample.figures().of(key).accepted())
+                                            .sum();
+                    inputs.put(
+                            signal.text(),
+                            new InputChange(
+                                    mean(before, accepted),
+                                    mean(after, accepted),
+                                    variance(before, accepted, _ -> 1)
+                                            + variance(after, accepted, _ -> 1)));
+                });
+        return inputs;
     }
 
     /** The first samples, until they are enough and cover {@link ByteChange#WINDOW}. */
@@ -95,14 +134,20 @@ final class ByteChanges {
     }
 
     /** Of the mean, from the part of each report that the input does not explain. */
-    private static double variance(List<FlowSample> samples, InputTraffic input) {
-        double level = mean(samples, input::level);
-        double sent = mean(samples, ByteChanges::sent);
+    private static double variance(
+            List<FlowSample> samples,
+            ToDoubleFunction<FlowSample> rate,
+            ToDoubleFunction<FlowSample> input) {
+        double level = mean(samples, input);
+        double usual = mean(samples, rate);
         double total = millis(samples);
         double sum = 0;
         for (FlowSample each : samples) {
-            double expected = level > 0 ? sent * input.level(each) / level : sent;
-            sum += Math.pow((sent(each) - expected) * each.span().toMillis() / total, 2);
+            double expected = level > 0 ? usual * input.applyAsDouble(each) / level : usual;
+            sum +=
+                    Math.pow(
+                            (rate.applyAsDouble(each) - expected) * each.span().toMillis() / total,
+                            2);
         }
         return sum * samples.size() / (samples.size() - 1);
     }

@@ -25,6 +25,8 @@ final class ControlGroup {
     /** With this share of comparable agents, a problem is not the fault of one host. */
     static final double COMMON = 0.25;
 
+    static final String NO_CONTROL = "no unchanged agent is left to tell an outage from the change";
+
     /** Half intervals between two changes after which their effects can be told apart. */
     private static final int APART = 4;
 
@@ -337,10 +339,7 @@ final class ControlGroup {
             case NO -> fault;
             case UNCHANGED ->
                     fault.graded(Symptom.Grade.ELSEWHERE, "unchanged agents have the same problem");
-            case PASSED ->
-                    fault.graded(
-                            Symptom.Grade.PAUSE,
-                            "no unchanged agent is left to tell an outage from the change");
+            case PASSED -> fault.graded(Symptom.Grade.PAUSE, NO_CONTROL);
         };
     }
 }

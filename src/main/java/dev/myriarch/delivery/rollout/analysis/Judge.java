@@ -23,7 +23,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** Applies all rules to one changed agent, and decides whether its evidence is enough. Pure. */
-record Judge(RoundInput round, ControlGroup control) {
+record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
     /**
      * Intervals after which every kind of fault that starts with the change is at least suspected.
      */
@@ -44,6 +44,7 @@ record Judge(RoundInput round, ControlGroup control) {
         List<Symptom> symptoms = new ArrayList<>();
         process.crashes(seen).ifPresent(symptoms::add);
         silence.ifPresentOrElse(symptoms::add, () -> symptoms.addAll(ofReports(seen)));
+        symptoms.replaceAll(each -> outages.apply(seen, each, control));
         symptoms.sort(
                 Comparator.comparing(Symptom::grade).thenComparing(each -> each.subject().code()));
 

@@ -303,9 +303,10 @@ record LevelRules(RoundInput round, ControlGroup control) {
             double remaining = chart.after() / chart.before();
             verb =
                     isPerInput && !Comparison.isAlike(remaining, deviation.factor())
-                            ? "fell by "
-                                    + Figures.percent(1 - deviation.factor())
-                                    + " relative to its input"
+                            ? fallPerInput(
+                                    remaining,
+                                    Symptom.Chart.of(
+                                            seen, SeriesKey.items(endpoint.related()), deviation))
                             : "fell by " + Figures.percent(1 - remaining);
         } else {
             code = isPerInput ? FindingCode.OUTPUT_ROSE : FindingCode.VOLUME_ROSE;
@@ -337,6 +338,15 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 text,
                 deviation.after().start(),
                 Optional.of(chart));
+    }
+
+    /**
+     * From the figures that the text shows: the deviation leaves out the reports with a backlog.
+     */
+    private static String fallPerInput(double remaining, Symptom.Chart input) {
+        double factor = remaining * input.before() / input.after();
+        return (factor < 1 ? "fell by " + Figures.percent(1 - factor) : "varied")
+                + " relative to its input";
     }
 
     private Optional<Symptom> resource(

@@ -42,8 +42,6 @@ record LossRules(RoundInput round, ControlGroup control) {
     /** Without a control group, a problem of fewer intervals is more likely a short outage. */
     private static final int SHORT_OUTAGE = 4;
 
-    private static final String PARTIAL_SUCCESS = "Partial success response";
-
     List<Symptom> of(Observation seen) {
         List<Symptom> symptoms = new ArrayList<>();
         for (ComponentSignal key : seen.after().endpoints()) {
@@ -178,8 +176,7 @@ record LossRules(RoundInput round, ControlGroup control) {
         ComponentError error = seen.errors().get(key.component());
         return error != null
                 && !error.at().isBefore(seen.target().startedAt())
-                && (error.message().startsWith(PARTIAL_SUCCESS)
-                        || !ErrorCause.rejection(error.message()).isEmpty());
+                && ErrorCause.isRejection(error.message());
     }
 
     /** False if the peers that lose data are known to have another error than the agent. */
@@ -378,13 +375,18 @@ record LossRules(RoundInput round, ControlGroup control) {
         } else if (key.component().kind() == FlowComponentKind.RECEIVER) {
             code = FindingCode.DATA_REFUSED;
             effect = items + " refused";
-        } else if (error.startsWith(PARTIAL_SUCCESS)) {
+        } else if (error.startsWith(ErrorCause.PARTIAL_SUCCESS)) {
             code = FindingCode.ITEMS_REJECTED;
             // The count comes from log records, which the collector samples.
             effect = (problem.share() < 1 ? "at least " : "") + items + " rejected by the backend";
         } else {
             code = FindingCode.EXPORTS_FAIL;
-            effect = items + " dropped";
+            boolean isSilent =
+                    seen.after().samples().stream()
+                            .anyMatch(each ->
+                                    each.to().equals(problem.until())
+                                            && each.figures().of(key).hasSilentLoss());
+            effect = items + (isSilent ? " lost: neither sent, failed nor queued" : " dropped");
         }
         String text = key.component().id() + ": " + (error.isEmpty() ? "" : error + ", ") + effect;
         return new Symptom(

@@ -26,18 +26,19 @@ record ProcessRules(RoundInput round, ControlGroup control) {
     /** A host that dies counts as connected for a while, and that is not the change's fault. */
     private static final Duration DETECTION_OF_DEAD_HOSTS = Duration.ofMinutes(3);
 
-    /** Before a change, an earlier rollout and its rollback have restarted the collector too. */
+    /** This excuses every later crash, so it takes more restarts than a finding does. */
     static boolean isRestarting(List<FlowSample> history, Duration interval, Instant now) {
         return restarts(history, now.minus(interval.multipliedBy(MEMORY))).size()
                 > MIN_RESTARTS + 1;
     }
 
-    /** The starts of all processes but the first. */
+    /** The starts of all processes but the first, unless the server has caused them. */
     private static List<Instant> restarts(List<FlowSample> history, Instant since) {
         return history.stream()
+                .filter(each -> !each.isStartPlanned())
                 .map(FlowSample::processStart)
                 .distinct()
-                .skip(1)
+                .filter(each -> !each.equals(history.getFirst().processStart()))
                 .filter(since::isBefore)
                 .toList();
     }
@@ -108,10 +109,12 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                                         .map(restartsToo::test)));
     }
 
-    /** Whether a process was replaced at this age. Just any restart may be an earlier rollout's. */
+    /** Whether a process ended at this age without the server's doing. */
     private boolean hasLived(List<FlowSample> history, Duration lifetime) {
         List<Instant> starts = history.stream().map(FlowSample::processStart).distinct().toList();
+        List<Instant> unplanned = restarts(history, Instant.MIN);
         return IntStream.range(1, starts.size())
+                .filter(index -> unplanned.contains(starts.get(index)))
                 .mapToObj(index -> Duration.between(starts.get(index - 1), starts.get(index)))
                 .anyMatch(each -> each.minus(lifetime).abs().compareTo(round.intervals(1)) <= 0);
     }

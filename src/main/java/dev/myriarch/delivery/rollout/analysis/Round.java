@@ -47,6 +47,7 @@ final class Round {
     private final int firstWave;
     private final Tally tally = new Tally();
     private final Recovery recovery;
+    private final OutageExcuses outages;
     private final List<CheckFinding> failures = new ArrayList<>();
     private final List<Judged> candidates = new ArrayList<>();
     private final Set<String> proven;
@@ -83,6 +84,7 @@ final class Round {
         proven = new HashSet<>(input.previous().proven());
         targetResults = new TargetResults(input, firstWave, proven, undecided);
         lateProofs = new LateProofs(input, source, changes);
+        outages = new OutageExcuses(() -> source.outages(input.now()));
         recovery = new Recovery(input, source, targets);
         settled = known.orElseGet(() -> new SettledAgents(input.now(), changed, changes));
         isPartial = known.isPresent();
@@ -186,7 +188,7 @@ final class Round {
         Map<AgentId, FlowBaseline> baselines = source.baselines(agents);
         Map<AgentId, AgentFlow> flows = source.flows(agents);
         Map<AgentId, List<CollectorLogEntry>> logs = source.logs(agents, input.logsSince());
-        Judge judge = new Judge(input, control);
+        Judge judge = new Judge(input, control, outages);
         for (AnalyzedTarget target : page) {
             DistinctChanges.Distinct change = changes.of(target.configs());
             Observation seen =

@@ -13,6 +13,7 @@ import dev.myriarch.lib.yaml.YamlReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The pipelines of one collector configuration, followed through connectors. Immutable. */
-final class Topology {
+public final class Topology {
     static final Topology EMPTY = new Topology(Value.emptyMapping());
 
     /** Processors that discard items at once, so that their counts show how many. */
@@ -87,6 +88,34 @@ final class Topology {
         } catch (YamlException _) {
             return EMPTY;
         }
+    }
+
+    /**
+     * Whether a change leaves these exporters and all that feeds them as they are, apart from
+     * removing sources.
+     */
+    public static boolean keepsPathTo(Set<ComponentSignal> exporters, byte[] before, byte[] after) {
+        Set<List<?>> path = of(after).pathTo(exporters);
+        return !path.isEmpty() && of(before).pathTo(exporters).containsAll(path);
+    }
+
+    private Set<List<?>> pathTo(Set<ComponentSignal> exporters) {
+        Set<List<?>> path = new HashSet<>();
+        for (Pipeline pipeline : upstream(exporters)) {
+            for (ComponentRef member : pipeline.members()) {
+                if (member.kind() != FlowComponentKind.EXPORTER
+                        || exporters.contains(new ComponentSignal(member, pipeline.signal()))) {
+                    path.add(
+                            List.of(
+                                    pipeline.name(),
+                                    pipeline.processors(),
+                                    member,
+                                    settings(member),
+                                    extensionsOf(member).stream().map(this::settings).toList()));
+                }
+            }
+        }
+        return path;
     }
 
     private List<ComponentRef> refs(Value pipeline, FlowComponentKind kind) {

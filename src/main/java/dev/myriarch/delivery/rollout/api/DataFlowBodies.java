@@ -117,7 +117,8 @@ final class DataFlowBodies {
                         perDay(sum.after()),
                         sum.difference().map(DataFlowBodies::perDay),
                         perDay(sum.margin()),
-                        sum.unmeasured().stream().sorted().toList()));
+                        sum.unmeasured().stream().sorted().toList(),
+                        Optional.of(true).filter(_ -> sum.hasInputFallen())));
     }
 
     private static double perDay(double perSecond) {

@@ -3,9 +3,12 @@ package dev.myriarch.delivery.rollout.flow;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.output.ByteRates;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -18,6 +21,7 @@ import java.util.stream.Collectors;
  * @param mixError by how much {@code before} may be off because the mix of sources has changed. It
  *     has a sign, so that chance cancels out over many agents
  * @param unmeasured exporters with items that are in neither figure
+ * @param inputs by signal
  */
 public record ByteChange(
         int agents,
@@ -25,19 +29,21 @@ public record ByteChange(
         double after,
         double variance,
         double mixError,
-        Set<String> unmeasured) {
-    public static final ByteChange NONE = new ByteChange(0, 0, 0, 0, 0, Set.of());
+        Set<String> unmeasured,
+        Map<String, InputChange> inputs) {
+    public static final ByteChange NONE = new ByteChange(0, 0, 0, 0, 0, Set.of(), Map.of());
 
     /** Each side of the comparison is a mean over about this time, next to the change. */
     public static final Duration WINDOW = Duration.ofMinutes(15);
 
     /** Three and not two, because the variance may come from a handful of reports. */
-    private static final double STANDARD_ERRORS = 3;
+    static final double STANDARD_ERRORS = 3;
 
-    private static final double MIN_MARGIN_SHARE = 0.01;
+    static final double MIN_MARGIN_SHARE = 0.01;
     private static final int MAX_UNMEASURED = 10;
 
     public ByteChange {
+        inputs = Map.copyOf(inputs);
         unmeasured =
                 unmeasured.stream()
                         .sorted()
@@ -51,13 +57,16 @@ public record ByteChange(
         }
         Set<String> names = new HashSet<>(unmeasured);
         names.addAll(other.unmeasured);
+        Map<String, InputChange> sums = new HashMap<>(inputs);
+        other.inputs.forEach((signal, each) -> sums.merge(signal, each, InputChange::plus));
         return new ByteChange(
                 agents + other.agents,
                 before + other.before,
                 after + other.after,
                 variance + other.variance,
                 mixError + other.mixError,
-                names);
+                names,
+                sums);
     }
 
     /** The difference that uneven traffic could explain. */
@@ -67,15 +76,23 @@ public record ByteChange(
                 MIN_MARGIN_SHARE * before);
     }
 
-    /** Negative for a saving; empty if it is within the margin. */
+    public boolean hasInputFallen() {
+        return inputs.values().stream().anyMatch(InputChange::hasFallen);
+    }
+
+    /** Negative for a saving; empty if it is within the margin, or a fall while input was lost. */
     public Optional<Double> difference() {
-        return Optional.of(after - before).filter(each -> Math.abs(each) > margin());
+        return Optional.of(after - before)
+                .filter(each -> Math.abs(each) > margin() && (each > 0 || !hasInputFallen()));
     }
 
     /**
      * @param targets the agents of the rollout
      */
     public String describe(long targets) {
+        if (hasInputFallen()) {
+            return describeLostInput(targets);
+        }
         String result =
                 difference()
                         .map(each ->
@@ -95,5 +112,30 @@ public record ByteChange(
                                 ? ""
                                 : "; not measured: "
                                         + String.join(", ", new TreeSet<>(unmeasured)));
+    }
+
+    private String describeLostInput(long targets) {
+        String falls =
+                new TreeMap<>(inputs)
+                        .entrySet().stream()
+                                .filter(each -> each.getValue().hasFallen())
+                                .map(each ->
+                                        "%d %% fewer %s"
+                                                .formatted(
+                                                        Math.round(
+                                                                100
+                                                                        * (1
+                                                                                - each.getValue()
+                                                                                                .after()
+                                                                                        / each.getValue()
+                                                                                                .before())),
+                                                        each.getKey()))
+                                .collect(Collectors.joining(" and "));
+        return "Input fell, which does not count as a saving: the changed receivers accept %s. Exports are %s a day, uncompressed, on %d of %s"
+                .formatted(
+                        falls,
+                        ByteRates.perDay(after),
+                        agents,
+                        Plural.of(Math.max(agents, targets), "agent"));
     }
 }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The stored form of the results of targets and waves. */
@@ -61,22 +62,57 @@ public final class FlowJson {
     private static Value write(ByteChange bytes) {
         return new Value.Mapping(
                 Map.of(
-                        "agents", Value.of(bytes.agents()),
-                        "before", Value.of(bytes.before()),
-                        "after", Value.of(bytes.after()),
-                        "variance", Value.of(bytes.variance()),
-                        "mixError", Value.of(bytes.mixError()),
-                        "unmeasured", Value.ofTexts(List.copyOf(bytes.unmeasured()))));
+                        "agents",
+                        Value.of(bytes.agents()),
+                        "before",
+                        Value.of(bytes.before()),
+                        "after",
+                        Value.of(bytes.after()),
+                        "variance",
+                        Value.of(bytes.variance()),
+                        "mixError",
+                        Value.of(bytes.mixError()),
+                        "unmeasured",
+                        Value.ofTexts(List.copyOf(bytes.unmeasured())),
+                        "inputs",
+                        list(
+                                List.copyOf(new TreeMap<>(bytes.inputs()).entrySet()),
+                                each -> write(each.getKey(), each.getValue()))));
+    }
+
+    private static Value write(String signal, InputChange input) {
+        return new Value.Mapping(
+                Map.of(
+                        "signal",
+                        Value.of(signal),
+                        "before",
+                        Value.of(input.before()),
+                        "after",
+                        Value.of(input.after()),
+                        "variance",
+                        Value.of(input.variance())));
     }
 
     private static ByteChange bytes(JsonObject bytes) {
+        Map<String, InputChange> inputs = new HashMap<>();
+        if (bytes.has("inputs")) {
+            bytes.objects("inputs")
+                    .forEach(each ->
+                            inputs.put(
+                                    each.text("signal"),
+                                    new InputChange(
+                                            each.number("before"),
+                                            each.number("after"),
+                                            each.number("variance"))));
+        }
         return new ByteChange(
                 count(bytes, "agents"),
                 bytes.number("before"),
                 bytes.number("after"),
                 bytes.number("variance"),
                 bytes.number("mixError"),
-                Set.copyOf(bytes.texts("unmeasured")));
+                Set.copyOf(bytes.texts("unmeasured")),
+                inputs);
     }
 
     public static FlowSummary readSummary(String json) {

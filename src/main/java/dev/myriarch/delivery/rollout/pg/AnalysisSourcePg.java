@@ -20,7 +20,9 @@ import dev.myriarch.delivery.rollout.senders.SenderFailure;
 import dev.myriarch.delivery.rollout.senders.SenderFailures;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
+import dev.myriarch.fleet.dataflow.pg.OutageStorePg;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
@@ -28,7 +30,6 @@ import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,7 +55,7 @@ public record AnalysisSourcePg(
     private static final String SELECT_TARGETS =
             """
             WITH later AS MATERIALIZED (
-              SELECT n.id FROM rollouts r JOIN rollouts n ON n.fleet = ANY (?) AND n.id <> r.id
+              SELECT n.id, n.created_at FROM rollouts r JOIN rollouts n ON split_part(n.fleet, '/', 2) <> ? AND n.id <> r.id
               WHERE r.id = ? AND (n.finished_at IS NULL OR n.finished_at > r.created_at)),
             completions AS MATERIALIZED (
               SELECT jsonb_array_elements_text(annotations -> ?::text)::timestamptz AS at FROM rollouts WHERE id = ?)
@@ -63,9 +64,10 @@ public record AnalysisSourcePg(
               t.observations ->> 'before' IS NOT DISTINCT FROM 'harmed' AS needs_fix,
               COALESCE(a.desired_config_hash, '') AS desired, a.fault_at, a.long_gap_ended_at,
               COALESCE(a.online, false) AS online,
-              a.fleet_name IS DISTINCT FROM ? OR t.status = 'succeeded' AND EXISTS (
-                SELECT FROM later WHERE (SELECT o.started_at > t.started_at FROM rollout_targets o
-                  WHERE o.rollout_id = later.id AND o.agent_id = t.agent_id)) AS is_replaced,
+              a.fleet_name IS DISTINCT FROM ? OR t.status = 'succeeded' AND EXISTS (SELECT FROM later) AND (
+                SELECT bool_or(o.started_at > t.started_at AND o.rollout_id IN (SELECT id FROM later))
+                FROM rollout_targets o WHERE o.agent_id = t.agent_id
+                  AND o.created_at >= (SELECT min(created_at) FROM later)) IS TRUE AS is_replaced,
               (SELECT outcome FROM rollout_flows
                 WHERE rollout_id = t.rollout_id AND agent_id = t.agent_id AND attempt = t.attempt) AS outcome,
               CASE WHEN t.status = 'succeeded' AND EXISTS (SELECT FROM completions) THEN (
@@ -166,17 +168,13 @@ public record AnalysisSourcePg(
     private List<AnalyzedTarget> targets(String sql, Jdbc.Binder further) {
         UUID id = rollout.id().uuid();
         // A new updater leaves the collector running, so it does not end another rollout's watch.
-        List<String> restarting =
-                Arrays.stream(RolloutKind.values())
-                        .filter(kind -> kind != RolloutKind.UPDATER)
-                        .map(kind -> StoredKey.of(rollout.change().fleet(), kind).fleet())
-                        .toList();
+        // Any other rollout does, under whatever name the fleet had then.
         return jdbc.list(
                 sql,
                 parameters ->
                         further.bind(
                                 parameters
-                                        .texts(restarting)
+                                        .text(RolloutKind.UPDATER.text())
                                         .uuid(id)
                                         .text(DataFlowNotes.COMPLETIONS)
                                         .uuid(id)
@@ -312,6 +310,11 @@ public record AnalysisSourcePg(
     @Override
     public Map<AgentId, Set<AgentId>> routes(SenderFailure sender, List<AgentId> changed) {
         return senderFailures.routes(sender, changed);
+    }
+
+    @Override
+    public Map<AgentId, Outage> outages(Instant now) {
+        return new OutageStorePg(jdbc).byAgent(rollout.change().fleet(), now);
     }
 
     private static AgentId agent(Row row) {

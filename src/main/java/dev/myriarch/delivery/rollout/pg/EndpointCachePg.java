@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.pg;
 
 import dev.myriarch.delivery.rollout.senders.ConfiguredEndpoints;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.redaction.ConfigText;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /**
@@ -16,7 +18,7 @@ import java.util.stream.Gatherers;
  */
 final class EndpointCachePg {
     /** Parsed in one call; the next call continues with the others. */
-    private static final int MAX_LOADS = 300;
+    static final int MAX_LOADS = 300;
 
     private static final int MAX_CACHED = 50_000;
 
@@ -30,9 +32,11 @@ final class EndpointCachePg {
             """;
 
     private final Jdbc jdbc;
+    private final Function<Value, ConfiguredEndpoints> reader;
     private final Map<String, ConfiguredEndpoints> cache = new ConcurrentHashMap<>();
 
-    EndpointCachePg(Jdbc jdbc) {
+    EndpointCachePg(Jdbc jdbc, Function<Value, ConfiguredEndpoints> reader) {
+        this.reader = reader;
         this.jdbc = jdbc;
     }
 
@@ -68,7 +72,7 @@ final class EndpointCachePg {
             cache.put(
                     body.getKey(),
                     ConfigText.parse(new String(body.getValue(), StandardCharsets.UTF_8))
-                            .map(ConfiguredEndpoints::of)
+                            .map(reader)
                             .orElse(ConfiguredEndpoints.NONE));
         }
         hashes.forEach(hash -> cache.putIfAbsent(hash, ConfiguredEndpoints.NONE));

@@ -4,15 +4,20 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import dev.myriarch.delivery.rollout.analysis.PlannedRestarts;
+import dev.myriarch.delivery.rollout.flow.PlannedRestarts;
 import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.fleet.dataflow.FlowHistory;
+import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
-/** Reads when temporary changes have restarted collectors. Thread-safe. */
+/** Reads when the server has restarted collectors. Thread-safe. */
 record PlannedRestartsPg(Jdbc jdbc) {
     /**
      * The removal is reported when the old process begins to stop, so the new one starts later. A
@@ -30,30 +35,76 @@ record PlannedRestartsPg(Jdbc jdbc) {
             WHERE c.agent_id = ANY (?) AND p.since IS NOT NULL
             """;
 
+    /**
+     * Offers and restart commands, and rollouts and rollbacks that an updater or executor carries
+     * out. An offer with a reason is a repeat, which a crash may have caused.
+     */
+    private static final String COMMANDS =
+            """
+            SELECT agent_id, at AS since, at + interval '1 minute' AS until, false AS is_temporary FROM agent_events
+            WHERE agent_id = ANY (?) AND at > ?
+              AND (type = 'restart_sent' OR type = 'config_offered' AND details ->> 'reason' IS NULL)
+            UNION ALL SELECT t.agent_id, p.since, p.until, false
+            FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id CROSS JOIN LATERAL (VALUES
+              (t.started_at, COALESCE(t.verified_at, t.finished_at) + interval '5 seconds'),
+              ((t.observations ->> 'returningSince')::timestamptz, t.updated_at + interval '5 seconds')) AS p (since, until)
+            WHERE t.agent_id = ANY (?) AND p.until > ? AND p.since IS NOT NULL AND %s <> 'updater'
+            """
+                    .formatted(StoredKey.KIND);
+
+    /** Hides the restarts of temporary changes, and marks the other planned ones. */
     Map<AgentId, AgentFlow> hiddenIn(Map<AgentId, AgentFlow> flows) {
-        Map<AgentId, List<PlannedRestarts.Period>> periods =
-                jdbc
-                        .list(
-                                PERIODS,
-                                parameters ->
-                                        parameters.uuids(
-                                                flows.keySet().stream()
-                                                        .map(AgentId::uuid)
-                                                        .toList()),
-                                row ->
-                                        Map.entry(
-                                                new AgentId(row.uuid("agent_id")),
-                                                new PlannedRestarts.Period(
-                                                        row.instant("since"),
-                                                        row.instant("until"),
-                                                        row.bool("is_temporary"))))
-                        .stream()
-                        .collect(
-                                groupingBy(
-                                        Map.Entry::getKey, mapping(Map.Entry::getValue, toList())));
-        Map<AgentId, AgentFlow> hidden = new HashMap<>(flows);
-        periods.forEach((agent, planned) ->
-                hidden.computeIfPresent(agent, (_, flow) -> PlannedRestarts.hide(flow, planned)));
-        return hidden;
+        Map<AgentId, AgentFlow> result = new HashMap<>(flows);
+        List<UUID> restarted =
+                flows.entrySet().stream()
+                        .filter(each ->
+                                FlowHistory.lastProcess(each.getValue().samples()).size()
+                                        < each.getValue().samples().size())
+                        .map(each -> each.getKey().uuid())
+                        .toList();
+        if (!restarted.isEmpty()) {
+            Instant since =
+                    flows.values().stream()
+                            .flatMap(each -> each.samples().stream().limit(1))
+                            .map(FlowSample::from)
+                            .min(Comparator.naturalOrder())
+                            .orElseThrow();
+            periods(
+                            COMMANDS,
+                            parameters ->
+                                    parameters
+                                            .uuids(restarted)
+                                            .instant(since)
+                                            .uuids(restarted)
+                                            .instant(since))
+                    .forEach((agent, planned) ->
+                            result.computeIfPresent(
+                                    agent, (_, flow) -> PlannedRestarts.mark(flow, planned)));
+        }
+        periods(
+                        PERIODS,
+                        parameters ->
+                                parameters.uuids(
+                                        flows.keySet().stream().map(AgentId::uuid).toList()))
+                .forEach((agent, planned) ->
+                        result.computeIfPresent(
+                                agent, (_, flow) -> PlannedRestarts.hide(flow, planned)));
+        return result;
+    }
+
+    private Map<AgentId, List<PlannedRestarts.Period>> periods(String sql, Jdbc.Binder binder) {
+        return jdbc
+                .list(
+                        sql,
+                        binder,
+                        row ->
+                                Map.entry(
+                                        new AgentId(row.uuid("agent_id")),
+                                        new PlannedRestarts.Period(
+                                                row.instant("since"),
+                                                row.instant("until"),
+                                                row.bool("is_temporary"))))
+                .stream()
+                .collect(groupingBy(Map.Entry::getKey, mapping(Map.Entry::getValue, toList())));
     }
 }

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import dev.myriarch.delivery.rollout.senders.ConfiguredEndpoints;
 import dev.myriarch.delivery.rollout.senders.Destination;
 import dev.myriarch.delivery.rollout.senders.Gateway;
 import dev.myriarch.delivery.rollout.senders.HostNames;
@@ -93,7 +94,7 @@ public final class SenderFailuresPg implements SenderFailures {
     public SenderFailuresPg(Jdbc jdbc, Supplier<Optional<Snapshot>> snapshot) {
         this.jdbc = jdbc;
         this.snapshot = snapshot;
-        endpoints = new EndpointCachePg(jdbc);
+        endpoints = new EndpointCachePg(jdbc, ConfiguredEndpoints::of);
     }
 
     @Override

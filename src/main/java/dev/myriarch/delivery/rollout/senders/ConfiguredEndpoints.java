@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -61,6 +63,46 @@ public record ConfiguredEndpoints(Set<Integer> ports, Map<String, List<Destinati
                     }
                 });
         return new ConfiguredEndpoints(ports, exporters);
+    }
+
+    /**
+     * Only the exporters' addresses that are the same on every host and safe to show. A reference
+     * may have any value, whatever its default is.
+     *
+     * @param redaction removes known secrets from a text
+     */
+    public static ConfiguredEndpoints literal(Value config, UnaryOperator<String> redaction) {
+        Map<String, List<Destination>> exporters =
+                new HashMap<>(
+                        of(new Value.Mapping(
+                                        Map.of(
+                                                "exporters",
+                                                withoutReferences(config.at("exporters")))))
+                                .exporters);
+        exporters.replaceAll((_, all) ->
+                all.stream().allMatch(each -> redaction.apply(each.text()).equals(each.text()))
+                        ? all
+                        : List.of());
+        return new ConfiguredEndpoints(Set.of(), exporters);
+    }
+
+    private static Value withoutReferences(Value setting) {
+        if (setting instanceof Value.Mapping(var entries)) {
+            Map<String, Value> kept = new TreeMap<>(entries);
+            kept.replaceAll((_, each) -> withoutReferences(each));
+            return new Value.Mapping(kept);
+        }
+        List<String> texts =
+                setting instanceof Value.Text(String one) ? List.of(one) : setting.textsOrEmpty();
+        return texts.stream().anyMatch(text -> text.contains("${") || mayShowPassword(text))
+                ? Value.of("?")
+                : setting;
+    }
+
+    /** In {@code https://user:12/34@host}, the start of the password reads as a port. */
+    private static boolean mayShowPassword(String url) {
+        String address = url.replaceFirst("^\\w++://", "");
+        return address.substring(0, Math.max(0, address.lastIndexOf('@'))).contains("/");
     }
 
     /** Empty when the configuration does not show where this exporter sends. */

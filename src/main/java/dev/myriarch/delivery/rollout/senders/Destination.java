@@ -20,6 +20,10 @@ public record Destination(String host, int port) {
                     "(?:(?:dns|passthrough)://[^/]*+/|([a-z][a-z0-9+.-]*+)://)?(?:[^/@]*+@)?"
                             + "(\\[[0-9a-f:.]++]|[a-z0-9._-]++)(?::(\\d{1,5}))?(?:[/?#].*+)?");
 
+    public String text() {
+        return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+    }
+
     public boolean isLoopback() {
         return host.equals(LOOPBACK);
     }

@@ -17,11 +17,14 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
+import dev.myriarch.fleet.dataflow.Outage;
+import dev.myriarch.fleet.dataflow.Queued;
 import dev.myriarch.fleet.dataflow.VolumeRanking;
 import dev.myriarch.lib.base.output.ByteRates;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.gen.AgentFlowDto;
 import dev.myriarch.platform.gen.AgentLogEntryDto;
+import dev.myriarch.platform.gen.DestinationOutageDto;
 import dev.myriarch.platform.gen.FlowAgentDto;
 import dev.myriarch.platform.gen.FlowBytesDto;
 import dev.myriarch.platform.gen.FlowComponentDto;
@@ -125,7 +128,8 @@ public final class FlowBodies {
                                                 round(each.failed()),
                                                 round(each.queueSize()),
                                                 round(each.queueCapacity()),
-                                                bytes(figures, ByteKey.of(key)))));
+                                                bytes(figures, ByteKey.of(key)),
+                                                flag(each.hasSilentLoss()))));
         return signals.entrySet().stream()
                 .map(entry ->
                         new FlowComponentDto(
@@ -153,7 +157,7 @@ public final class FlowBodies {
                 latest.map(FlowSample::processStart),
                 totals(current),
                 components(current, flow.errors()),
-                flow.dropping().map(FlowBodies::dropping),
+                flow.dropping().map(each -> dropping(each, Queued.of(each, samples), now)),
                 samples.stream()
                         .map(sample ->
                                 new FlowPointDto(
@@ -161,15 +165,18 @@ public final class FlowBodies {
                         .toList());
     }
 
-    static FlowAgentDto topAgent(CurrentFlow agent) {
+    static FlowAgentDto topAgent(CurrentFlow agent, Instant now) {
         return new FlowAgentDto(
                 agent.agent().uuid(),
                 agent.hostName(),
                 totals(ByteTotals.of(agent.figures())),
-                agent.dropping().map(FlowBodies::dropping));
+                agent.dropping().map(each -> dropping(each, agent.queued(), now)));
     }
 
-    static FlowOverviewDto overview(List<FleetFlow> fleets, Optional<List<FlowAgentDto>> agents) {
+    static FlowOverviewDto overview(
+            List<FleetFlow> fleets,
+            Optional<List<FlowAgentDto>> agents,
+            List<DestinationOutageDto> outages) {
         return new FlowOverviewDto(
                 fleets.stream().mapToInt(FleetFlow::agentsReporting).sum(),
                 fleets.stream().mapToInt(FleetFlow::agentsDropping).sum(),
@@ -182,9 +189,24 @@ public final class FlowBodies {
                                         fleet.fleet(),
                                         fleet.agentsReporting(),
                                         fleet.agentsDropping(),
-                                        totals(fleet.figures())))
+                                        totals(fleet.figures()),
+                                        Optional.of(fleet.agentsQueued())))
                         .toList(),
-                agents);
+                agents,
+                Optional.of(fleets.stream().mapToInt(FleetFlow::agentsQueued).sum()),
+                Optional.of(outages));
+    }
+
+    static DestinationOutageDto outage(Outage outage, Instant now) {
+        return new DestinationOutageDto(
+                outage.destination(),
+                outage.since(),
+                outage.fleets(),
+                outage.agents(),
+                outage.queued(),
+                outage.fullAt(),
+                outage.cause(),
+                outage.describe(now));
     }
 
     static VolumeRankingDto ranking(VolumeRanking ranking) {
@@ -230,7 +252,8 @@ public final class FlowBodies {
                 entry.message());
     }
 
-    private static FlowDroppingDto dropping(Dropping dropping) {
+    private static FlowDroppingDto dropping(
+            Dropping dropping, Optional<Queued> queued, Instant now) {
         ComponentRef component = dropping.source().component();
         return new FlowDroppingDto(
                 dropping.since(),
@@ -238,7 +261,14 @@ public final class FlowBodies {
                 component.id(),
                 dropping.source().signal().text(),
                 dropping.reason().text(),
-                dropping.describe());
+                dropping.describe() + queued.map(each -> "; " + each.describe(now)).orElse(""),
+                flag(queued.isPresent()),
+                queued.flatMap(Queued::fullAt),
+                flag(dropping.isSilent()));
+    }
+
+    private static Optional<Boolean> flag(boolean isSet) {
+        return isSet ? Optional.of(true) : Optional.empty();
     }
 
     private static double round(double number) {

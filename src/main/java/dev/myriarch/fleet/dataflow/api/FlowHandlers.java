@@ -24,6 +24,7 @@ import dev.myriarch.lib.http.rest.ApiResponse;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.AgentLogListDto;
+import dev.myriarch.platform.gen.DestinationOutageDto;
 import dev.myriarch.platform.gen.FleetFlowDto;
 import dev.myriarch.platform.gen.FlowAgentDto;
 import dev.myriarch.platform.gen.FlowPointDto;
@@ -97,7 +98,8 @@ public final class FlowHandlers {
                                         .toList(),
                                 named.isEmpty()
                                         ? Optional.empty()
-                                        : Optional.of(rates(named, scope)))
+                                        : Optional.of(rates(named, scope)),
+                                outages(scope::sees))
                         .toValue());
     }
 
@@ -107,7 +109,15 @@ public final class FlowHandlers {
                 .stream()
                 .filter(agent -> scope.sees(agent.fleet()))
                 .sorted(Comparator.comparing(CurrentFlow::hostName))
-                .map(FlowBodies::topAgent)
+                .map(agent -> FlowBodies.topAgent(agent, clock.instant()))
+                .toList();
+    }
+
+    private List<DestinationOutageDto> outages(Predicate<String> fleets) {
+        Instant now = clock.instant();
+        return store.outages(now).stream()
+                .flatMap(each -> each.within(fleets).stream())
+                .map(each -> FlowBodies.outage(each, now))
                 .toList();
     }
 
@@ -130,7 +140,7 @@ public final class FlowHandlers {
                         .sorted(
                                 Comparator.comparingInt(
                                         agent -> flow.topAgents().indexOf(agent.agent())))
-                        .map(FlowBodies::topAgent)
+                        .map(agent -> FlowBodies.topAgent(agent, clock.instant()))
                         .toList();
         return ApiResponse.json(
                 new FleetFlowDto(
@@ -140,7 +150,9 @@ public final class FlowHandlers {
                                 flow.agentsDropping(),
                                 FlowBodies.totals(flow.figures()),
                                 FlowBodies.components(flow.figures(), flow.errors()),
-                                top)
+                                top,
+                                Optional.of(flow.agentsQueued()),
+                                Optional.of(outages(name::equals)))
                         .toValue());
     }
 

@@ -55,11 +55,11 @@ public final class FleetSummaryPg {
 
     private static final String UPSERT_FLEET =
             """
-            INSERT INTO fleet_flows (fleet, at, agents_reporting, agents_dropping, rates, errors, top_agents)
-            VALUES (?, ?, ?, ?, ?, ?, ?)
+            INSERT INTO fleet_flows (fleet, at, agents_reporting, agents_dropping, agents_queued, rates, errors, top_agents)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?)
             ON CONFLICT (fleet) DO UPDATE SET at = excluded.at, agents_reporting = excluded.agents_reporting,
               agents_dropping = excluded.agents_dropping, rates = excluded.rates, errors = excluded.errors,
-              top_agents = excluded.top_agents
+              top_agents = excluded.top_agents, agents_queued = excluded.agents_queued
             """;
 
     private static final String UPSERT_POINT =
@@ -158,6 +158,7 @@ public final class FleetSummaryPg {
                         .instant(fleet.at())
                         .integer(fleet.agentsReporting())
                         .integer(fleet.agentsDropping())
+                        .integer(fleet.agentsQueued())
                         .bytes(FlowCodec.encode(fleet.figures()))
                         .bytes(FlowCodec.encode(fleet.errors()))
                         .bytes(FlowCodec.encode(fleet.topAgents()));

@@ -6,6 +6,7 @@ import dev.myriarch.fleet.dataflow.ComponentError;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.ExportBalance;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowHistory;
@@ -54,6 +55,9 @@ public final class FlowCodec {
 
     /** A bit of the field mask that has no number after it. */
     private static final int BATCHING = 1 << FIELDS;
+
+    /** The same for a silent loss. */
+    private static final int SILENT_LOSS = BATCHING << 1;
 
     /** A bit in the header of a volume bucket whose coverage is below 1, and follows it. */
     private static final int PARTIAL = 0x80;
@@ -126,6 +130,44 @@ public final class FlowCodec {
                         out.writeDouble(each.count());
                     }
                 });
+    }
+
+    /** Names the last report, because a replica of release 3dc3a5e9 stores reports without it. */
+    static byte[] encodeBalance(FlowHistory history) {
+        if (history.balance().deficits().isEmpty()) {
+            return new byte[0];
+        }
+        return write(out -> {
+            out.writeLong(lastReportTime(history));
+            for (var entry : history.balance().deficits().entrySet()) {
+                writeKey(out, entry.getKey());
+                out.writeDouble(entry.getValue().items());
+                out.writeDouble(entry.getValue().peak());
+                out.writeDouble(entry.getValue().idleQueue());
+            }
+        });
+    }
+
+    /** Ignores the balance of an earlier report. */
+    static FlowHistory withBalance(FlowHistory history, byte[] bytes) {
+        return read(
+                bytes,
+                history,
+                in -> {
+                    Map<ComponentSignal, ExportBalance.Deficit> deficits = new HashMap<>();
+                    boolean isCurrent = in.getLong() == lastReportTime(history);
+                    while (isCurrent && in.hasRemaining()) {
+                        deficits.put(
+                                readKey(in),
+                                new ExportBalance.Deficit(
+                                        in.getDouble(), in.getDouble(), in.getDouble()));
+                    }
+                    return history.withBalance(new ExportBalance(deficits));
+                });
+    }
+
+    private static long lastReportTime(FlowHistory history) {
+        return history.last().map(last -> last.report().timeNanos()).orElse(0L);
     }
 
     static FlowHistory history(byte[] bytes) {
@@ -341,7 +383,8 @@ public final class FlowCodec {
                 each.queueSize(),
                 each.queueCapacity()
             };
-            int mask = each.isBatching() ? BATCHING : 0;
+            int mask =
+                    (each.isBatching() ? BATCHING : 0) | (each.hasSilentLoss() ? SILENT_LOSS : 0);
             for (int i = 0; i < FIELDS; i++) {
                 mask |= fields[i] == 0 ? 0 : 1 << i;
             }
@@ -411,7 +454,8 @@ public final class FlowCodec {
                             fields[3],
                             fields[4],
                             fields[5],
-                            (mask & BATCHING) != 0));
+                            (mask & BATCHING) != 0,
+                            (mask & SILENT_LOSS) != 0));
         }
         return new FlowFigures(
                 components,

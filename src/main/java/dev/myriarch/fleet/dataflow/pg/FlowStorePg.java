@@ -11,6 +11,8 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.FlowStore;
 import dev.myriarch.fleet.dataflow.HostVolume;
+import dev.myriarch.fleet.dataflow.Outage;
+import dev.myriarch.fleet.dataflow.Queued;
 import dev.myriarch.fleet.dataflow.SeriesPoint;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
@@ -29,12 +31,13 @@ import java.util.stream.Collectors;
 public final class FlowStorePg implements FlowStore {
     /** Of {@code agent_dropping d}, for {@link #dropping}. */
     static final String DROPPING_COLUMNS =
-            "d.since, d.component_kind, d.component_id, d.signal, d.reason";
+            "d.since, d.component_kind, d.component_id, d.signal, d.reason, d.is_silent";
 
     /** For {@link #currentFlow}; needs a WHERE clause. */
     static final String CURRENT =
             """
-            SELECT f.agent_id, a.host_name, coalesce(a.fleet_name, '') AS fleet, f.rates, f.errors, %s
+            SELECT f.agent_id, a.host_name, coalesce(a.fleet_name, '') AS fleet, f.rates, f.errors,
+              f.is_queued AND d.agent_id IS NOT NULL AS is_queued, f.queue_full_at, %s
             FROM agent_flows f JOIN agents a ON a.id = f.agent_id
             LEFT JOIN agent_dropping d ON d.agent_id = f.agent_id
             """
@@ -76,7 +79,7 @@ public final class FlowStorePg implements FlowStore {
             """;
 
     private static final String FLEETS =
-            "SELECT fleet, at, agents_reporting, agents_dropping, rates, errors, top_agents FROM fleet_flows";
+            "SELECT fleet, at, agents_reporting, agents_dropping, agents_queued, rates, errors, top_agents FROM fleet_flows";
 
     private static final String SERIES =
             """
@@ -215,6 +218,11 @@ public final class FlowStorePg implements FlowStore {
                                 FlowCodec.figures(row.bytes("rates"))));
     }
 
+    @Override
+    public List<Outage> outages(Instant now) {
+        return new OutageStorePg(jdbc).current(now);
+    }
+
     static List<UUID> uuids(Collection<AgentId> agents) {
         return agents.stream().map(AgentId::uuid).toList();
     }
@@ -230,7 +238,9 @@ public final class FlowStorePg implements FlowStore {
                 row.text("fleet"),
                 FlowCodec.figures(row.bytes("rates")),
                 FlowCodec.errors(row.bytes("errors")),
-                dropping(row));
+                dropping(row),
+                Optional.of(new Queued(row.optionalInstant("queue_full_at")))
+                        .filter(_ -> row.bool("is_queued")));
     }
 
     static Optional<Dropping> dropping(Row row) {
@@ -242,7 +252,8 @@ public final class FlowStorePg implements FlowStore {
                                         component,
                                         FlowSignal.parse(row.text("signal")).orElseThrow()),
                                 Dropping.Reason.valueOf(
-                                        row.text("reason").toUpperCase(Locale.ROOT))));
+                                        row.text("reason").toUpperCase(Locale.ROOT)),
+                                row.bool("is_silent")));
     }
 
     private static Optional<ComponentRef> component(Row row) {
@@ -267,6 +278,7 @@ public final class FlowStorePg implements FlowStore {
                 row.instant("at"),
                 row.integer("agents_reporting"),
                 row.integer("agents_dropping"),
+                row.integer("agents_queued"),
                 FlowCodec.figures(row.bytes("rates")),
                 FlowCodec.errors(row.bytes("errors")),
                 FlowCodec.agents(row.bytes("top_agents")));

@@ -7,10 +7,12 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.Dropping;
 import dev.myriarch.fleet.dataflow.DroppingChange;
 import dev.myriarch.fleet.dataflow.DroppingRule;
+import dev.myriarch.fleet.dataflow.ExporterFeeds;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.fleet.dataflow.LogsReport;
 import dev.myriarch.fleet.dataflow.MetricsReport;
+import dev.myriarch.fleet.dataflow.Queued;
 import dev.myriarch.fleet.dataflow.VolumeHistory;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -37,7 +40,8 @@ public final class ReportWriterPg {
 
     private static final String LOAD =
             """
-            SELECT a.id AS agent_id, a.credential, a.online, f.version, f.history, f.volume, f.errors, %s
+            SELECT a.id AS agent_id, a.credential, a.online, f.version, f.history, f.volume, f.errors, f.balance, %s,
+              CASE WHEN a.online AND a.remote_config_status <> 'applying' THEN a.effective_config_hash END AS running
             FROM agents a LEFT JOIN agent_flows f ON f.agent_id = a.id
             LEFT JOIN agent_dropping d ON d.agent_id = a.id
             WHERE a.id = ANY (?) ORDER BY a.id
@@ -53,7 +57,8 @@ public final class ReportWriterPg {
 
     private static final String UPDATE =
             """
-            UPDATE agent_flows SET version = version + 1, expires_at = ?, rates = ?, errors = ?, history = ?, volume = ?
+            UPDATE agent_flows SET version = version + 1, expires_at = ?, rates = ?, errors = ?, history = ?, volume = ?,
+              balance = ?, is_queued = ?, queue_full_at = ?
             WHERE agent_id = ? AND version = ?
             """;
 
@@ -67,15 +72,17 @@ public final class ReportWriterPg {
 
     private static final String SET_DROPPING =
             """
-            INSERT INTO agent_dropping (agent_id, since, component_kind, component_id, signal, reason)
-            VALUES (?, ?, ?, ?, ?, ?)
+            INSERT INTO agent_dropping (agent_id, since, component_kind, component_id, signal, reason, is_silent)
+            VALUES (?, ?, ?, ?, ?, ?, ?)
             ON CONFLICT (agent_id) DO UPDATE SET component_kind = excluded.component_kind,
-              component_id = excluded.component_id, signal = excluded.signal, reason = excluded.reason
+              component_id = excluded.component_id, signal = excluded.signal, reason = excluded.reason,
+              is_silent = excluded.is_silent
             """;
 
     private static final String CLEAR_DROPPING = "DELETE FROM agent_dropping WHERE agent_id = ?";
 
     private final Database database;
+    private final ExporterFeedsPg feedCache = new ExporterFeedsPg();
 
     public ReportWriterPg(Database database) {
         this.database = database;
@@ -90,7 +97,15 @@ public final class ReportWriterPg {
             Map<ComponentRef, ComponentError> errors,
             Optional<Dropping> dropping) {}
 
-    private record Loaded(State state, String credential, boolean isOnline, boolean hasRow) {}
+    /**
+     * @param running the hash of its effective configuration, unless that may be out of date
+     */
+    private record Loaded(
+            State state,
+            String credential,
+            boolean isOnline,
+            boolean hasRow,
+            Optional<String> running) {}
 
     private record Update(Loaded before, State after, List<CollectorLogEntry> logs) {}
 
@@ -114,7 +129,8 @@ public final class ReportWriterPg {
         return changes;
     }
 
-    private static Attempt attempt(Jdbc jdbc, Map<AgentId, List<AgentReport>> reports) {
+    private Attempt attempt(Jdbc jdbc, Map<AgentId, List<AgentReport>> reports) {
+        Function<String, ExporterFeeds> feeds = feedCache.forBatch(jdbc);
         List<Update> updates =
                 jdbc
                         .list(
@@ -125,6 +141,7 @@ public final class ReportWriterPg {
                         .flatMap(loaded ->
                                 apply(
                                         loaded,
+                                        feeds,
                                         reports.getOrDefault(loaded.state().agent(), List.of()))
                                         .stream())
                         .toList();
@@ -185,7 +202,8 @@ public final class ReportWriterPg {
         return changes;
     }
 
-    private static Optional<Update> apply(Loaded loaded, List<AgentReport> reports) {
+    private static Optional<Update> apply(
+            Loaded loaded, Function<String, ExporterFeeds> feeds, List<AgentReport> reports) {
         State state = loaded.state();
         FlowHistory history = state.history();
         VolumeHistory volume = state.volume();
@@ -200,7 +218,13 @@ public final class ReportWriterPg {
             errors = ComponentError.withoutExpired(errors, each.receivedAt());
             switch (each.report()) {
                 case MetricsReport metrics -> {
-                    FlowHistory next = history.add(metrics, each.receivedAt());
+                    FlowHistory next =
+                            loaded.running().isEmpty()
+                                    ? history.add(metrics, each.receivedAt())
+                                    : history.add(
+                                            metrics,
+                                            each.receivedAt(),
+                                            () -> feeds.apply(loaded.running().orElseThrow()));
                     volume = next.sampleAfter(history).map(volume::add).orElse(volume);
                     history = next;
                     if (loaded.isOnline()) {
@@ -237,17 +261,24 @@ public final class ReportWriterPg {
                         version.orElse(0L),
                         row.optionalBytes("history")
                                 .map(FlowCodec::history)
+                                .map(each -> FlowCodec.withBalance(each, row.bytes("balance")))
                                 .orElse(FlowHistory.EMPTY),
                         row.optionalBytes("volume")
                                 .map(FlowCodec::volume)
                                 .orElse(VolumeHistory.EMPTY),
                         row.optionalBytes("errors").map(FlowCodec::errors).orElse(Map.of()),
                         FlowStorePg.dropping(row));
-        return new Loaded(state, row.text("credential"), row.bool("online"), version.isPresent());
+        return new Loaded(
+                state,
+                row.text("credential"),
+                row.bool("online"),
+                version.isPresent(),
+                row.optionalText("running"));
     }
 
     private static Jdbc.Binder binder(State state) {
         List<FlowSample> samples = state.history().samples();
+        Optional<Queued> queued = state.dropping().flatMap(each -> Queued.of(each, samples));
         return parameters ->
                 parameters
                         .instant(FlowHistory.expiry(samples).orElse(null))
@@ -255,6 +286,9 @@ public final class ReportWriterPg {
                         .bytes(FlowCodec.encode(state.errors()))
                         .bytes(FlowCodec.encode(state.history()))
                         .bytes(FlowCodec.encode(state.volume()))
+                        .bytes(FlowCodec.encodeBalance(state.history()))
+                        .bool(queued.isPresent())
+                        .instant(queued.flatMap(Queued::fullAt).orElse(null))
                         .uuid(state.agent().uuid())
                         .bigint(state.version());
     }
@@ -276,6 +310,7 @@ public final class ReportWriterPg {
                                 .text(component.kind().text())
                                 .text(StoredText.of(component.id()))
                                 .text(dropping.source().signal().text())
-                                .text(dropping.reason().text()));
+                                .text(dropping.reason().text())
+                                .bool(dropping.isSilent()));
     }
 }

@@ -730,7 +730,7 @@ final class JudgeTest {
                         FILES,
                         new ComponentFigures(100, 0, 0, 0, 0, 0),
                         BACKEND,
-                        new ComponentFigures(0, 0, sent, 0, queued, 100_000, isBatching)),
+                        new ComponentFigures(0, 0, sent, 0, queued, 100_000, isBatching, false)),
                 0);
     }
 
@@ -1235,7 +1235,7 @@ final class JudgeTest {
                                         List.of(new ControlGroup.Sample(changed, 1)),
                                         List.of()),
                         INTERVAL);
-        return new Judge(round, control).judge(seen, false);
+        return new Judge(round, control, new OutageExcuses(Map::of)).judge(seen, false);
     }
 
     private static ControlGroup.Peer peer(int reports, IntFunction<FlowFigures> figures) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Replicas of the previous release read these bytes during a rolling update. */
 class FlowCodecTest {
     private static List<FlowSample> queued(boolean isBatching) {
-        ComponentFigures figures = new ComponentFigures(0, 1, 2, 3, 4, 5, isBatching);
+        ComponentFigures figures = new ComponentFigures(0, 1, 2, 3, 4, 5, isBatching, false);
         return List.of(
                 new FlowSample(
                         at(0), at(1), at(2), new FlowFigures(Map.of(EXPORTER, figures), 6, 7)));

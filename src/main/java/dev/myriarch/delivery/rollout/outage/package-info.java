@@ -1,0 +1,5 @@
+/** Tells an outage of a destination from a bad change, by comparing fleets. */
+@NullMarked
+package dev.myriarch.delivery.rollout.outage;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,228 @@
+package dev.myriarch.fleet.dataflow;
+
+import dev.myriarch.lib.base.GoDuration;
+import dev.myriarch.lib.base.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Follows each exporter's pipelines back to the nearest counters. A path that it cannot follow adds
+ * nothing, so the input is never too high. Immutable.
+ */
+final class FeedReader {
+    /** They count exactly what they pass on; others count messages, or before they aggregate. */
+    private static final Set<String> EXACT_RECEIVERS =
+            Set.of(
+                    "otlp",
+                    "filelog",
+                    "journald",
+                    "syslog",
+                    "tcplog",
+                    "udplog",
+                    "windowseventlog",
+                    "hostmetrics",
+                    "kubeletstats");
+
+    /** They pass on every item. */
+    private static final Set<String> LOSSLESS =
+            Set.of("batch", "resource", "attributes", "resourcedetection");
+
+    /** Exporters that have no backend to wait for. */
+    private static final Set<String> LOCAL =
+            Set.of("debug", "logging", "nop", "file", "prometheus");
+
+    private static final int MAX_MEMBERS = 1_000;
+    private static final Duration DEFAULT_BATCH_TIMEOUT = Duration.ofMillis(200);
+    private static final Duration UNKNOWN_TIMEOUT = Duration.ofDays(1);
+
+    private record Pipeline(
+            String name,
+            FlowSignal signal,
+            List<String> receivers,
+            List<String> processors,
+            List<String> exporters) {
+        ComponentSignal key(FlowComponentKind kind, String id) {
+            return new ComponentSignal(new ComponentRef(kind, id), signal);
+        }
+
+        /** A batch processor counts no items. */
+        Optional<String> lastCounted() {
+            return processors.reversed().stream()
+                    .filter(id -> !type(id).equals("batch"))
+                    .findFirst();
+        }
+
+        /** What a leading memory limiter refuses, the receiver does not count as accepted. */
+        boolean isLossless() {
+            return processors.stream()
+                    .dropWhile(id -> type(id).equals("memorylimiter"))
+                    .allMatch(id -> LOSSLESS.contains(type(id)));
+        }
+    }
+
+    private final Value config;
+    private final List<Pipeline> pipelines = new ArrayList<>();
+    private final Set<String> connectors;
+
+    FeedReader(Value config) {
+        this.config = config;
+        connectors = config.at("connectors").entriesOrEmpty().keySet();
+        config.at("service")
+                .at("pipelines")
+                .entriesOrEmpty()
+                .forEach((name, each) ->
+                        FlowSignal.parse(type(name))
+                                .ifPresent(signal ->
+                                        pipelines.add(
+                                                new Pipeline(
+                                                        name,
+                                                        signal,
+                                                        each.at("receivers").textsOrEmpty(),
+                                                        each.at("processors").textsOrEmpty(),
+                                                        each.at("exporters").textsOrEmpty()))));
+    }
+
+    Map<ComponentSignal, ExporterFeeds.Feed> feeds() {
+        Map<ComponentSignal, ExporterFeeds.Feed> feeds = new HashMap<>();
+        long members =
+                pipelines.stream()
+                        .mapToLong(each ->
+                                (long) each.receivers.size()
+                                        + each.processors.size()
+                                        + each.exporters.size())
+                        .sum();
+        if (members <= MAX_MEMBERS) {
+            exporters(pipelines).forEach(key -> feeds.put(key, feed(key)));
+        }
+        feeds.values().removeIf(each -> each.counters().isEmpty());
+        return feeds;
+    }
+
+    private ExporterFeeds.Feed feed(ComponentSignal exporter) {
+        List<Pipeline> path =
+                reach(
+                        into(exporter.component().id(), exporter.signal()).toList(),
+                        each ->
+                                each.receivers.stream()
+                                        .filter(id ->
+                                                type(id).equals("forward")
+                                                        && each.lastCounted().isEmpty())
+                                        .flatMap(id -> into(id, each.signal)));
+        Set<ComponentSignal> fanOut =
+                exporters(
+                        reach(
+                                path,
+                                each ->
+                                        each.exporters.stream()
+                                                .filter(connectors::contains)
+                                                .flatMap(id ->
+                                                        pipelines.stream()
+                                                                .filter(next ->
+                                                                        next.receivers.contains(
+                                                                                id)))));
+        return new ExporterFeeds.Feed(
+                path.stream().flatMap(each -> counters(each, path)).collect(Collectors.toSet()),
+                path.stream()
+                        .flatMap(each -> each.processors.stream())
+                        .filter(id -> type(id).equals("batch"))
+                        .map(id -> timeout(config.at("processors").at(id).at("timeout")))
+                        .reduce(Duration.ZERO, Duration::plus),
+                timeout(queue(exporter).at("batch").at("flush_timeout")),
+                unit(queue(exporter).at("sizer")),
+                fanOut,
+                fanOut.stream().filter(this::waits).collect(Collectors.toSet()));
+    }
+
+    /**
+     * A processor has one counter for all pipelines of a signal, so all of them must end here with
+     * it.
+     */
+    private Stream<ComponentSignal> counters(Pipeline pipeline, List<Pipeline> path) {
+        Optional<String> last = pipeline.lastCounted();
+        if (last.isPresent()
+                && pipelines.stream()
+                        .filter(each ->
+                                each.signal == pipeline.signal
+                                        && each.processors.contains(last.get()))
+                        .allMatch(each -> path.contains(each) && each.lastCounted().equals(last))) {
+            return Stream.of(pipeline.key(FlowComponentKind.PROCESSOR, last.get()));
+        }
+        return pipeline.receivers.stream()
+                .filter(id -> pipeline.isLossless() && EXACT_RECEIVERS.contains(type(id)))
+                .map(id -> pipeline.key(FlowComponentKind.RECEIVER, id));
+    }
+
+    private Stream<Pipeline> into(String exporter, FlowSignal signal) {
+        return pipelines.stream()
+                .filter(each -> each.signal == signal && each.exporters.contains(exporter));
+    }
+
+    private static List<Pipeline> reach(
+            List<Pipeline> start, Function<Pipeline, Stream<Pipeline>> neighbours) {
+        List<Pipeline> reached = new ArrayList<>(start);
+        Set<String> names =
+                start.stream().map(Pipeline::name).collect(Collectors.toCollection(HashSet::new));
+        for (int next = 0; next < reached.size(); next++) {
+            neighbours
+                    .apply(reached.get(next))
+                    .filter(each -> names.add(each.name))
+                    .forEach(reached::add);
+        }
+        return reached;
+    }
+
+    private Set<ComponentSignal> exporters(List<Pipeline> some) {
+        return some.stream()
+                .flatMap(each ->
+                        each.exporters.stream()
+                                .filter(id -> !connectors.contains(id) && !LOCAL.contains(type(id)))
+                                .map(id -> each.key(FlowComponentKind.EXPORTER, id)))
+                .filter(key -> !key.component().isTemporary())
+                .collect(Collectors.toSet());
+    }
+
+    /** Some collectors report a duration in nanoseconds. */
+    private static Duration timeout(Value timeout) {
+        if (timeout instanceof Value.Text(String text)) {
+            return GoDuration.parse(text).map(GoDuration::toDuration).orElse(UNKNOWN_TIMEOUT);
+        }
+        return timeout instanceof Value.Int nanos
+                ? Duration.ofNanos(nanos.value().longValue())
+                : DEFAULT_BATCH_TIMEOUT;
+    }
+
+    /** Requests allow for the most items, so they also stand for a unit that is not reported. */
+    private static ExporterFeeds.Unit unit(Value sizer) {
+        if (sizer.equals(Value.of("items"))) {
+            return ExporterFeeds.Unit.ITEMS;
+        }
+        return sizer.equals(Value.of("bytes"))
+                ? ExporterFeeds.Unit.BYTES
+                : ExporterFeeds.Unit.REQUESTS;
+    }
+
+    private boolean waits(ComponentSignal exporter) {
+        return Stream.of("block_on_overflow", "wait_for_result")
+                .map(queue(exporter)::at)
+                .anyMatch(each ->
+                        !(each instanceof Value.Null) && !each.equals(new Value.Bool(false)));
+    }
+
+    private Value queue(ComponentSignal exporter) {
+        return config.at("exporters").at(exporter.component().id()).at("sending_queue");
+    }
+
+    /** Without underscores, which newer releases have added to many types. */
+    private static String type(String id) {
+        return id.split("/", 2)[0].replace("_", "");
+    }
+}

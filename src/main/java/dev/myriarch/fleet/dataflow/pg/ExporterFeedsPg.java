@@ -1,0 +1,53 @@
+package dev.myriarch.fleet.dataflow.pg;
+
+import dev.myriarch.fleet.dataflow.ExporterFeeds;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.redaction.ConfigText;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Caches the {@link ExporterFeeds} of effective configurations. Each agent has its own
+ * configuration, and most share their feeds. Thread-safe.
+ */
+final class ExporterFeedsPg {
+    private static final int MAX_CONFIGS = 200_000;
+    private static final int MAX_DISTINCT = 5_000;
+
+    /** Parsed for one batch of reports. The other agents are checked from a later report on. */
+    private static final int MAX_LOADS = 20;
+
+    private static final String BODY = "SELECT body FROM effective_configs WHERE hash = ?";
+
+    private final Map<String, ExporterFeeds> byHash = new ConcurrentHashMap<>();
+    private final Map<ExporterFeeds, ExporterFeeds> distinct = new ConcurrentHashMap<>();
+
+    /** Looks feeds up by the configuration's hash. Confined to the batch's transaction. */
+    Function<String, ExporterFeeds> forBatch(Jdbc jdbc) {
+        if (byHash.size() > MAX_CONFIGS || distinct.size() > MAX_DISTINCT) {
+            byHash.clear();
+            distinct.clear();
+        }
+        Set<String> loaded = new HashSet<>();
+        return hash -> {
+            if (!byHash.containsKey(hash) && loaded.size() < MAX_LOADS && loaded.add(hash)) {
+                byHash.put(hash, distinct.computeIfAbsent(load(jdbc, hash), Function.identity()));
+            }
+            return byHash.getOrDefault(hash, ExporterFeeds.NONE);
+        };
+    }
+
+    private static ExporterFeeds load(Jdbc jdbc, String hash) {
+        return jdbc.one(
+                        BODY,
+                        parameters -> parameters.text(hash),
+                        row -> new String(row.bytes("body"), StandardCharsets.UTF_8))
+                .flatMap(ConfigText::parse)
+                .map(ExporterFeeds::of)
+                .orElse(ExporterFeeds.NONE);
+    }
+}
