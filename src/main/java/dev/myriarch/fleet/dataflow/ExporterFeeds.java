@@ -83,15 +83,16 @@ public record ExporterFeeds(Map<ComponentSignal, Feed> byExporter) {
 
     /**
      * @param config the effective configuration, which includes the host's local files
+     * @param offered the rendered one, for the units of queues, which collectors report as empty
      */
-    public static ExporterFeeds of(Value config) {
+    public static ExporterFeeds of(Value config, Value offered) {
         Value service = config.at("service");
         if (service.at("pipelines").entriesOrEmpty().size() > MAX_PIPELINES
                 || service.at("telemetry").at("metrics").at("views").elementsOrEmpty().stream()
                         .anyMatch(ExporterFeeds::hidesOutput)) {
             return NONE;
         }
-        return new ExporterFeeds(new FeedReader(config).feeds());
+        return new ExporterFeeds(new FeedReader(config, offered).feeds());
     }
 
     /** Whether a view may drop or rename what an exporter accounts for its items with. */

@@ -70,10 +70,12 @@ final class FeedReader {
     }
 
     private final Value config;
+    private final Value offered;
     private final List<Pipeline> pipelines = new ArrayList<>();
     private final Set<String> connectors;
 
-    FeedReader(Value config) {
+    FeedReader(Value config, Value offered) {
+        this.offered = offered;
         this.config = config;
         connectors = config.at("connectors").entriesOrEmpty().keySet();
         config.at("service")
@@ -137,7 +139,7 @@ final class FeedReader {
                         .map(id -> timeout(config.at("processors").at(id).at("timeout")))
                         .reduce(Duration.ZERO, Duration::plus),
                 timeout(queue(exporter).at("batch").at("flush_timeout")),
-                unit(queue(exporter).at("sizer")),
+                unit(exporter),
                 fanOut,
                 fanOut.stream().filter(this::waits).collect(Collectors.toSet()));
     }
@@ -201,7 +203,14 @@ final class FeedReader {
     }
 
     /** Requests allow for the most items, so they also stand for a unit that is not reported. */
-    private static ExporterFeeds.Unit unit(Value sizer) {
+    private ExporterFeeds.Unit unit(ComponentSignal exporter) {
+        Value declared = offered.at("exporters").at(exporter.component().id()).at("sending_queue");
+        // With another size, a local file has replaced the queue's settings.
+        Value sizer =
+                (declared.at("queue_size").equals(queue(exporter).at("queue_size"))
+                                ? declared
+                                : queue(exporter))
+                        .at("sizer");
         if (sizer.equals(Value.of("items"))) {
             return ExporterFeeds.Unit.ITEMS;
         }

@@ -490,4 +490,40 @@ final class SelfTelemetryEndpointServerTest {
             assertThat(status(request(other.url(), "logs", new byte[0]).GET())).isEqualTo(405);
         }
     }
+
+    /** The rule keeps the leader's next check from removing the rows. */
+    @Test
+    void limitedCallerLearnsNothingAboutOtherFleetsFromAnOutage() {
+        ApiClient limited =
+                new ApiClient(
+                        server.url(),
+                        text(
+                                api.answer(
+                                        "/tokens",
+                                        "{\"name\":\"outages\",\"role\":\"viewer\",\"fleets\":{\"sees\":[\"open\"]}}"),
+                                "secret"));
+        DATABASE.database()
+                .update(
+                        "CREATE RULE kept AS ON DELETE TO destination_outages DO INSTEAD NOTHING",
+                        Jdbc.Binder.NONE);
+        try {
+            DATABASE.database()
+                    .update(
+                            """
+                            INSERT INTO destination_outages
+                            SELECT destination, fleet, now(), now(), now(), '{otlp}', ARRAY[gen_random_uuid()], 1, NULL, fleet || ' error', true
+                            FROM (VALUES ('both.test:443', 'open'), ('both.test:443', 'hidden'), ('hidden.test:443', 'hidden')) AS given (destination, fleet)
+                            """,
+                            Jdbc.Binder.NONE);
+            assertThat(json(api.get("/flow"), "outages"))
+                    .contains("2 agents cannot deliver to both.test:443", "hidden.test");
+            for (String path : List.of("/flow", "/fleets/open/flow")) {
+                assertThat(json(limited.get(path), "outages"))
+                        .contains("1 agent cannot deliver to both.test:443", "open error")
+                        .doesNotContain("hidden");
+            }
+        } finally {
+            DATABASE.database().update("DROP RULE kept ON destination_outages", Jdbc.Binder.NONE);
+        }
+    }
 }

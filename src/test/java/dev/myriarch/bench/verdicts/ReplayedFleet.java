@@ -69,7 +69,7 @@ final class ReplayedFleet implements AnalysisSource {
                                                         new String(
                                                                 config(hash).orElseThrow(),
                                                                 StandardCharsets.UTF_8))
-                                                .map(ExporterFeeds::of)
+                                                .map(each -> ExporterFeeds.of(each, each))
                                                 .orElseThrow()))
                 .orElse(ExporterFeeds.NONE);
     }

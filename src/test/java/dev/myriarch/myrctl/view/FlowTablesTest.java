@@ -38,4 +38,21 @@ class FlowTablesTest {
         assertThat(FlowTables.agents(agents.stream().sorted(FlowTables.BY_CONCERN).toList()))
                 .containsSubsequence("lossy", "?[2J", "busy", "61", "quiet", "50");
     }
+
+    @Test
+    void showsALargeQueueAsAShareAndSafeDataAsQueued() {
+        Value flow =
+                Json.read(
+                        """
+                        {"dropping": {"queued": true, "message": "otlp: logs are queued"},
+                         "outages": [{"message": "2 agents cannot deliver"}],
+                         "components": [{"kind": "exporter", "id": "otlp", "signals": [{"queueSize": 143250, "queueCapacity": 3221230000}]}]}
+                        """);
+        assertThat(FlowTables.components(flow))
+                .contains("Queued:", "QUEUE-USED", "<0.1%")
+                .doesNotContain("Dropping");
+        assertThat(FlowTables.outages(flow))
+                .containsSubsequence("Outage:", "2 agents cannot deliver");
+        assertThat(FlowTables.outages(Value.emptyMapping())).isEmpty();
+    }
 }

@@ -1,7 +1,9 @@
 package dev.myriarch.fleet.dataflow.pg;
 
 import dev.myriarch.fleet.dataflow.ExporterFeeds;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Row;
 import dev.myriarch.lib.redaction.ConfigText;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -21,33 +23,43 @@ final class ExporterFeedsPg {
     /** Parsed for one batch of reports. The other agents are checked from a later report on. */
     private static final int MAX_LOADS = 20;
 
-    private static final String BODY = "SELECT body FROM effective_configs WHERE hash = ?";
+    private static final String BODY =
+            "SELECT body, (SELECT body FROM rendered_configs WHERE hash = ?) AS offered FROM effective_configs WHERE hash = ?";
+
+    /** The hashes of what a collector runs, and of the offer that it has applied. */
+    record Running(String effective, String offered) {}
 
     private final Map<String, ExporterFeeds> byHash = new ConcurrentHashMap<>();
     private final Map<ExporterFeeds, ExporterFeeds> distinct = new ConcurrentHashMap<>();
 
-    /** Looks feeds up by the configuration's hash. Confined to the batch's transaction. */
-    Function<String, ExporterFeeds> forBatch(Jdbc jdbc) {
+    /** The result is confined to the batch's transaction. */
+    Function<Running, ExporterFeeds> forBatch(Jdbc jdbc) {
         if (byHash.size() > MAX_CONFIGS || distinct.size() > MAX_DISTINCT) {
             byHash.clear();
             distinct.clear();
         }
         Set<String> loaded = new HashSet<>();
-        return hash -> {
+        return running -> {
+            String hash = running.effective();
             if (!byHash.containsKey(hash) && loaded.size() < MAX_LOADS && loaded.add(hash)) {
-                byHash.put(hash, distinct.computeIfAbsent(load(jdbc, hash), Function.identity()));
+                byHash.put(
+                        hash, distinct.computeIfAbsent(load(jdbc, running), Function.identity()));
             }
             return byHash.getOrDefault(hash, ExporterFeeds.NONE);
         };
     }
 
-    private static ExporterFeeds load(Jdbc jdbc, String hash) {
+    private static ExporterFeeds load(Jdbc jdbc, Running running) {
         return jdbc.one(
                         BODY,
-                        parameters -> parameters.text(hash),
-                        row -> new String(row.bytes("body"), StandardCharsets.UTF_8))
-                .flatMap(ConfigText::parse)
-                .map(ExporterFeeds::of)
+                        parameters -> parameters.text(running.offered()).text(running.effective()),
+                        row -> ExporterFeeds.of(config(row, "body"), config(row, "offered")))
                 .orElse(ExporterFeeds.NONE);
+    }
+
+    private static Value config(Row row, String column) {
+        return row.optionalBytes(column)
+                .<Value>flatMap(body -> ConfigText.parse(new String(body, StandardCharsets.UTF_8)))
+                .orElse(Value.emptyMapping());
     }
 }

@@ -41,7 +41,8 @@ public final class ReportWriterPg {
     private static final String LOAD =
             """
             SELECT a.id AS agent_id, a.credential, a.online, f.version, f.history, f.volume, f.errors, f.balance, %s,
-              CASE WHEN a.online AND a.remote_config_status <> 'applying' THEN a.effective_config_hash END AS running
+              CASE WHEN a.online AND a.remote_config_status <> 'applying' THEN a.effective_config_hash END AS running,
+              COALESCE(a.remote_config_hash, '') AS offered
             FROM agents a LEFT JOIN agent_flows f ON f.agent_id = a.id
             LEFT JOIN agent_dropping d ON d.agent_id = a.id
             WHERE a.id = ANY (?) ORDER BY a.id
@@ -98,14 +99,14 @@ public final class ReportWriterPg {
             Optional<Dropping> dropping) {}
 
     /**
-     * @param running the hash of its effective configuration, unless that may be out of date
+     * @param running empty while its effective configuration may be out of date
      */
     private record Loaded(
             State state,
             String credential,
             boolean isOnline,
             boolean hasRow,
-            Optional<String> running) {}
+            Optional<ExporterFeedsPg.Running> running) {}
 
     private record Update(Loaded before, State after, List<CollectorLogEntry> logs) {}
 
@@ -130,7 +131,7 @@ public final class ReportWriterPg {
     }
 
     private Attempt attempt(Jdbc jdbc, Map<AgentId, List<AgentReport>> reports) {
-        Function<String, ExporterFeeds> feeds = feedCache.forBatch(jdbc);
+        Function<ExporterFeedsPg.Running, ExporterFeeds> feeds = feedCache.forBatch(jdbc);
         List<Update> updates =
                 jdbc
                         .list(
@@ -203,7 +204,9 @@ public final class ReportWriterPg {
     }
 
     private static Optional<Update> apply(
-            Loaded loaded, Function<String, ExporterFeeds> feeds, List<AgentReport> reports) {
+            Loaded loaded,
+            Function<ExporterFeedsPg.Running, ExporterFeeds> feeds,
+            List<AgentReport> reports) {
         State state = loaded.state();
         FlowHistory history = state.history();
         VolumeHistory volume = state.volume();
@@ -273,7 +276,8 @@ public final class ReportWriterPg {
                 row.text("credential"),
                 row.bool("online"),
                 version.isPresent(),
-                row.optionalText("running"));
+                row.optionalText("running")
+                        .map(hash -> new ExporterFeedsPg.Running(hash, row.text("offered"))));
     }
 
     private static Jdbc.Binder binder(State state) {

@@ -19,7 +19,9 @@ import dev.myriarch.distribution.release.Release;
 import dev.myriarch.distribution.release.pg.PendingReleases;
 import dev.myriarch.distribution.release.pg.ReleaseStorePg;
 import dev.myriarch.fleet.dataflow.Dropping;
+import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
+import dev.myriarch.fleet.dataflow.pg.OutageStorePg;
 import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.SemanticVersion;
@@ -38,10 +40,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -323,5 +328,24 @@ class NotificationsPgTest {
         }
         assertThat(heard).containsExactly("rollout.started: A rollout started in f");
         assertThat(pending.list()).isEmpty();
+    }
+
+    @Test
+    void anOutageIsOneMessageInPlaceOfThoseOfItsFleets() {
+        lab.report(1, "0.149.1");
+        dropData(1);
+        Instant now = lab.clock().instant();
+        Outage.Part part =
+                new Outage.Part("f", Set.of("otlp/gateway"), 1, 0, Optional.empty(), "", true);
+        new OutageStorePg(lab.database())
+                .replace(
+                        Map.of(
+                                new Outage("backend.test:443", now, now, List.of(part)),
+                                Map.of("f", List.of(VersionLab.id(1)))),
+                        now);
+        look();
+        look();
+        assertThat(heard)
+                .containsExactly("agent.dropping_data: The destination backend.test:443 is down");
     }
 }

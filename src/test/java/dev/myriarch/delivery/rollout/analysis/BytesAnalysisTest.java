@@ -333,4 +333,39 @@ class BytesAnalysisTest {
                 new ComponentSignal(
                         new ComponentRef(FlowComponentKind.RECEIVER, id), FlowSignal.LOGS));
     }
+
+    @Test
+    void sendersThatAChangedListenerLocksOutAreLostInputAndNoSaving() {
+        Configs moved =
+                new Configs(
+                        GATEWAY, GATEWAY.replace("grpc: {}", "grpc: {endpoint: 'localhost:5317'}"));
+        for (Configs change : List.of(LISTENER, moved)) {
+            fleet = new WrittenFleet();
+            fleet.add(
+                    0,
+                    TargetStatus.VERIFYING,
+                    change,
+                    report -> gateway(report < 0 ? 1000 : 700, 500));
+            rounds();
+            ByteChange stored =
+                    FlowJson.readSummary(StoredText.json(FlowJson.write(fleet.summary(0)))).bytes();
+            assertThat(stored.difference()).isEmpty();
+            assertThat(stored.describe(1)).startsWith("Input fell").contains("30 % fewer logs");
+        }
+    }
+
+    @Test
+    void sendersThatMoveBetweenChangedHostsAreNoLostInput() {
+        for (int after : List.of(700, 1300)) {
+            fleet.add(
+                    0,
+                    TargetStatus.VERIFYING,
+                    LISTENER,
+                    report -> gateway(report < 0 ? 1000 : after, 500));
+        }
+        rounds();
+        assertThat(fleet.summary(0).bytes().describe(2))
+                .startsWith("No measurable change")
+                .endsWith("2 of 2 agents");
+    }
 }

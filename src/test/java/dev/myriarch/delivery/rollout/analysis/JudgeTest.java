@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.StartPermit;
+import dev.myriarch.delivery.rollout.flow.PlannedRestarts;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentRef;
@@ -1101,6 +1102,21 @@ final class JudgeTest {
         restartAfter25MinutesLike(restartingIn(-70, -20, 6, 56));
 
         assertThat(certain(judge(60, _ -> steady(100)))).isEmpty();
+    }
+
+    @Test
+    void theRestartOfAnEarlierRolloutExcusesNoCrash() {
+        AgentFlow other =
+                new AgentFlow(restartingIn(-70, -20, 6, 56).samples(), Map.of(), Optional.empty());
+        restartAfter25MinutesLike(
+                new AgentSeries(
+                        PlannedRestarts.mark(
+                                        other,
+                                        List.of(
+                                                new PlannedRestarts.Period(
+                                                        start(-21), start(-19), false)))
+                                .samples()));
+        assertThat(certain(judge(60, _ -> steady(100)))).containsExactly("PAUSE crash_loop");
     }
 
     /** The other host gets the change in report 6. */

@@ -7,6 +7,7 @@ import static dev.myriarch.delivery.rollout.flow.ReportingFleet.ON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.RolloutId;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -31,6 +32,34 @@ class RenamedFleetPgTest {
             fleet.runFor(Duration.ofMinutes(1));
 
             assertThat(changes(fleet)).containsOnly("good");
+        }
+    }
+
+    @Test
+    void rolloutsUnderAnotherNameAreNoCrashOfAnEarlierOne() {
+        try (ReportingFleet fleet =
+                new ReportingFleet(
+                        1, "waves: [{name: all, percent: 100}]\nhealthWait: 30s", ON, HEALTHY)) {
+            RolloutId first = fleet.rollOut("first", HEALTHY).id();
+            fleet.name = "g";
+            fleet.commit("first", ON);
+            fleet.plan();
+            fleet.rollOut("second", HEALTHY);
+            fleet.rollOut("third", HEALTHY);
+            fleet.name = "f";
+            fleet.commit("third", ON);
+            fleet.runFor(Duration.ofMinutes(1));
+
+            assertThat(fleet.runs(1)).isEqualTo("third");
+            assertThat(
+                            fleet.database
+                                    .rollouts()
+                                    .find(first)
+                                    .orElseThrow()
+                                    .analysis()
+                                    .orElseThrow()
+                                    .regressions())
+                    .isEmpty();
         }
     }
 

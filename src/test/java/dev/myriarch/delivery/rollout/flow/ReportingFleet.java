@@ -16,6 +16,7 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.engine.RolloutWaiting;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
+import dev.myriarch.delivery.rollout.pg.OutageDetectorPg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
 import dev.myriarch.fleet.dataflow.AgentReport;
@@ -75,6 +76,8 @@ final class ReportingFleet implements AutoCloseable {
 
     private final Set<Integer> offline = new HashSet<>();
     private final AnalysisRounds watch = database.watch();
+    private final OutageDetectorPg outages =
+            new OutageDetectorPg(database.database(), UnaryOperator.identity());
     private final String policy;
     private final Map<Integer, Host> hosts = new TreeMap<>();
     private int revision;
@@ -174,6 +177,7 @@ final class ReportingFleet implements AutoCloseable {
         });
         new ReportWriterPg(database.database()).write(reports);
         if (isServerUp) {
+            outages.check(now);
             lead();
             Map<Integer, Host> before = new TreeMap<>(hosts);
             before.keySet().forEach(this::apply);

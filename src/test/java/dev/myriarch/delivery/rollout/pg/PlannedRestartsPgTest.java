@@ -104,6 +104,25 @@ class PlannedRestartsPgTest {
         assertThat(starts(seen(0, 105, 125, 150, 205))).containsExactly(0L, 0L, 125L, 150L, 150L);
     }
 
+    @Test
+    void aCommandOfTheServerExplainsOneStartAndARepeatedOfferNone() {
+        for (String event :
+                List.of(
+                        "to_timestamp(400), 'restart_sent', '{}'",
+                        "to_timestamp(500), 'config_offered', '{}'",
+                        "to_timestamp(600), 'config_offered', '{\"reason\": \"not_running\"}'")) {
+            update(
+                    "INSERT INTO agent_events (agent_id, severity, text, at, type, details) SELECT id, 'info', '', %s FROM agents"
+                            .formatted(event));
+        }
+        assertThat(
+                        starts(
+                                seen(0, 402, 420, 502, 602).stream()
+                                        .filter(FlowSample::isStartPlanned)
+                                        .toList()))
+                .containsExactly(402L, 502L);
+    }
+
     private void update(String sql) {
         assertThat(database.update(sql, Jdbc.Binder.NONE)).isEqualTo(1);
     }

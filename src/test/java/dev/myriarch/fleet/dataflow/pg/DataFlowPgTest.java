@@ -11,6 +11,8 @@ import dev.myriarch.fleet.dataflow.ByteFigures;
 import dev.myriarch.fleet.dataflow.ByteKey;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.ComponentError;
+import dev.myriarch.fleet.dataflow.CountingCollector;
+import dev.myriarch.fleet.dataflow.CurrentFlow;
 import dev.myriarch.fleet.dataflow.Dropping;
 import dev.myriarch.fleet.dataflow.DroppingChange;
 import dev.myriarch.fleet.dataflow.FleetFlow;
@@ -23,6 +25,7 @@ import dev.myriarch.fleet.dataflow.SeriesPoint;
 import dev.myriarch.fleet.dataflow.VolumeBucket;
 import dev.myriarch.fleet.dataflow.VolumeRanking;
 import dev.myriarch.fleet.dataflow.VolumeRankings;
+import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.retention.Housekeeping;
 import dev.myriarch.platform.retention.RetainedData;
@@ -405,5 +408,37 @@ class DataFlowPgTest {
         housekeeping.run();
         assertThat(store.series(List.of("a"), SeriesPoint.Resolution.COARSE, at(0))).isEmpty();
         assertThat(store.find(agent)).isEmpty();
+    }
+
+    @Test
+    void aSilentLossIsFoundAcrossReplicasAndNamedInTheList() {
+        AgentId agent = agents("a", 1).getFirst();
+        DATABASE.database()
+                .update(
+                        """
+                        WITH stored AS (INSERT INTO effective_configs (hash, body, content_type, created_at, used_at)
+                          VALUES (repeat('a', 64), convert_to(?, 'UTF8'), '', now(), now()))
+                        UPDATE agents SET effective_config_hash = repeat('a', 64)
+                        """,
+                        parameters -> parameters.text(CountingCollector.CONFIG));
+        CountingCollector collector = new CountingCollector(0);
+        for (int in = 25; in <= 100; in += 25) {
+            MetricsReport report = collector.report(in, 25, 0, 0, 0);
+            new ReportWriterPg(DATABASE.database())
+                    .write(List.of(new AgentReport(agent, TOKEN, collector.now(), report)));
+        }
+
+        CurrentFlow flow = store.current(List.of(agent)).getFirst();
+        assertThat(flow.figures().of(EXPORTER).hasSilentLoss()).isTrue();
+        assertThat(flow.queued()).isEmpty();
+        assertThat(
+                        DATABASE.database()
+                                .one(
+                                        "SELECT flow_cause FROM agent_listing",
+                                        Jdbc.Binder.NONE,
+                                        row -> row.text("flow_cause"))
+                                .orElseThrow())
+                .isEqualTo(flow.dropping().orElseThrow().describe())
+                .contains("logs are lost without an error");
     }
 }

@@ -1,0 +1,116 @@
+package dev.myriarch.delivery.rollout.flow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.notify.DroppingFleet;
+import dev.myriarch.delivery.notify.pg.DroppingFleetsPg;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
+import dev.myriarch.fleet.dataflow.Outage;
+import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
+import dev.myriarch.lib.db.Database;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Host 1 is in the fleet f and has just been changed. Host 2 is in another fleet with the same
+ * backend.
+ */
+final class OutagePgTest {
+    private final ReportingFleet fleet =
+            new ReportingFleet(
+                    1,
+                    "waves: [{name: all, percent: 100}]\nhealthWait: 30s",
+                    ReportingFleet.ON,
+                    Rates.HEALTHY);
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    @Test
+    void anOutageIsNoRegressionUntilTheOtherFleetHasRecovered() {
+        changeAndFail("own");
+        assertThat(regressions()).isEmpty();
+        assertThat(outages())
+                .map(each -> each.describe(now()))
+                .containsExactly(
+                        "2 agents cannot deliver to good.backend.test:443; data is queued, nothing is lost so far");
+        assertThat(alerting()).isEmpty();
+
+        fleet.ownRates.put(2, Rates.HEALTHY);
+        run(2);
+        assertThat(regressions()).as("it may be waiting for its next retry").isEmpty();
+        run(3);
+        assertThat(outages()).isEmpty();
+        assertThat(regressions()).singleElement().asString().contains("queued and none are sent");
+        assertThat(alerting()).containsExactly("f");
+    }
+
+    @Test
+    void aCommitThatBreaksBothFleetsIsNoOutage() {
+        changeAndFail("b");
+        assertThat(outages()).isEmpty();
+        assertThat(regressions()).hasSize(1);
+        assertThat(alerting()).containsExactly("f", "other");
+    }
+
+    private void changeAndFail(String otherBlueprint) {
+        fleet.objects =
+                repository ->
+                        repository
+                                .object(
+                                        "Blueprint",
+                                        "own",
+                                        "config:\n" + ReportingFleet.config("good", "").indent(2))
+                                .object(
+                                        "Fleet",
+                                        "other",
+                                        "selector: {matchAttributes: {env: other}}\npriority: 1\nblueprint: %s\n%s"
+                                                .formatted(otherBlueprint, ReportingFleet.ON));
+        fleet.commit("good", ReportingFleet.ON);
+        fleet.plan();
+        fleet.add(2, Map.of("env", "other"));
+        run(3);
+        fleet.exporter = ", timeout: 9s";
+        assertThat(fleet.rollOut("good", Rates.HEALTHY).state().status())
+                .isEqualTo(RolloutStatus.COMPLETED);
+        fleet.rates = _ -> Rates.UNREACHABLE;
+        run(3);
+        assertThat(alerting()).as("nothing is lost, and other fleets may follow").isEmpty();
+        run(5);
+    }
+
+    private void run(int reports) {
+        IntStream.range(0, reports).forEach(_ -> fleet.step(ReportingFleet.INTERVAL));
+    }
+
+    private Instant now() {
+        return fleet.database.clock().instant();
+    }
+
+    private List<String> regressions() {
+        return fleet.rollout().analysis().orElseThrow().regressions().stream()
+                .map(CheckFinding::text)
+                .toList();
+    }
+
+    private List<Outage> outages() {
+        return new FlowStorePg(fleet.database.database()).outages(now());
+    }
+
+    private List<String> alerting() {
+        Database database = fleet.database.database();
+        return new DroppingFleetsPg(database, new FlowStorePg(database))
+                .count(now()).stream()
+                        .filter(each -> each.dropping() > 0)
+                        .map(DroppingFleet::name)
+                        .toList();
+    }
+}
