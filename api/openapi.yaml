@@ -2069,7 +2069,7 @@ paths:
       tags: [gitops]
       summary: List the commits that the server has synced, newest first
       description: |
-        Of several commits that are pushed together, the server syncs only the last. Callers who cannot
+        Of several commits that are pushed together, the server syncs only the last, and lists all in `commits`. Callers who cannot
         see all fleets get the commits that affect theirs, without author and message.
       parameters:
         - name: q
@@ -5731,7 +5731,8 @@ components:
         pinnedAt: {type: string, format: date-time}
         reason: {type: string}
         expedited: {type: boolean, description: Whether the revert skips approvals and maintenance windows}
-        gitCommand: {type: string, description: Makes Git agree with the pin; absent for a directory}
+        gitCommand: {type: string, description: "Makes Git agree with the pin; the `command` of `gitRevert`. Absent for a directory, and unless the commits are known exactly"}
+        gitRevert: {$ref: "#/components/schemas/GitRevert"}
         heldRevision: {type: string, description: The latest commit since the revert; it did not end the pin}
         remaining:
           type: array
@@ -5764,7 +5765,8 @@ components:
         policyName: {type: string}
         hasApprovals: {type: boolean, description: "The policy has approvals, which expedite skips"}
         hasWindows: {type: boolean, description: "The policy has maintenance windows, which expedite skips"}
-        gitCommand: {type: string, description: Makes Git agree with the revert; absent for a directory}
+        gitCommand: {type: string, description: "Makes Git agree with the revert; the `command` of `gitRevert`. Absent for a directory, and unless the commits are known exactly"}
+        gitRevert: {$ref: "#/components/schemas/GitRevert"}
         warnings: {type: array, items: {type: string}}
     RevertFleetRequest:
       type: object
@@ -7554,6 +7556,10 @@ components:
         toDistribution: {type: string, description: Present if a version rollout moves agents to this distribution}
         gitCommit: {type: string, description: The repository revision that the rollout was created from}
         causedBy: {$ref: "#/components/schemas/CommitTitle"}
+        commits:
+          type: array
+          description: The commits that it brings to its fleet; newest first, at most 100. Absent for a directory, and if Git did not start it or they are not known
+          items: {$ref: "#/components/schemas/FleetCommit"}
         currentWave: {type: integer, description: "Index of the current or next wave, from 0"}
         waveCount: {type: integer}
         counts: {$ref: "#/components/schemas/RolloutCounts"}
@@ -7608,6 +7614,11 @@ components:
         toDistribution: {type: string, description: Present if a version rollout moves agents to this distribution}
         gitCommit: {type: string, description: The repository revision that the rollout was created from}
         causedBy: {$ref: "#/components/schemas/CommitTitle"}
+        commits:
+          type: array
+          description: The commits that it brings to its fleet; newest first, at most 100. Absent for a directory, and if Git did not start it or they are not known
+          items: {$ref: "#/components/schemas/FleetCommit"}
+        gitRevert: {$ref: "#/components/schemas/GitRevert"}
         warnings:
           type: array
           description: The revision's warnings that concern the fleet; absent if there are none

@@ -413,6 +413,7 @@ final class PackageTable {
                         "revert",
                         "assignment: pins, and configurations that agents have now",
                         "gitops.model, gitops.sync: the fleet",
+                        "gitops.api: the commits that a revert undoes",
                         "preview: limits renderings",
                         "redaction: no secrets in comparisons of configurations",
                         "rollout, rollout.policy: the rollout that is started",

@@ -30,7 +30,7 @@ public final class FleetsCapability implements Capability {
                                 agents::newestReleaseOf,
                                 rollouts::live,
                                 rollouts::policies,
-                                rollouts::pin));
+                                rollouts::pins));
         blueprints =
                 new BlueprintHandlers(
                         core.repository().snapshot()::current,

@@ -95,11 +95,6 @@ public final class GitopsCapability implements Capability {
         this.awaited = new AwaitedCommit(core.stores().repository().gitops()::hasSeen);
     }
 
-    /** {@code gitops.path}; empty for the root. */
-    String path() {
-        return settings.path().orElse("");
-    }
-
     VisibleCommits commits(FleetScope scope) {
         return new VisibleCommits(
                 new CommitHistoryPg(core.database()),

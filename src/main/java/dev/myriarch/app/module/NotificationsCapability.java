@@ -11,13 +11,16 @@ import dev.myriarch.delivery.notify.trigger.AlertEvaluator;
 import dev.myriarch.delivery.notify.trigger.PromotionNotifier;
 import dev.myriarch.delivery.notify.trigger.ReleaseNotifier;
 import dev.myriarch.delivery.notify.trigger.RolloutNotifier;
+import dev.myriarch.delivery.rollout.controller.OwnCommits;
 import dev.myriarch.delivery.rollout.pg.PendingNotices;
 import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
+import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.distribution.release.pg.PendingReleases;
 import dev.myriarch.distribution.release.pg.ReleaseStorePg;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.metrics.Counter;
 import dev.myriarch.platform.audit.AuditEntry;
@@ -99,6 +102,12 @@ public final class NotificationsCapability implements Capability {
                                         .current()
                                         .map(Snapshot::fleets)
                                         .orElse(List.of()),
+                        rollout ->
+                                OwnCommits.read(
+                                                new CommitHistoryPg(core.database()),
+                                                new RolloutCommitsPg(core.database()),
+                                                List.of(rollout))
+                                        .of(rollout.id()),
                         notifier);
         promotionNotices =
                 new PromotionNotifier(new PendingPromotionEvents(values, core.clock()), notifier);

@@ -12,9 +12,12 @@ import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionCache;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.auth.pg.PrincipalNamesPg;
+import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.FleetPinDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.system.ReadOnlySwitch;
@@ -53,7 +56,7 @@ final class RevertWiring {
                         redactor,
                         new PrincipalNamesPg(core.database())::find,
                         (commit, scope) -> gitops.commits(scope).shown(commit),
-                        gitops.path());
+                        new CommitHistoryPg(core.database()));
         this.handlers =
                 new FleetActionHandlers(
                         core.repository().snapshot(),
@@ -67,11 +70,16 @@ final class RevertWiring {
         return reconciler;
     }
 
-    Optional<FleetPinDto> pin(String fleet) {
-        return Optional.ofNullable(revisions.pins().get(fleet)).filter(Pin::holds).map(bodies::pin);
+    Map<String, FleetPinDto> pins(Snapshot active, FleetScope scope) {
+        return bodies.pins(
+                revisions.pins().values().stream().filter(Pin::holds).toList(), active, scope);
     }
 
     Map<Operation, ApiHandler> handlers() {
         return handlers.handlers();
+    }
+
+    Optional<Pin> pin(String fleet) {
+        return Optional.ofNullable(revisions.pins().get(fleet)).filter(Pin::holds);
     }
 }

@@ -53,6 +53,7 @@ import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.fleet.gitops.api.FleetHandlers;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
 import dev.myriarch.lib.base.Span;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.http.rest.ApiHandler;
@@ -229,7 +230,11 @@ public final class RolloutCapability implements Capability {
                         () -> UuidV7.create(core.clock().instant()),
                         new ExternalEffectDispatcher(calls, checks));
         CommitLookup lookup =
-                new CommitLookup(new RolloutCommitsPg(core.database()), gitops::commits);
+                new CommitLookup(
+                        new RolloutCommitsPg(core.database()),
+                        gitops::commits,
+                        new CommitHistoryPg(core.database()),
+                        core.repository().snapshot()::current);
         this.handlers =
                 new RolloutHandlers(
                         rollouts,
@@ -433,8 +438,8 @@ public final class RolloutCapability implements Capability {
         return handlers.regressed(scope);
     }
 
-    Optional<FleetPinDto> pin(String fleet) {
-        return reverts.pin(fleet);
+    Map<String, FleetPinDto> pins(Snapshot active, FleetScope scope) {
+        return reverts.pins(active, scope);
     }
 
     Map<String, String> heldRevisions(FleetScope scope) {

@@ -8,6 +8,7 @@ import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
+import dev.myriarch.myrctl.view.CommitLines;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -117,7 +118,10 @@ public final class GetCommand implements Callable<Integer> {
             }
             if (name.isPresent()) {
                 ResourceClient.Item item = client.get(name.get());
-                print(format, item.detail(), () -> rows(format, kind, List.of(item.summary())));
+                print(
+                        format,
+                        item.detail(),
+                        () -> rows(format, kind, shown(format, kind, List.of(item.summary()))));
             } else {
                 printList(format, kind, list(client, query, most));
             }
@@ -141,7 +145,10 @@ public final class GetCommand implements Callable<Integer> {
         Map<String, Value> page = new LinkedHashMap<>();
         page.put("total", Value.of(found.total()));
         page.put("items", new Value.Sequence(found.items()));
-        print(format, new Value.Mapping(page), () -> rows(format, kind, found.items()));
+        print(
+                format,
+                new Value.Mapping(page),
+                () -> rows(format, kind, shown(format, kind, found.items())));
         if (found.total() > found.items().size()) {
             cli.err()
                     .println(
@@ -166,6 +173,13 @@ public final class GetCommand implements Callable<Integer> {
                                 .orElseGet(rows));
     }
 
+    /** Tables have a row for each commit; the formats for scripts have one for each sync. */
+    private static List<Value> shown(String format, ResourceTable kind, List<Value> items) {
+        boolean hasCommitRows =
+                kind == ResourceTable.COMMITS && List.of("table", "wide").contains(format);
+        return hasCommitRows ? CommitLines.rows(items) : items;
+    }
+
     private static String rows(String format, ResourceTable kind, List<Value> items) {
         return switch (format) {
             case "csv" -> kind.csv(items);
@@ -184,7 +198,7 @@ public final class GetCommand implements Callable<Integer> {
                 .until(
                         "stopped watching after " + timeout,
                         () -> {
-                            List<Value> items = poll.get();
+                            List<Value> items = shown(format, kind, poll.get());
                             List<String> entries = entries(format, kind, items);
                             int titles = entries.size() - items.size();
                             if (known.isEmpty() && !items.isEmpty() && titles > 0) {

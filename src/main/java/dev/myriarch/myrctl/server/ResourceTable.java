@@ -110,7 +110,8 @@ enum ResourceTable {
             column("WARNINGS", "warnings"),
             column("SUBJECT", "subject"),
             wide("FLEETS", "fleets"),
-            csvOnly("SYNCED", "syncedAt")),
+            csvOnly("SYNCED", "syncedAt"),
+            tableOnly(Column.of("BLOCKED BY", "blockedBy.text"))),
     RELEASES(
             Operation.LIST_RELEASES,
             "version",

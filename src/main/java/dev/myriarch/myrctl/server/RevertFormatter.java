@@ -5,6 +5,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.view.CommitLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -74,8 +75,9 @@ final class RevertFormatter {
                     .append(plain(result, "rolloutId"))
                     .append('\n');
         }
-        if (!plain(result, "pin.gitCommand").isEmpty()) {
-            out.append("make Git agree: ").append(plain(result, "pin.gitCommand")).append('\n');
+        List<String> git = CommitLines.revert(result.at("pin").at("gitRevert"));
+        if (!git.isEmpty()) {
+            out.append("make Git agree: ").append(String.join("\n  ", git)).append('\n');
         }
         return out.toString();
     }

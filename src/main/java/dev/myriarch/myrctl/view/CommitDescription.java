@@ -17,10 +17,18 @@ public final class CommitDescription {
         out.field("URL", out.text("commit.url"));
         out.field("Synced", Durations.ago(out.text("commit.syncedAt")));
         out.field("Status", status(detail.at("commit")));
+        out.field("Blocked by", out.text("commit.blockedBy.text"));
         out.field("Fleets", out.text("commit.fleets"));
         out.lines(
                 "Message",
                 out.text("commit.message").lines().skip(1).dropWhile(String::isBlank).toList());
+        List<Value> commits = out.list("commit.commits");
+        out.lines("Commits", commits.size() > 1 ? CommitLines.of(commits) : List.of());
+        out.table(
+                "Invalid files",
+                out.list("commit.blockedBy.files"),
+                Column.of("FILE", "file"),
+                Column.of("BOUNDARY", "boundary"));
         out.lines("Changed objects", detail.at("commit").at("changedObjects").textsOrEmpty());
         out.lines(
                 "Agent moves",
@@ -61,6 +69,10 @@ public final class CommitDescription {
         String result = ResponseFields.text(commit, "result");
         if (commit.at("active").equals(Value.of(true))) {
             return "active";
+        }
+        String shipped = ResponseFields.text(commit, "shippedWith");
+        if (!shipped.isEmpty()) {
+            return "shipped with " + ShortId.ofHash(shipped);
         }
         return result.equals("invalid") ? "rejected" : Terms.words(result);
     }

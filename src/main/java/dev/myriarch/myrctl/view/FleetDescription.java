@@ -29,7 +29,8 @@ public final class FleetDescription {
                 "Held back",
                 ShortId.ofHash(out.text("status.pin.heldRevision")),
                 out.phrase("still has the reverted %s", "status.pin.remaining"));
-        out.field("To align Git", out.text("status.pin.gitCommand"));
+        out.lines(
+                "To align Git", CommitLines.revert(detail.at("status").at("pin").at("gitRevert")));
         out.field("Selector", out.text("fleet.conditions"));
         out.field("Priority", out.text("fleet.priority"));
         out.field("Blueprints", out.text("blueprintChain"));

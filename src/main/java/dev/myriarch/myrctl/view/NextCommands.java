@@ -6,6 +6,7 @@ import dev.myriarch.myrctl.remote.ResponseFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The commands that answer a rollout's findings, ready to paste into a shell. They name the rollout
@@ -63,14 +64,29 @@ final class NextCommands {
                     command(rollout, "override-backlog", "override-backlog", ""),
                     "restart now and lose the queued data");
         }
-        if (severities.contains("regression")) {
-            add(rows, revert(rollout, "regression"), "undo the change, in waves");
-        } else if (status.equals("aborted")
-                && ResponseFields.number(rollout, "stillChanged.agents") > 0) {
-            add(rows, revert(rollout, "aborted"), "undo the change, in waves");
+        boolean isRegression = severities.contains("regression");
+        List<String> inGit = List.of();
+        if (isRegression
+                || (status.equals("aborted")
+                        && ResponseFields.number(rollout, "stillChanged.agents") > 0)) {
+            if (List.of("version", "supervisor", "updater").contains(kind)
+                    && ResponseFields.text(rollout, "origin").equals("gitops")) {
+                inGit =
+                        ResponseFields.at(rollout, "gitRevert")
+                                .map(CommitLines::revert)
+                                .orElse(
+                                        List.of(
+                                                "# undo the change: set the previous version in the fleet's file"));
+            } else {
+                add(
+                        rows,
+                        revert(rollout, isRegression ? "regression" : "aborted"),
+                        "undo the change, in waves");
+            }
         }
         List<String> lines = new ArrayList<>();
-        TextTable.of(rows).lines().forEach(line -> lines.add("  " + line));
+        Stream.concat(TextTable.of(rows).lines(), inGit.stream())
+                .forEach(line -> lines.add("  " + line));
         if (!lines.isEmpty()) {
             lines.addFirst(
                     isChange && status.equals("paused")
@@ -120,26 +136,19 @@ final class NextCommands {
     }
 
     /**
-     * Empty for a restart, which changes nothing, for what is not in Git, and for a revert, whose
+     * Empty for a restart, which changes nothing, for host packages, and for a revert, whose
      * previous revision is the bad one.
      */
     private static String revert(Value rollout, String cause) {
         String fleet = fleet(rollout);
         String reason = " --reason '%s: rollout %s'".formatted(cause, id(rollout));
         return switch (RolloutDescription.kind(rollout)) {
-            case "restart", "revert", "connection", "secrets" -> "";
-            case "supervisor", "updater" ->
-                    word(rollout, "causedBy.sha").map("git revert "::concat).orElse("");
+            case "restart", "revert", "connection", "secrets", "supervisor", "updater" -> "";
             case "version" ->
-                    word(rollout, "causedBy.sha")
-                            .or(() -> word(rollout, "gitCommit"))
-                            .filter(_ -> ResponseFields.text(rollout, "origin").equals("gitops"))
-                            .map(commit -> "git revert " + commit)
-                            .or(() ->
-                                    word(rollout, "fromRef")
-                                            .map(version ->
-                                                    "myrctl fleet set-version %s %s%s"
-                                                            .formatted(fleet, version, reason)))
+                    word(rollout, "fromRef")
+                            .map(version ->
+                                    "myrctl fleet set-version %s %s%s"
+                                            .formatted(fleet, version, reason))
                             .orElse("");
             default ->
                     "myrctl fleet revert "

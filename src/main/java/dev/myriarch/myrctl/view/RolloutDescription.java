@@ -47,6 +47,8 @@ public final class RolloutDescription {
         out.field("Waiting", verdict.withReferences(out.text("waiting.text")));
         out.field("Next", verdict.open().isEmpty() ? out.text("waiting.next") : "");
         out.field("Watched for regressions", watch(out.text("analysis.watchedUntil")));
+        List<Value> commits = out.list("commits");
+        out.lines("Commits", commits.size() > 1 ? CommitLines.of(commits) : List.of());
         List<Value> waves = out.list("waves");
         out.table(
                 "Waves",

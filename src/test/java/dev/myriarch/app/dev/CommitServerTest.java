@@ -153,6 +153,41 @@ final class CommitServerTest {
     }
 
     @Test
+    void rolloutCarriesItsOwnCommitWhenAnotherTeamsRepairShipsIt() throws Exception {
+        try (QuickstartInGit fleet = new QuickstartInGit(folder, CommitServerTest.class)) {
+            ApiClient linux = withToken(fleet, "{\"sees\":[\"linux-hosts\"]}");
+            fleet.edit("fleets/fleets.yaml", "blueprint: windows", "blueprnt: windows");
+            fleet.commit("Misspell a field");
+            fleet.edit("blueprints/linux-host.yaml", "[[ .params.metricsInterval ]]", "77s");
+            String own = fleet.commit("Scrape less often");
+            assertThat(
+                            myrctl(fleet, "get commits").out()
+                                    + myrctl(fleet, "describe commit " + own).out())
+                    .containsSubsequence(
+                            "BLOCKED BY", "fleets/fleets.yaml is invalid", "Blocked by:");
+
+            fleet.edit("fleets/fleets.yaml", "blueprnt: windows", "blueprint: windows");
+            fleet.commit("Fix the typo");
+            fleet.awaitApprovals(1);
+
+            for (ApiClient caller : List.of(fleet.api(), linux)) {
+                String id =
+                        ApiClient.text(
+                                caller.get("/rollouts?status=waiting_approval"), "items.0.id");
+                RolloutDto rollout = RolloutDto.read(caller.get("/rollouts/" + id));
+                assertThat(rollout.causedBy())
+                        .contains(new CommitTitleDto(own, "Scrape less often", "Test"));
+                assertThat(rollout.commits().orElseThrow()).hasSize(1);
+            }
+            assertThat(myrctl(fleet, "fleet revert linux-hosts --reason=bad --yes").out())
+                    .contains(
+                            "make Git agree: git revert --no-edit " + own.substring(0, 12) + "\n",
+                            "which affects linux-hosts\n",
+                            "Scrape less often (Test)");
+        }
+    }
+
+    @Test
     void aCommitNamesThePausedRestartOrThePinThatItWaitsFor() throws Exception {
         try (QuickstartInGit fleet = new QuickstartInGit(folder, CommitServerTest.class)) {
             ApiClient api = fleet.api();

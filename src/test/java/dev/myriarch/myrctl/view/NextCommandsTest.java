@@ -15,6 +15,8 @@ final class NextCommandsTest {
                 {"id": "01990000-0000-7000-8000-0000aabbccdd", "fleetName": "web", "kind": "%s", "purpose": "%s",
                  "status": "%s", "counts": {"failed": 1}, "stillChanged": {"agents": 1}, "origin": "gitops",
                  "previousRevision": "bad1234", "gitCommit": "bbb2222", "causedBy": {"sha": "aaa1111"},
+                 "gitRevert": {"command": "git revert --no-edit ccc3333", "text": "reverts 1 commit, which affects db and web",
+                               "commits": [{"sha": "ccc3333", "subject": "Upgrade\\nreboot"}], "warnings": ["it may conflict"]},
                  "actions": [{"action": "rollback", "allowed": true}, {"action": "retry-failed", "allowed": true},
                              {"action": "abort", "allowed": true}]}
                 """
@@ -40,6 +42,12 @@ final class NextCommandsTest {
 
     @Test
     void aVersionIsUndoneByRevertingTheCommitThatChangedItsFleet() {
-        assertThat(advice("version", "change", "aborted")).contains("git revert aaa1111");
+        assertThat(advice("version", "change", "aborted"))
+                .contains(
+                        "git revert --no-edit ccc3333",
+                        "# reverts 1 commit, which affects db and web",
+                        "#   ccc3333 Upgrade",
+                        "# warning: it may conflict")
+                .doesNotContain("aaa1111", "\nreboot");
     }
 }

@@ -112,7 +112,8 @@ class RolloutVerdictTest {
                                 "completed",
                                 regression,
                                 "\"kind\": \"version\", \"origin\": \"gitops\", \"gitCommit\": \"def5678\""))
-                .contains("git revert def5678");
+                .contains("set the previous version in the fleet's file")
+                .doesNotContain("git revert");
         assertThat(
                         text(
                                 "completed",

@@ -1,15 +1,19 @@
 package dev.myriarch.delivery.notify.trigger;
 
+import dev.myriarch.delivery.notify.CommitNotices;
 import dev.myriarch.delivery.notify.Notices;
 import dev.myriarch.delivery.notify.Notification;
 import dev.myriarch.delivery.notify.PromotionNotices;
 import dev.myriarch.delivery.notify.io.Notifier;
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.pg.PendingNotices;
 import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -20,16 +24,19 @@ public final class RolloutNotifier {
     private final PendingNotices pending;
     private final RolloutStore rollouts;
     private final Supplier<List<Fleet>> fleets;
+    private final Function<Rollout, List<FleetCommit>> commits;
     private final Notifier notifier;
 
     public RolloutNotifier(
             PendingNotices pending,
             RolloutStore rollouts,
             Supplier<List<Fleet>> fleets,
+            Function<Rollout, List<FleetCommit>> commits,
             Notifier notifier) {
         this.pending = pending;
         this.rollouts = rollouts;
         this.fleets = fleets;
+        this.commits = commits;
         this.notifier = notifier;
     }
 
@@ -57,6 +64,9 @@ public final class RolloutNotifier {
                                         each.at())
                                 .map(message ->
                                         PromotionNotices.withNextStage(
-                                                message, rollout, fleets.get())));
+                                                message, rollout, fleets.get()))
+                                .map(message ->
+                                        CommitNotices.withCommits(
+                                                message, commits.apply(rollout))));
     }
 }

@@ -94,10 +94,13 @@ public final class FleetActionHandlers {
     private record Found(Snapshot active, Fleet fleet) {}
 
     private ApiResponse showPlan(ApiRequest request) {
-        RevertPlan plan = plan(find(request), request.required(Query.class).text("to").orElse(""));
+        Found found = find(request);
+        RevertPlan plan = plan(found, request.required(Query.class).text("to").orElse(""));
         return ApiResponse.json(
                 bodies.plan(
+                                found.fleet().name(),
                                 plan,
+                                found.active(),
                                 request.required(Principal.class).fleets(),
                                 withReadOnly(RevertBodies.warnings(plan)))
                         .toValue());
@@ -140,7 +143,9 @@ public final class FleetActionHandlers {
                 "fleet %s is pinned to %s; %s"
                         .formatted(pin.fleet(), ShortRevision.of(pin.revision()), outcome),
                 rollout.map(Rollout::id),
-                Optional.of(bodies.pin(pin)),
+                Optional.ofNullable(
+                        bodies.pins(List.of(pin), found.active(), caller.fleets())
+                                .get(pin.fleet())),
                 List.of());
     }
 

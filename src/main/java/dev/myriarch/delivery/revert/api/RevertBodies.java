@@ -6,15 +6,20 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.api.RolloutChanges;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.gitops.api.CommitBodies;
 import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.CommitLog;
+import dev.myriarch.fleet.gitops.model.FleetEffects;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.output.ShellWords;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.EarlierRevisionDto;
 import dev.myriarch.platform.gen.FleetPinDto;
 import dev.myriarch.platform.gen.GitOpsCommitDto;
+import dev.myriarch.platform.gen.GitRevertDto;
 import dev.myriarch.platform.gen.RevertPlanDto;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,50 +28,97 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Pins and revert plans as the API shows them. Thread-safe.
  *
  * @param names of principals by their references, without those that are gone
  * @param visible returns a commit without what a caller may not see
- * @param gitPath {@code gitops.path}; empty for the root
  */
 public record RevertBodies(
         RenderedConfigs rendered,
         SecretRedactor redactor,
         Function<Set<String>, Map<String, String>> names,
         BiFunction<Commit, FleetScope, Commit> visible,
-        String gitPath) {
+        CommitHistory history) {
+    /** By fleet, for the fleets that the caller sees. */
+    public Map<String, FleetPinDto> pins(List<Pin> pins, Snapshot active, FleetScope scope) {
+        List<Pin> shown = pins.stream().filter(pin -> scope.sees(pin.fleet())).toList();
+        if (shown.isEmpty()) {
+            return Map.of();
+        }
+        CommitLog log =
+                history.log(
+                        shown.stream()
+                                .flatMap(pin -> ends(pin.reverted().gitRange()).stream())
+                                .toList());
+        Map<String, String> people =
+                names.apply(
+                        shown.stream().map(pin -> pin.request().by()).collect(Collectors.toSet()));
+        return shown.stream()
+                .collect(
+                        Collectors.toMap(
+                                Pin::fleet,
+                                pin ->
+                                        pin(
+                                                pin,
+                                                people,
+                                                gitRevert(
+                                                        log,
+                                                        pin.fleet(),
+                                                        pin.reverted().gitRange(),
+                                                        active,
+                                                        scope))));
+    }
 
-    public FleetPinDto pin(Pin pin) {
+    private static FleetPinDto pin(
+            Pin pin, Map<String, String> people, Optional<GitRevertDto> git) {
         Pin.Request request = pin.request();
         Pin.Reverted reverted = pin.reverted();
         return new FleetPinDto(
                 pin.revision(),
                 reverted.revision(),
                 request.by(),
-                Optional.ofNullable(names.apply(Set.of(request.by())).get(request.by())),
+                Optional.ofNullable(people.get(request.by())),
                 request.at(),
                 request.reason(),
                 request.expedited(),
-                gitCommand(reverted.gitRange()),
+                git.flatMap(GitRevertDto::command),
+                git,
                 Optional.of(reverted.checked())
                         .filter(commit -> !commit.equals(reverted.revision())),
                 reverted.remaining());
     }
 
-    /** The options make it work for a range with or without merge commits. */
-    private Optional<String> gitCommand(String range) {
-        String path = gitPath.replaceAll("^/+|/+$", "");
-        String commits =
-                path.isEmpty()
-                        ? "--first-parent -m 1 " + range
-                        : "-m 1 $(git rev-list --first-parent %s -- %s)"
-                                .formatted(range, ShellWords.quote(":/" + path));
-        return range.isEmpty() ? Optional.empty() : Optional.of("git revert --no-edit " + commits);
+    /** A pin holds only the configuration, so commits of versions are left alone. */
+    private static Optional<GitRevertDto> gitRevert(
+            CommitLog log, String fleet, String range, Snapshot active, FleetScope scope) {
+        return Optional.of(ends(range))
+                .filter(ends -> ends.size() == 2)
+                .map(ends ->
+                        log.revert(
+                                fleet,
+                                Set.of(FleetEffects.Part.CONFIG),
+                                ends.getFirst(),
+                                ends.getLast(),
+                                active))
+                .map(revert -> CommitBodies.revert(revert, scope));
     }
 
-    RevertPlanDto plan(RevertPlan plan, FleetScope scope, List<String> warnings) {
+    private static List<String> ends(String range) {
+        return range.isEmpty() ? List.of() : List.of(range.split("\\.\\.", -1));
+    }
+
+    RevertPlanDto plan(
+            String fleet,
+            RevertPlan plan,
+            Snapshot active,
+            FleetScope scope,
+            List<String> warnings) {
+        Optional<GitRevertDto> git =
+                gitRevert(
+                        history.log(ends(plan.gitRange())), fleet, plan.gitRange(), active, scope);
         RevertDiff diff = plan.diff();
         return new RevertPlanDto(
                 plan.revisions().stream()
@@ -89,7 +141,8 @@ public record RevertBodies(
                 plan.policy().source().name(),
                 plan.policy().waves().stream().anyMatch(RolloutPolicy.Wave::requireApproval),
                 !plan.policy().windows().windows().isEmpty(),
-                gitCommand(plan.gitRange()),
+                git.flatMap(GitRevertDto::command),
+                git,
                 warnings);
     }
 

@@ -24,7 +24,6 @@ import dev.myriarch.delivery.rollout.policy.Threshold;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.gen.ChangedHostsDto;
-import dev.myriarch.platform.gen.CommitTitleDto;
 import dev.myriarch.platform.gen.DroppedByRestartsDto;
 import dev.myriarch.platform.gen.DroppedQueueDto;
 import dev.myriarch.platform.gen.NewReferenceDto;
@@ -59,7 +58,7 @@ public final class RolloutBodies {
             RolloutView view,
             RolloutWaiting waiting,
             RolloutFailures failures,
-            Optional<CommitTitleDto> causedBy) {
+            CommitLookup.Title title) {
         Rollout rollout = view.rollout();
         Rollout.Change change = rollout.change();
         Rollout.Request request = rollout.request();
@@ -78,7 +77,8 @@ public final class RolloutBodies {
                 change.to(),
                 VersionRef.parse(VersionNotes.target(rollout)).distribution(),
                 commit(rollout),
-                causedBy,
+                title.commit(),
+                title.commits(),
                 state.currentWave(),
                 rollout.waves().size(),
                 counts(rollout.counts()),
@@ -139,7 +139,9 @@ public final class RolloutBodies {
                 change.to(),
                 VersionRef.parse(VersionNotes.target(rollout)).distribution(),
                 commit(rollout),
-                cause.commit(),
+                cause.title().commit(),
+                cause.title().commits(),
+                cause.revert(),
                 Optional.of(cause.warnings()).filter(warnings -> !warnings.isEmpty()),
                 executor(rollout),
                 state.currentWave(),

@@ -35,7 +35,6 @@ import dev.myriarch.platform.auth.Caller;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.Principal;
-import dev.myriarch.platform.gen.CommitTitleDto;
 import dev.myriarch.platform.gen.FindingAcceptanceDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.Query;
@@ -145,19 +144,23 @@ public final class RolloutHandlers {
 
     /** A rollout as lists show it, without its commit's title. */
     public RolloutSummaryDto summary(Rollout rollout) {
-        return summary(rollout, surroundings.get(), Optional.empty());
+        return summary(rollout, surroundings.get(), CommitLookup.Title.NONE);
     }
 
     List<RolloutSummaryDto> summaries(List<Rollout> listed, FleetScope scope) {
         RolloutView.Surroundings around = surroundings.get();
-        Map<RolloutId, CommitTitleDto> titles = commits.titles(listed, scope);
+        Map<RolloutId, CommitLookup.Title> titles = commits.titles(listed, scope);
         return listed.stream()
-                .map(each -> summary(each, around, Optional.ofNullable(titles.get(each.id()))))
+                .map(each ->
+                        summary(
+                                each,
+                                around,
+                                titles.getOrDefault(each.id(), CommitLookup.Title.NONE)))
                 .toList();
     }
 
     private RolloutSummaryDto summary(
-            Rollout rollout, RolloutView.Surroundings around, Optional<CommitTitleDto> causedBy) {
+            Rollout rollout, RolloutView.Surroundings around, CommitLookup.Title title) {
         RolloutView view = views.listed(rollout, around);
         // A list may hold hundreds of rollouts; only those that wait for an operator are searched.
         RolloutStatus status = rollout.state().status();
@@ -166,7 +169,7 @@ public final class RolloutHandlers {
                 view,
                 RolloutWaiting.of(view, clock.instant()),
                 isStopped ? rollouts.failures(rollout) : RolloutFailures.NONE,
-                causedBy);
+                title);
     }
 
     /** Every rollout that is under way, the oldest first. */

@@ -16,6 +16,12 @@ public interface RolloutCommits {
     /** The commit of each of these rollouts that Git started. */
     Map<RolloutId, Commit> commitsOf(List<RolloutId> rollouts);
 
+    /**
+     * For rollouts of versions, the revision of the fleet's previous completed one of the same
+     * kind.
+     */
+    Map<RolloutId, String> previousVersionRevisions(List<RolloutId> rollouts);
+
     /** The rollouts of a commit, at most 500; live ones first, then by fleet, the newest first. */
     List<RolloutId> rolloutsOf(String sha);
 

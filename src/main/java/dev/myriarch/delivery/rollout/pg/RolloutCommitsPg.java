@@ -55,6 +55,16 @@ public final class RolloutCommitsPg implements RolloutCommits {
                     + CAUSES
                     + "AND r.id = ANY (?)";
 
+    private static final String PREVIOUS_VERSIONS =
+            """
+            SELECT r.id, previous.revision FROM rollouts r, LATERAL (
+              SELECT annotations ->> 'gitCommit' AS revision FROM rollouts
+              WHERE fleet = r.fleet AND kind = r.kind AND status = 'completed' AND origin = 'gitops'
+                AND to_ref <> r.to_ref AND created_at < r.created_at
+              ORDER BY created_at DESC LIMIT 1) previous
+            WHERE r.id = ANY (?) AND previous.revision IS NOT NULL
+            """;
+
     /** The hour allows for the clocks of two leaders. */
     private static final String ROLLOUTS =
             "SELECT r.id "
@@ -181,5 +191,20 @@ public final class RolloutCommitsPg implements RolloutCommits {
                 ROLLOUTS,
                 parameters -> parameters.text(sha).text(sha),
                 row -> new RolloutId(row.uuid("id")));
+    }
+
+    @Override
+    public Map<RolloutId, String> previousVersionRevisions(List<RolloutId> rollouts) {
+        if (rollouts.isEmpty()) {
+            return Map.of();
+        }
+        return jdbc
+                .list(
+                        PREVIOUS_VERSIONS,
+                        parameters ->
+                                parameters.uuids(rollouts.stream().map(RolloutId::uuid).toList()),
+                        row -> Map.entry(new RolloutId(row.uuid("id")), row.text("revision")))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

@@ -56,7 +56,7 @@ public final class FleetHandlers {
             Function<String, Optional<SemanticVersion>> newest,
             Function<FleetScope, List<RolloutSummaryDto>> rollouts,
             BiFunction<Fleet, FleetScope, Policies> policies,
-            Function<String, Optional<FleetPinDto>> pin) {}
+            BiFunction<Snapshot, FleetScope, Map<String, FleetPinDto>> pins) {}
 
     /** How changes come to a fleet. */
     public record Policies(RolloutPolicyDto config, RolloutPolicyDto version) {}
@@ -154,6 +154,7 @@ public final class FleetHandlers {
     /** Data that is read once for all fleets. */
     private record Surroundings(
             Map<String, Members> members,
+            Map<String, FleetPinDto> pins,
             List<RolloutSummaryDto> rollouts,
             Function<String, Optional<SemanticVersion>> newest) {}
 
@@ -161,6 +162,7 @@ public final class FleetHandlers {
         Map<String, Optional<SemanticVersion>> newest = new HashMap<>();
         return new Surroundings(
                 members.counts(),
+                active.get().map(snapshot -> others.pins().apply(snapshot, scope)).orElse(Map.of()),
                 others.rollouts().apply(scope),
                 distribution -> newest.computeIfAbsent(distribution, others.newest()));
     }
@@ -179,7 +181,7 @@ public final class FleetHandlers {
                         .isPresent(),
                 newest.map(SemanticVersion::toString),
                 target,
-                others.pin().apply(fleet.name()),
+                Optional.ofNullable(now.pins().get(fleet.name())),
                 Optional.empty());
     }
 

@@ -15,4 +15,8 @@ public record FleetCommit(
     public FleetCommit {
         fleets = List.copyOf(fleets);
     }
+
+    public boolean hasTitle() {
+        return !author.isEmpty() || !subject.isEmpty();
+    }
 }

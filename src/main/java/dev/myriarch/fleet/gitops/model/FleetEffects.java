@@ -46,8 +46,13 @@ public record FleetEffects(Map<String, Set<Part>> parts, Map<String, String> for
         return new FleetEffects(fleets, Map.of());
     }
 
+    /**
+     * @param wanted none for any commit that touches the fleet
+     */
     public boolean changes(String fleet, Set<Part> wanted) {
-        return !Collections.disjoint(parts.getOrDefault(fleet, Set.of()), wanted);
+        return wanted.isEmpty()
+                ? parts.containsKey(fleet)
+                : !Collections.disjoint(parts.getOrDefault(fleet, Set.of()), wanted);
     }
 
     /** Adds the parts of the other effects, but not their renames. */

@@ -52,7 +52,8 @@ final class RetentionSql {
 
     /**
      * The last one of each result stays: it says since when things are as they are. So does the
-     * sync that applied the revision of a stored rollout, for its title and its commit's page.
+     * sync that applied the revision of a stored rollout, for its title and its commit's page. The
+     * applied syncs since a kept revision tell which commits a revert to it undoes.
      */
     private static final String GITOPS_SYNCS =
             """
@@ -60,6 +61,9 @@ final class RetentionSql {
               SELECT id FROM gitops_syncs WHERE at < ?
                 AND id NOT IN (SELECT max(id) FROM gitops_syncs GROUP BY result)
                 AND NOT (result = 'applied' AND revision IN (SELECT to_ref FROM rollouts))
+                AND id NOT IN (SELECT id FROM gitops_syncs WHERE result = 'applied'
+                  AND id >= (SELECT min(id) FROM gitops_syncs JOIN kept_revisions USING (revision))
+                  ORDER BY id DESC LIMIT 2000)
               ORDER BY at LIMIT ?)
             """;
 

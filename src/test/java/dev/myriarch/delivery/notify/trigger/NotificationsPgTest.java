@@ -273,7 +273,12 @@ class NotificationsPgTest {
                 });
         heard.clear();
         try (Notifier notifier = notifier()) {
-            new RolloutNotifier(new PendingNotices(values), lab.rollouts(), List::of, notifier)
+            new RolloutNotifier(
+                            new PendingNotices(values),
+                            lab.rollouts(),
+                            List::of,
+                            _ -> List.of(),
+                            notifier)
                     .sendPending();
         }
         return List.copyOf(heard);
@@ -318,12 +323,14 @@ class NotificationsPgTest {
 
         Notifier stopped = notifier();
         stopped.close();
-        new RolloutNotifier(pending, lab.rollouts(), List::of, stopped).sendPending();
+        new RolloutNotifier(pending, lab.rollouts(), List::of, _ -> List.of(), stopped)
+                .sendPending();
         assertThat(pending.list()).as("nobody took it").hasSize(1);
 
         for (int leader = 0; leader < 2; leader++) {
             try (Notifier notifier = notifier()) {
-                new RolloutNotifier(pending, lab.rollouts(), List::of, notifier).sendPending();
+                new RolloutNotifier(pending, lab.rollouts(), List::of, _ -> List.of(), notifier)
+                        .sendPending();
             }
         }
         assertThat(heard).containsExactly("rollout.started: A rollout started in f");

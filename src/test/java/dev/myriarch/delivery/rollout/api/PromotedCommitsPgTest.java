@@ -133,6 +133,7 @@ final class PromotedCommitsPgTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 0,
                 1,
                 new RolloutCountsDto(0, 0, 0, 0, 0, 0, 0, 0, Optional.empty(), 0, 0),

@@ -18,6 +18,8 @@ final class StoredCommits {
                                 new CommitHistoryPg(fleet.database()),
                                 fleet.snapshot().current(),
                                 Optional.empty(),
-                                scope));
+                                scope),
+                new CommitHistoryPg(fleet.database()),
+                fleet.snapshot()::current);
     }
 }

@@ -29,6 +29,7 @@ import dev.myriarch.testing.TestRepository;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -88,7 +89,7 @@ final class FleetServerTest {
                                         policies.ofFleet(fleet, RolloutKind.CONFIG, scope),
                                         policies.ofFleet(fleet, RolloutKind.VERSION, scope));
                             },
-                            _ -> Optional.empty()));
+                            (_, _) -> Map.of()));
 
     private Principal caller = new Principal("user:1", "Alice", Rights.everywhere(Role.VIEWER));
     private ApiServer server;

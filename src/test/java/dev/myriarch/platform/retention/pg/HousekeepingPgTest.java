@@ -139,6 +139,20 @@ class HousekeepingPgTest {
     }
 
     @Test
+    void appliedSyncsSinceAKeptRevisionStay() throws InterruptedException {
+        execute(
+                """
+                WITH kept AS (INSERT INTO kept_revisions (revision, paths, hashes) VALUES ('r2', '{}', '{}'))
+                INSERT INTO gitops_syncs (at, revision, result) SELECT ?, 'r' || n, 'applied' FROM generate_series(1, 4) n
+                """,
+                31);
+        housekeeping(PERIODS, 1_000, 10).run();
+
+        assertThat(texts("SELECT revision AS t FROM gitops_syncs ORDER BY id"))
+                .containsExactly("r2", "r3", "r4");
+    }
+
+    @Test
     void theLastSyncOfEachResultStays() throws InterruptedException {
         for (String result : List.of("applied", "invalid", "applied", "failed")) {
             execute(
