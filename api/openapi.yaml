@@ -1356,6 +1356,48 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/FleetActionResult"}
         default: {$ref: "#/components/responses/Problem"}
+  /fleets/{name}/failures:
+    get:
+      operationId: listFleetFailures
+      x-permission: read
+      x-fleet-scoped: true
+      tags: [fleets]
+      summary: List the open failures that count against a fleet's revisions
+      parameters:
+        - {$ref: "#/components/parameters/fleetName"}
+      responses:
+        "200":
+          description: The oldest first; at most 100
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/FleetFailures"}
+        default: {$ref: "#/components/responses/Problem"}
+  /fleets/{name}/accept:
+    post:
+      operationId: acceptFleetFailures
+      x-permission: rollouts:operate
+      x-fleet-scoped: true
+      x-max-body: 8192
+      tags: [fleets]
+      summary: Accept failures of a fleet as intended or harmless
+      description: |
+        They no longer count against the fleet's latest revision, so it can be promoted after its soak. Earlier revisions stay marked.
+        No rollout is resumed. Errors: precondition_failed for an unknown ID.
+      parameters:
+        - {$ref: "#/components/parameters/fleetName"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/AcceptFailuresRequest"}
+      responses:
+        "200":
+          description: What was accepted, and what is still open
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/AcceptedFailures"}
+        default: {$ref: "#/components/responses/Problem"}
   /fleets/{name}/actions/unpin:
     post:
       operationId: unpinFleet
@@ -5891,6 +5933,36 @@ components:
         revision: {type: string, description: "The revision that has to soak, which may be an earlier commit"}
         message: {type: string, description: With details only for a caller who may see the upstream fleet}
         until: {type: string, format: date-time, description: The end of the soak}
+    FleetFailure:
+      type: object
+      required: [id, kind, revision, rolloutId, text, hosts, foundAt]
+      properties:
+        id: {type: string}
+        kind: {type: string, description: "The check that failed: health, wave_check, data_flow or regression"}
+        revision: {type: string, description: The revision that failed; later ones inherit the failure}
+        rolloutId: {type: string, format: uuid}
+        text: {type: string}
+        hosts: {type: array, items: {type: string}, description: Up to five of those that showed it}
+        foundAt: {type: string, format: date-time}
+        waitsFor: {type: string, description: The evidence that would end it}
+    FleetFailures:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/FleetFailure"}}
+    AcceptFailuresRequest:
+      type: object
+      required: [failures]
+      properties:
+        failures: {type: array, items: {type: string}, description: Their IDs; any other failure stays open}
+        reason: {type: string, maxLength: 1000, description: For the audit log}
+    AcceptedFailures:
+      type: object
+      required: [message, accepted, open]
+      properties:
+        message: {type: string}
+        accepted: {type: array, items: {$ref: "#/components/schemas/FleetFailure"}, description: Without those that had ended before}
+        open: {type: array, items: {$ref: "#/components/schemas/FleetFailure"}}
     UnpinFleetRequest:
       type: object
       properties:
@@ -7645,7 +7717,7 @@ components:
         startedAt: {type: string, format: date-time}
         updatedAt: {type: string, format: date-time}
         finishedAt: {type: string, format: date-time}
-        previousRevision: {type: string, description: The last good revision that this rollout replaces}
+        previousRevision: {type: string, description: The last completed revision that this rollout replaces}
         newReferences:
           type: array
           description: "What the change newly needs on the hosts, the most common first; at most 100"

@@ -115,6 +115,7 @@ public final class RolloutCapability implements Capability {
     private final HostPackages hostPackages;
     private final HostRolloutWiring hosts;
     private final RevertWiring reverts;
+    private final MarkWiring marks;
     private final PromotionWiring promotions;
     private final ExecutorCalls calls;
     private final CheckCalls checks;
@@ -252,6 +253,7 @@ public final class RolloutCapability implements Capability {
                         rollouts,
                         new StoppedChanges(
                                 core.stores().inventory().agents(), core.repository().revisions()));
+        this.marks = MarkWiring.of(core, rounds::source);
         this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops);
         this.promotions = new PromotionWiring(core, rounds, redactor);
         this.commits =
@@ -397,7 +399,9 @@ public final class RolloutCapability implements Capability {
     private void planConfigurations(Snapshot active) {
         promotions
                 .reconciler()
-                .reconcile(active, reverts.reconciler()::record)
+                .reconcile(
+                        active,
+                        each -> marks.reconciler().reconcile(each, reverts.reconciler()::record))
                 .ifPresent(promoted -> {
                     try {
                         reverts.reconciler().reconcilePins(promoted);
@@ -509,6 +513,7 @@ public final class RolloutCapability implements Capability {
         all.putAll(windows.handlers());
         all.putAll(versions.handlers());
         all.putAll(reverts.handlers());
+        all.putAll(marks.handlers().handlers());
         all.putAll(promotions.handlers());
         return all;
     }

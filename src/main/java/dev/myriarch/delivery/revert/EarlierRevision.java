@@ -8,7 +8,7 @@ import java.time.Instant;
  *
  * @param replacedBy the revision of the rollout that replaced it
  * @param byRevert that rollout was a revert
- * @param good false once an operator has reverted it
+ * @param good false once an operator has reverted it, or a failure marks it
  */
 public record EarlierRevision(
         Commit commit, Commit replacedBy, Instant replacedAt, boolean byRevert, boolean good) {

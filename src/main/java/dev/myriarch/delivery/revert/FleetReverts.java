@@ -64,7 +64,14 @@ public final class FleetReverts {
                                         isOver))
                         .orElse(RevertDiff.NONE);
         Optional<String> refusal;
-        if (revision.isEmpty()) {
+        if (revision.isEmpty()
+                && targets.earlier().stream()
+                        .anyMatch(each -> !own.marksOn(each.revision()).isEmpty())) {
+            refusal =
+                    Optional.of(
+                            "every earlier revision of fleet %s has failed or was reverted; choose one with --to, or fix the change in Git"
+                                    .formatted(name));
+        } else if (revision.isEmpty()) {
             refusal =
                     Optional.of(
                             "fleet %s has no earlier revision that the server has kept; revert the change in Git"

@@ -31,4 +31,11 @@ public final class EphemeralNote {
                 ? Optional.of(Duration.parse(text))
                 : Optional.empty();
     }
+
+    /** Whether an offline agent of the fleet is replaced rather than expected back. */
+    public static boolean isEphemeral(Fleet fleet) {
+        return fleet.offlineRetention()
+                .filter(retention -> retention.compareTo(MAX_RETENTION) <= 0)
+                .isPresent();
+    }
 }

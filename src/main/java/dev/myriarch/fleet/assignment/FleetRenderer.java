@@ -139,6 +139,42 @@ public final class FleetRenderer {
         return isRestored;
     }
 
+    /**
+     * Whether a revision renders for every agent exactly what an unmarked one did. For one of them
+     * the failed revision must render something else: deleting the agents that it changed restores
+     * nothing.
+     */
+    public boolean restoresGood(
+            Snapshot active, FleetRevisions own, String revision, String failed) {
+        AssignmentHistory history = revisions.before(active);
+        Optional<FleetSource> next = history.source(revision, own.nameIn(revision));
+        Optional<FleetSource> bad =
+                own.entries().stream()
+                        .filter(each -> each.revision().equals(failed))
+                        .findFirst()
+                        .flatMap(history::source);
+        return !revision.equals(failed)
+                && next.isPresent()
+                && bad.isPresent()
+                && own.entries().reversed().stream()
+                        .filter(own::isKnownGood)
+                        .flatMap(each -> history.source(each).stream())
+                        .anyMatch(good ->
+                                members(own.fleet())
+                                        .allMatch(agent -> rendersSame(good, next.get(), agent)))
+                && members(own.fleet())
+                        .anyMatch(agent -> !rendersSame(bad.get(), next.get(), agent));
+    }
+
+    private boolean rendersSame(FleetSource earlier, FleetSource next, Agent agent) {
+        return hash(earlier, agent)
+                .equals(
+                        renderAs(earlier.fleet().name(), next, agent)
+                                        instanceof RenderResult.Rendered later
+                                ? Optional.of(later.hash())
+                                : Optional.empty());
+    }
+
     Optional<ConfigHash> hash(FleetSource source, Agent agent) {
         return render(source, agent) instanceof RenderResult.Rendered rendered
                 ? Optional.of(rendered.hash())

@@ -67,7 +67,7 @@ public record FleetRevisions(
     }
 
     /** A revision that the fleet ran, and the rollout or revert that came after it. */
-    public record Replacement(Entry earlier, Entry by) {}
+    public record Replacement(Entry earlier, Entry by, boolean isKnownGood) {}
 
     public static FleetRevisions none(String fleet) {
         return new FleetRevisions(fleet, List.of(), Optional.empty(), List.of());
@@ -202,7 +202,8 @@ public record FleetRevisions(
             ran.filter(each ->
                             entry.rollout().isPresent()
                                     && !each.revision().equals(entry.revision()))
-                    .ifPresent(each -> found.addFirst(new Replacement(each, entry)));
+                    .ifPresent(each ->
+                            found.addFirst(new Replacement(each, entry, isKnownGood(each))));
             ran = entry.wasGood() ? Optional.of(entry) : ran;
         }
         return found;

@@ -130,10 +130,10 @@ record JoiningAgent(
         return switch (good.get().render(agent, components)) {
             case RenderResult.Failed failed ->
                     waits(
-                            "%s, and the last good revision %s does not render for this agent (%s)"
+                            "%s, and %s does not render for this agent (%s)"
                                     .formatted(
                                             choice.why(),
-                                            ShortRevision.of(revision),
+                                            choice.lastRevision(ShortRevision.of(revision)),
                                             failed.summary()));
             case RenderResult.Rendered rendered when rendered.hash().equals(assigned) ->
                     Offer.of(assigned);

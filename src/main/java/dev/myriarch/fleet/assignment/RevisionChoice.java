@@ -8,8 +8,14 @@ import java.util.Optional;
  * Which revision an agent gets, and why. Pure.
  *
  * @param revision empty for {@link Source#NONE}, and when the fleet has no good revision
+ * @param isMarked a failure counts against that revision, although it has completed
  */
-public record RevisionChoice(Source source, Optional<String> revision, String why) {
+public record RevisionChoice(
+        Source source, Optional<String> revision, String why, boolean isMarked) {
+    public RevisionChoice(Source source, Optional<String> revision, String why) {
+        this(source, revision, why, false);
+    }
+
     public enum Source {
         ACTIVE,
         PINNED,
@@ -77,7 +83,12 @@ public record RevisionChoice(Source source, Optional<String> revision, String wh
                 agent == Membership.ON_LAST_GOOD || (agent != Membership.WAITING && !needsRollout);
         return getsGood
                 ? new RevisionChoice(
-                        Source.LAST_GOOD, origin.good().map(FleetRevisions.Entry::revision), why)
+                        Source.LAST_GOOD,
+                        origin.good().map(FleetRevisions.Entry::revision),
+                        why,
+                        origin.good()
+                                .filter(each -> !origin.marksOn(each.revision()).isEmpty())
+                                .isPresent())
                 : none(why);
     }
 
@@ -127,9 +138,16 @@ public record RevisionChoice(Source source, Optional<String> revision, String wh
                 + ", so the agent "
                 + switch (source) {
                     case ACTIVE, PINNED -> "gets revision " + name;
-                    case LAST_GOOD -> "gets the last good revision " + name + until;
+                    case LAST_GOOD -> "gets " + lastRevision(name) + until;
                     case NONE ->
                             (hasConfiguration ? "keeps its" : "has no") + " configuration" + until;
                 };
+    }
+
+    String lastRevision(String name) {
+        return (isMarked
+                        ? "the last completed revision %s (which has a failure)"
+                        : "the last good revision %s")
+                .formatted(name);
     }
 }

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.server;
 
+import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
@@ -10,9 +11,12 @@ import dev.myriarch.myrctl.promote.PromoteOptions;
 import dev.myriarch.myrctl.promote.PromotionPlanText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.myrctl.view.FailureFormatter;
 import dev.myriarch.platform.gen.Operation;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -94,6 +98,63 @@ public final class FleetCommand {
             }
             return 0;
         }
+    }
+
+    @Command(
+            name = "accept",
+            description =
+                    "Accepts failures of a fleet as intended or harmless, so that its latest revision can be promoted. Resumes no rollout.")
+    int accept(
+            @Parameters(paramLabel = "FLEET", description = "Fleet name.") String fleet,
+            @Option(
+                            names = "--failure",
+                            paramLabel = "ID",
+                            description =
+                                    "A failure to accept; can be repeated. Default: shows all open ones, and asks.")
+                    @Nullable List<String> failures,
+            @Option(
+                            names = "--dry-run",
+                            description = "Shows the open failures, and changes nothing.")
+                    boolean dryRun,
+            @Mixin ReasonOption reason,
+            @Mixin ConfirmationPrompt confirmation,
+            @Mixin ActionOptions options) {
+        Map<String, String> path = Map.of("name", fleet);
+        Function<RestClient, Value> open =
+                server -> server.get(Operation.LIST_FLEET_FAILURES, path, List.of());
+        if (dryRun) {
+            return options.run(cli, open, FailureFormatter::open);
+        }
+        return options.run(
+                cli,
+                server -> {
+                    Map<String, Value> body = reason.body();
+                    body.put(
+                            "failures",
+                            Value.ofTexts(
+                                    failures == null
+                                            ? confirmed(fleet, open.apply(server), confirmation)
+                                            : failures));
+                    return server.post(
+                            Operation.ACCEPT_FLEET_FAILURES, path, new Value.Mapping(body));
+                },
+                FailureFormatter::accepted);
+    }
+
+    /** The IDs of the failures that it has shown. */
+    private List<String> confirmed(String fleet, Value open, ConfirmationPrompt confirmation) {
+        List<String> ids =
+                ResponseFields.list(open, "items").stream()
+                        .map(each -> ResponseFields.text(each, "id"))
+                        .toList();
+        if (ids.isEmpty()) {
+            throw CommandException.negative("fleet " + fleet + " has no open failure");
+        }
+        cli.err().print(FailureFormatter.open(open));
+        cli.err().flush();
+        confirmation.ask(
+                cli, "Accept %s of fleet %s".formatted(Plural.of(ids.size(), "failure"), fleet));
+        return ids;
     }
 
     @Command(

@@ -84,6 +84,10 @@ public enum AuditAction {
             "fleet.revert",
             "fleet",
             "An operator reverted a fleet to an earlier revision or tried to; says whether it was expedited."),
+    ACCEPT_FAILURE(
+            "fleet.accept",
+            "fleet",
+            "An operator accepted failures of a fleet's revisions or tried to; lists them."),
     UNPIN_FLEET(
             "fleet.unpin",
             "fleet",

@@ -15,9 +15,13 @@ import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.controller.StoppedAgents;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.marks.FailedChecks;
+import dev.myriarch.delivery.rollout.marks.FailureAcceptance;
+import dev.myriarch.delivery.rollout.marks.MarkReconciler;
 import dev.myriarch.delivery.rollout.pg.AnalysisSourcePg;
 import dev.myriarch.delivery.rollout.pg.CommitAuthorsPg;
 import dev.myriarch.delivery.rollout.pg.DecisionStorePg;
+import dev.myriarch.delivery.rollout.pg.MarkStorePg;
 import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.rollout.pg.PromotionStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
@@ -37,6 +41,7 @@ import dev.myriarch.fleet.assignment.AssignmentDryRun;
 import dev.myriarch.fleet.assignment.AssignmentService;
 import dev.myriarch.fleet.assignment.FleetComparison;
 import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.KnownRejections;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.RevisionChoice;
@@ -373,7 +378,11 @@ public final class FleetInDatabase implements AutoCloseable {
                 .ifPresent(active -> {
                     var reconciler = new RevisionReconciler(fleetContext(), assignment::reassign);
                     reconciler.reconcilePins(
-                            promotions().reconcile(active, reconciler::record).orElseThrow());
+                            promotions()
+                                    .reconcile(
+                                            active,
+                                            each -> marks().reconcile(each, reconciler::record))
+                                    .orElseThrow());
                 });
         runner.plan();
         runner.tick();
@@ -408,6 +417,27 @@ public final class FleetInDatabase implements AutoCloseable {
 
     private boolean isTickDue() {
         return runner.nextTick().filter(at -> !at.isAfter(clock.instant())).isPresent();
+    }
+
+    /** Of a replica that has just become the leader. */
+    private MarkReconciler marks() {
+        return new MarkReconciler(
+                revisions,
+                new FleetRenderer(agents, revisions),
+                new FailedChecks(acceptance().store(), rollouts(), watch::source),
+                (_, e) -> {
+                    throw e;
+                },
+                clock);
+    }
+
+    public FailureAcceptance acceptance() {
+        return new FailureAcceptance(
+                revisions, new MarkStorePg(database(), AuditLogPg::new), bus, clock);
+    }
+
+    public FleetRevisions revisions(String fleet) {
+        return revisions.store().read().of(fleet);
     }
 
     /** The engine alone does what is due. */

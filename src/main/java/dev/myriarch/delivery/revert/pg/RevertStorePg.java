@@ -59,12 +59,12 @@ public final class RevertStorePg implements RevertStore {
 
     @Override
     public List<EarlierRevision> earlier(List<FleetRevisions.Replacement> replacements) {
-        return replacements.stream()
-                .flatMap(each -> earlier(each.earlier(), each.by()).stream())
-                .toList();
+        return replacements.stream().flatMap(each -> earlier(each).stream()).toList();
     }
 
-    private Optional<EarlierRevision> earlier(FleetRevisions.Entry ran, FleetRevisions.Entry by) {
+    private Optional<EarlierRevision> earlier(FleetRevisions.Replacement replacement) {
+        FleetRevisions.Entry ran = replacement.earlier();
+        FleetRevisions.Entry by = replacement.by();
         return jdbc.one(
                 EARLIER,
                 parameters -> parameters.text(by.revision()).text(ran.revision()),
@@ -74,7 +74,7 @@ public final class RevertStorePg implements RevertStore {
                                 commit(row, by, "next"),
                                 by.at(),
                                 by.byRevert(),
-                                ran.state() == FleetRevisions.State.GOOD));
+                                replacement.isKnownGood()));
     }
 
     /** The history of syncs ends before that of rollouts; then only the revision is known. */

@@ -66,6 +66,11 @@ public interface AnalysisSource {
         return agents;
     }
 
+    /** Their baselines from before a regression that was open when this rollout was created. */
+    default Map<AgentId, FlowBaseline> originalBaselines(List<AgentId> agents) {
+        return Map.of();
+    }
+
     /** The text of a rendered configuration. */
     Optional<byte[]> config(String hash);
 

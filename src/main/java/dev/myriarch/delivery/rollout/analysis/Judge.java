@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Applies all rules to one changed agent, and decides whether its evidence is enough. Pure. */
@@ -39,12 +40,48 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
      * @param isProven another agent has shown that the change works, so one report is enough
      */
     Judgement judge(Observation seen, boolean isProven) {
+        return judge(seen, isProven, _ -> false);
+    }
+
+    /**
+     * The agent's own baseline has a fault of an earlier change, so a level that returns to what it
+     * was before that change is no symptom.
+     */
+    Judgement judgeFix(Observation seen, boolean isProven, FlowBaseline original) {
+        Observation then = seen.against(original);
+        List<Symptom> remaining = ofReports(then);
+        return judge(
+                seen,
+                isProven,
+                symptom ->
+                        symptom.isChangeOfLevel()
+                                && symptom.chart()
+                                        .map(chart -> chart.metric().keys())
+                                        .filter(keys ->
+                                                keys.isEmpty() || then.before().hasTraffic(keys))
+                                        .isPresent()
+                                && remaining.stream()
+                                        .noneMatch(each ->
+                                                each.subject()
+                                                                .component()
+                                                                .equals(
+                                                                        symptom.subject()
+                                                                                .component())
+                                                        && each.subject()
+                                                                .signal()
+                                                                .equals(
+                                                                        symptom.subject()
+                                                                                .signal())));
+    }
+
+    private Judgement judge(Observation seen, boolean isProven, Predicate<Symptom> isIgnored) {
         ProcessRules process = new ProcessRules(round, control);
         Optional<Symptom> silence = process.silence(seen);
         List<Symptom> symptoms = new ArrayList<>();
         process.crashes(seen).ifPresent(symptoms::add);
         silence.ifPresentOrElse(symptoms::add, () -> symptoms.addAll(ofReports(seen)));
         symptoms.replaceAll(each -> outages.apply(seen, each, control));
+        symptoms.removeIf(isIgnored);
         symptoms.sort(
                 Comparator.comparing(Symptom::grade).thenComparing(each -> each.subject().code()));
 

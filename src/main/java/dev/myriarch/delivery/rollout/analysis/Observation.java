@@ -70,6 +70,18 @@ record Observation(
                 .toList();
     }
 
+    Observation against(FlowBaseline other) {
+        return new Observation(
+                target,
+                scope,
+                Optional.of(other),
+                new AgentSeries(other.samples()),
+                history,
+                after,
+                errors,
+                logs);
+    }
+
     boolean isFirstJudgement() {
         return target.status() == TargetStatus.VERIFYING;
     }

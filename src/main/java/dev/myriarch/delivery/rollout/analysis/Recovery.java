@@ -141,7 +141,7 @@ final class Recovery {
     /**
      * The server forgets that an agent drops data when it stops reporting, so the reports decide.
      */
-    private boolean haveSendersRecovered(CheckFinding finding) {
+    boolean haveSendersRecovered(CheckFinding finding) {
         List<List<FlowSample>> reporting =
                 source.flows(finding.extent().affected()).values().stream()
                         .map(AgentFlow::samples)

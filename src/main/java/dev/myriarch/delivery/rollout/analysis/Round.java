@@ -189,6 +189,7 @@ final class Round {
         Map<AgentId, AgentFlow> flows = source.flows(agents);
         Map<AgentId, List<CollectorLogEntry>> logs = source.logs(agents, input.logsSince());
         Judge judge = new Judge(input, control, outages);
+        Map<AgentId, FlowBaseline> originals = null;
         for (AnalyzedTarget target : page) {
             DistinctChanges.Distinct change = changes.of(target.configs());
             Observation seen =
@@ -198,11 +199,16 @@ final class Round {
                             Optional.ofNullable(baselines.get(target.agent())),
                             Optional.ofNullable(flows.get(target.agent())),
                             logs.getOrDefault(target.agent(), List.of()));
-            add(
-                    seen,
-                    change.key(),
-                    senders.judge(seen, judge.judge(seen, isProven(change))),
-                    control);
+            Judgement judgement = judge.judge(seen, isProven(change));
+            if (judgement.symptoms().stream().anyMatch(Symptom::isChangeOfLevel)) {
+                originals = originals == null ? source.originalBaselines(agents) : originals;
+                FlowBaseline original = originals.get(target.agent());
+                judgement =
+                        original == null
+                                ? judgement
+                                : judge.judgeFix(seen, isProven(change), original);
+            }
+            add(seen, change.key(), senders.judge(seen, judgement), control);
         }
     }
 

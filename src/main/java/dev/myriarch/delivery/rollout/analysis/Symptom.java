@@ -76,4 +76,8 @@ record Symptom(Subject subject, Grade grade, String text, Instant since, Optiona
     boolean needsAttention() {
         return grade == Grade.FAIL || grade == Grade.SUSPECTED;
     }
+
+    boolean isChangeOfLevel() {
+        return chart.isPresent() && !subject.code().isLoss() && !isExcused();
+    }
 }

@@ -4,6 +4,7 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
@@ -63,6 +64,14 @@ public final class AnalysisJson {
                         .map(each ->
                                 new Analysis.Doubt(each.optionalText("part"), each.text("text")))
                         .toList());
+    }
+
+    public static String writeFinding(CheckFinding finding) {
+        return Json.write(write(finding));
+    }
+
+    public static CheckFinding readFinding(String json) {
+        return finding(JsonObject.readStored(json, "a finding"));
     }
 
     private static Value write(Analysis.Doubt doubt) {

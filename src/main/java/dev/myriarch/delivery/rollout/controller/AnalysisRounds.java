@@ -119,6 +119,10 @@ public final class AnalysisRounds implements SoakWatches {
                 unproven);
     }
 
+    public AnalysisSource source(Rollout rollout) {
+        return sources.apply(rollout);
+    }
+
     /** Empty if the round has been answered already. */
     public Optional<EngineEvent.Analyzed> run(Effect.AskCheck round) throws InterruptedException {
         Instant askedAt = clock.instant();

@@ -127,6 +127,16 @@ public record AnalysisSourcePg(
             """
                     + STORED;
 
+    private static final String ORIGINAL_BASELINES =
+            """
+            SELECT f.agent_id, f.baseline FROM unnest(?::uuid[]) AS wanted (id) CROSS JOIN LATERAL (
+              SELECT o.agent_id, o.baseline FROM rollouts r JOIN fleet_marks m ON m.fleet = split_part(r.fleet, '/', 1)
+              CROSS JOIN LATERAL (SELECT * FROM rollout_flows WHERE rollout_id = m.rollout_id AND agent_id = wanted.id LIMIT 1) o
+              WHERE r.id = ? AND m.rollout_id <> r.id AND (m.mark ->> 'rolledOutAt')::timestamptz < r.created_at
+                AND m.mark ->> 'kind' IN ('REGRESSION', 'DATA_FLOW') AND (m.ended_at > r.created_at) IS NOT FALSE AND o.baseline IS NOT NULL
+              ORDER BY m.position LIMIT 1) f
+            """;
+
     private static final String RESULTS =
             "SELECT f.agent_id, f.result::text AS result " + STORED + " WHERE f.result IS NOT NULL";
 
@@ -234,6 +244,12 @@ public record AnalysisSourcePg(
                                                 .map(at ->
                                                         BaselineCodec.ofMean(
                                                                 row.text("before"), at))));
+    }
+
+    @Override
+    public Map<AgentId, FlowBaseline> originalBaselines(List<AgentId> agents) {
+        return stored(
+                ORIGINAL_BASELINES, agents, row -> BaselineCodec.decode(row.bytes("baseline")));
     }
 
     @Override

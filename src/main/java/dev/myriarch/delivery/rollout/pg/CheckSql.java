@@ -6,7 +6,7 @@ import dev.myriarch.lib.db.Jdbc;
 /** The statements about what the checks of a wave compare with. */
 final class CheckSql {
     /** Components of pipelines, each with what it says, as agents report their health. */
-    private static final String TROUBLED =
+    static final String TROUBLED =
             """
             jsonb_each(a.health -> 'components') p
             CROSS JOIN LATERAL jsonb_each(p.value -> 'components') c

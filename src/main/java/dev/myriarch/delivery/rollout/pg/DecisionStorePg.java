@@ -102,6 +102,7 @@ public final class DecisionStorePg implements DecisionStore {
                 keep(transaction, decision.effects(), now);
                 if (!decision.changes().stream().allMatch(DecisionStorePg::keepsVerdict)) {
                     RevisionRecorderPg.record(transaction);
+                    MarkRecorderPg.record(transaction, rollouts(decision), now);
                 }
                 records.forEach(audit.apply(transaction)::record);
                 return true;
@@ -115,6 +116,13 @@ public final class DecisionStorePg implements DecisionStore {
             }
             throw e;
         }
+    }
+
+    private static List<UUID> rollouts(Decision decision) {
+        return decision.changes().stream()
+                .filter(Change.OfRollout.class::isInstance)
+                .map(each -> ((Change.OfRollout) each).rollout().uuid())
+                .toList();
     }
 
     private void keep(Database transaction, List<Effect> effects, Instant now) {

@@ -32,6 +32,7 @@ final class AuditedOperations {
                     entry(Operation.CREATE_SAVED_FILTER, AuditAction.CREATE_SAVED_FILTER),
                     entry(Operation.DELETE_SAVED_FILTER, AuditAction.DELETE_SAVED_FILTER),
                     entry(Operation.REVERT_FLEET, AuditAction.REVERT_FLEET),
+                    entry(Operation.ACCEPT_FLEET_FAILURES, AuditAction.ACCEPT_FAILURE),
                     entry(Operation.UNPIN_FLEET, AuditAction.UNPIN_FLEET),
                     entry(Operation.PROMOTE_FLEET, AuditAction.SKIP_SOAK),
                     entry(Operation.RESTART_FLEET, AuditAction.RESTART_FLEET),
