@@ -20,11 +20,12 @@ record MarkWiring(MarkReconciler reconciler, FailureHandlers handlers) {
 
     static MarkWiring of(Core core, Function<Rollout, AnalysisSource> sources) {
         RevisionCache revisions = core.repository().revisions();
+        var renderer = new FleetRenderer(core.stores().inventory().agents(), revisions);
         MarkStore store = new MarkStorePg(core.database(), AuditLogPg::new);
         return new MarkWiring(
                 new MarkReconciler(
                         revisions,
-                        new FleetRenderer(core.stores().inventory().agents(), revisions),
+                        renderer,
                         new FailedChecks(store, new RolloutStorePg(core.database()), sources),
                         (fleet, e) ->
                                 LOG.log(
@@ -36,6 +37,7 @@ record MarkWiring(MarkReconciler reconciler, FailureHandlers handlers) {
                         core.clock()),
                 new FailureHandlers(
                         core.repository().snapshot(),
-                        new FailureAcceptance(revisions, store, core.bus(), core.clock())));
+                        new FailureAcceptance(
+                                revisions, renderer, store, core.bus(), core.clock())));
     }
 }

@@ -161,12 +161,27 @@ public final class FleetRenderer {
                         .flatMap(each -> history.source(each).stream())
                         .anyMatch(good ->
                                 members(own.fleet())
-                                        .allMatch(agent -> rendersSame(good, next.get(), agent)))
+                                        .allMatch(agent -> hasSameHash(good, next.get(), agent)))
                 && members(own.fleet())
-                        .anyMatch(agent -> !rendersSame(bad.get(), next.get(), agent));
+                        .anyMatch(agent -> !hasSameHash(bad.get(), next.get(), agent));
     }
 
-    private boolean rendersSame(FleetSource earlier, FleetSource next, Agent agent) {
+    /** False for a fleet without agents, and if the files of a revision are gone. */
+    public boolean rendersSame(
+            Snapshot active,
+            String fleet,
+            FleetRevisions.Entry earlier,
+            FleetRevisions.Entry later) {
+        AssignmentHistory history = revisions.before(active);
+        Optional<FleetSource> one = history.source(earlier);
+        Optional<FleetSource> other = history.source(later);
+        return one.isPresent()
+                && other.isPresent()
+                && revisions.store().hasMembers(fleet)
+                && members(fleet).allMatch(agent -> hasSameHash(one.get(), other.get(), agent));
+    }
+
+    private boolean hasSameHash(FleetSource earlier, FleetSource next, Agent agent) {
         return hash(earlier, agent)
                 .equals(
                         renderAs(earlier.fleet().name(), next, agent)

@@ -433,7 +433,11 @@ public final class FleetInDatabase implements AutoCloseable {
 
     public FailureAcceptance acceptance() {
         return new FailureAcceptance(
-                revisions, new MarkStorePg(database(), AuditLogPg::new), bus, clock);
+                revisions,
+                new FleetRenderer(agents, revisions),
+                new MarkStorePg(database(), AuditLogPg::new),
+                bus,
+                clock);
     }
 
     public FleetRevisions revisions(String fleet) {
@@ -510,6 +514,12 @@ public final class FleetInDatabase implements AutoCloseable {
 
     public void disconnect(int number) {
         AgentReports.offline(agents, id(number), "replica", DisconnectCause.AGENT, clock.instant());
+    }
+
+    /** The connection breaks without a planned stop. */
+    public void vanish(int number) {
+        AgentReports.offline(
+                agents, id(number), "replica", DisconnectCause.NETWORK, clock.instant());
     }
 
     public void reconnect(int number) {

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.RevisionCache;
@@ -27,7 +28,11 @@ import java.util.Optional;
 
 /** Ends marks on an operator's request, on any replica. Thread-safe. */
 public record FailureAcceptance(
-        RevisionCache revisions, MarkStore store, EventBus bus, InstantSource clock) {
+        RevisionCache revisions,
+        FleetRenderer renderer,
+        MarkStore store,
+        EventBus bus,
+        InstantSource clock) {
     private static final int ATTEMPTS = 3;
 
     /**
@@ -58,7 +63,13 @@ public record FailureAcceptance(
                                 mark,
                                 new MarkRules.Evidence(
                                         Mark.How.ACCEPTED,
-                                        MarkRules.latest(read, mark, active.revisionOf(fleet)),
+                                        MarkRules.latest(
+                                                read,
+                                                mark,
+                                                active.revisionOf(fleet),
+                                                (earlier, later) ->
+                                                        renderer.rendersSame(
+                                                                active, fleet, earlier, later)),
                                         now,
                                         by));
             }
@@ -87,6 +98,10 @@ public record FailureAcceptance(
                             AuditAction.ACCEPT_FAILURE.event(now, by, fleet, true, details))) {
                 revisions.invalidate();
                 bus.publish(new BusEvent.FleetVersionChanged(fleet));
+                open.stream()
+                        .map(Mark::rollout)
+                        .distinct()
+                        .forEach(each -> bus.publish(new BusEvent.RolloutChanged(each)));
                 return new Result(open, next.openMarks());
             }
         }

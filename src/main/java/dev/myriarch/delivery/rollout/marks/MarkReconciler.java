@@ -121,21 +121,13 @@ public final class MarkReconciler {
                             mark.revision(),
                             revision ->
                                     renderer.restoresGood(active, own, running.get(), revision))) {
-                next =
-                        MarkRules.ended(
-                                next,
-                                mark,
-                                new MarkRules.Evidence(Mark.How.RESTORED, running.get(), now, ""));
+                next = ended(active, next, mark, Mark.How.RESTORED);
             } else {
                 Optional<String> missing = checks.missing(fleet, own, mark, now);
                 next =
                         missing.isPresent()
                                 ? MarkRules.waiting(next, mark, missing.get())
-                                : MarkRules.ended(
-                                        next,
-                                        mark,
-                                        new MarkRules.Evidence(
-                                                Mark.How.PASSED, running.get(), now, ""));
+                                : ended(active, next, mark, Mark.How.PASSED);
             }
         }
         if (!next.equals(own)) {
@@ -158,9 +150,23 @@ public final class MarkReconciler {
         if (good.isEmpty() || own.pin().filter(Pin::holds).isPresent()) {
             return Optional.empty();
         }
-        return mark.covers(good.get().revision())
-                ? Optional.of(MarkRules.latest(own, mark, followed))
-                : good.map(FleetRevisions.Entry::revision).filter(followed::equals);
+        return good.map(FleetRevisions.Entry::revision)
+                .filter(each -> mark.covers(each) || each.equals(followed));
+    }
+
+    private FleetRevisions ended(Snapshot active, FleetRevisions own, Mark mark, Mark.How how) {
+        String followed = active.revisionOf(own.fleet());
+        String revision =
+                mark.covers(own.entries().getLast().revision())
+                        ? MarkRules.latest(
+                                own,
+                                mark,
+                                followed,
+                                (earlier, later) ->
+                                        renderer.rendersSame(active, own.fleet(), earlier, later))
+                        : followed;
+        return MarkRules.ended(
+                own, mark, new MarkRules.Evidence(how, revision, clock.instant(), ""));
     }
 
     /** Also if the clock was set back. */

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 
 /** Adds and ends the marks of a fleet. Pure; repeating a transition changes nothing. */
 final class MarkRules {
@@ -109,7 +110,7 @@ final class MarkRules {
                         mark.failure().check(),
                         mark.text(),
                         mark.hosts(),
-                        List.of(),
+                        mark.failure().agents(),
                         mark.foundAt(),
                         "");
         List<Mark> next =
@@ -153,8 +154,13 @@ final class MarkRules {
      *
      * @param followed the revision that the fleet follows, which declares its versions; may be
      *     empty
+     * @param rendersSame a change also needs no rollout in a renamed or an empty fleet
      */
-    static String latest(FleetRevisions fleet, Mark mark, String followed) {
+    static String latest(
+            FleetRevisions fleet,
+            Mark mark,
+            String followed,
+            BiPredicate<Entry, Entry> rendersSame) {
         if (!mark.isOfConfiguration() && !followed.isEmpty()) {
             return followed;
         }
@@ -166,7 +172,8 @@ final class MarkRules {
                             && entry.rollout().isEmpty()
                             && entry.state() == FleetRevisions.State.GOOD
                             && entries.get(index - 1).state() == FleetRevisions.State.GOOD
-                            && mark.covers(entries.get(index - 1).revision());
+                            && mark.covers(entries.get(index - 1).revision())
+                            && rendersSame.test(entries.get(index - 1), entry);
             if (mark.covers(entry.revision()) && !entry.revision().isEmpty() && !changesNothing) {
                 return entry.revision();
             }

@@ -127,13 +127,15 @@ public record AnalysisSourcePg(
             """
                     + STORED;
 
+    /** An agent that joined after the failed change takes that of one which showed the failure. */
     private static final String ORIGINAL_BASELINES =
             """
-            SELECT f.agent_id, f.baseline FROM unnest(?::uuid[]) AS wanted (id) CROSS JOIN LATERAL (
-              SELECT o.agent_id, o.baseline FROM rollouts r JOIN fleet_marks m ON m.fleet = split_part(r.fleet, '/', 1)
-              CROSS JOIN LATERAL (SELECT * FROM rollout_flows WHERE rollout_id = m.rollout_id AND agent_id = wanted.id LIMIT 1) o
+            SELECT wanted.id AS agent_id, f.baseline FROM unnest(?::uuid[]) AS wanted (id) CROSS JOIN LATERAL (
+              SELECT o.baseline FROM rollouts r JOIN fleet_marks m ON m.fleet = split_part(r.fleet, '/', 1)
+              CROSS JOIN LATERAL (SELECT baseline FROM rollout_flows WHERE rollout_id = m.rollout_id AND baseline IS NOT NULL
+                AND agent_id IN (wanted.id, (m.mark #>> '{agents,0}')::uuid) ORDER BY agent_id <> wanted.id LIMIT 1) o
               WHERE r.id = ? AND m.rollout_id <> r.id AND (m.mark ->> 'rolledOutAt')::timestamptz < r.created_at
-                AND m.mark ->> 'kind' IN ('REGRESSION', 'DATA_FLOW') AND (m.ended_at > r.created_at) IS NOT FALSE AND o.baseline IS NOT NULL
+                AND m.mark ->> 'kind' IN ('REGRESSION', 'DATA_FLOW') AND (m.ended_at > r.created_at) IS NOT FALSE
               ORDER BY m.position LIMIT 1) f
             """;
 

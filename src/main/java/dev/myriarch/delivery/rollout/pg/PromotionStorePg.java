@@ -192,4 +192,19 @@ public final class PromotionStorePg implements PromotionStore {
                                         List.of(row.text("versions").split(" "))))
                 .orElseThrow();
     }
+
+    @Override
+    public List<HostFault> dropping(String fleet, Instant changedAt) {
+        return UpstreamHostsPg.dropping(database, fleet, changedAt);
+    }
+
+    @Override
+    public List<HostFault> unhealthy(String fleet, Instant changedAt) {
+        return UpstreamHostsPg.unhealthy(database, fleet, changedAt);
+    }
+
+    @Override
+    public List<LostHost> lost(String fleet, Instant changedAt) {
+        return UpstreamHostsPg.lost(database, fleet, changedAt);
+    }
 }

@@ -140,12 +140,12 @@ record PromotionIntake(
                                         && each.request().createdAt().isAfter(since))
                         .toList();
         for (Program program : Program.values()) {
-            UpstreamObserver.of(program, later)
+            UpstreamVersions.of(program, later)
                     .findFirst()
                     .ifPresent(each ->
                             texts.put(
                                     program.name().toLowerCase(Locale.ROOT),
-                                    UpstreamObserver.target(program, each)));
+                                    UpstreamVersions.target(program, each)));
         }
         return PromotedRevision.read(texts);
     }

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.hotfix.HotfixSources;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.audit.AuditEvent;
+import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,29 @@ public interface PromotionStore {
     boolean runsOnly(String fleet, String distribution);
 
     boolean hasDisconnectedSince(String fleet, Instant time);
+
+    /** Some online hosts that drop data, those that began after {@code changedAt} first. */
+    List<HostFault> dropping(String fleet, Instant changedAt);
+
+    /** The same for {@link Agents#unhealthy}. */
+    List<HostFault> unhealthy(String fleet, Instant changedAt);
+
+    /**
+     * Some hosts that were changed since then, went offline without a planned stop, and have no
+     * replacement.
+     */
+    List<LostHost> lost(String fleet, Instant changedAt);
+
+    /**
+     * @param isOld it began before the change
+     */
+    record HostFault(String host, String error, boolean isOld) {}
+
+    /**
+     * @param awaitedSince when it went offline; after an outage of the server, when the first agent
+     *     of its fleet returned
+     */
+    record LostHost(AgentId agent, String host, Instant awaitedSince) {}
 
     /**
      * The online agents that a fleet configures.

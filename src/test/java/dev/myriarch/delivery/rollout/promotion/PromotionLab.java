@@ -70,6 +70,20 @@ final class PromotionLab implements AutoCloseable {
         pass();
     }
 
+    /** It applies no further offer. */
+    void vanish(int number) {
+        agents.remove(number);
+        database.vanish(number);
+    }
+
+    void delete(int number) {
+        agents.remove(number);
+        database.database()
+                .update(
+                        "DELETE FROM agents WHERE id = ?",
+                        parameters -> parameters.uuid(FleetInDatabase.id(number).uuid()));
+    }
+
     String commit(String nextShared) {
         shared = nextShared;
         return commit();

@@ -270,4 +270,19 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
     public Optional<Instant> analyzedAt(RolloutId rollout) {
         return Optional.empty();
     }
+
+    @Override
+    public List<HostFault> dropping(String fleet, Instant changedAt) {
+        return List.of();
+    }
+
+    @Override
+    public List<HostFault> unhealthy(String fleet, Instant changedAt) {
+        return List.of();
+    }
+
+    @Override
+    public List<LostHost> lost(String fleet, Instant changedAt) {
+        return List.of();
+    }
 }

@@ -1,0 +1,191 @@
+package dev.myriarch.delivery.rollout.promotion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.ActionPrecondition;
+import dev.myriarch.delivery.rollout.CheckReply;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Staging has the hosts 1 and 3, and production has host 2. */
+final class UpstreamFailuresPgTest {
+    @AutoClose private final PromotionLab lab = new PromotionLab();
+
+    @BeforeEach
+    void start() {
+        lab.start();
+        lab.enroll(3, "staging");
+    }
+
+    @Test
+    void aHostThatVanishesHoldsThePromotionUntilItsAgentIsDeleted() {
+        lab.commit("b");
+        lab.database.vanish(3);
+        lab.runFor(4);
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+        assertThat(lab.promotion("production").condition("staging").detail())
+                .startsWith("host-3 ran the change");
+        assertThat(lab.stage("r2")).startsWith("held");
+
+        lab.delete(3);
+        lab.runFor(4);
+        assertThat(lab.offered(2)).isEqualTo("b a a");
+    }
+
+    @Test
+    void aPlannedStopAReplacedPodAndAHostThatWasGoneBeforeHoldNothing() {
+        lab.enroll(4, "staging");
+        lab.vanish(4);
+        lab.database.clock().advance(Duration.ofDays(2));
+        lab.commit("b");
+        lab.database.disconnect(3);
+        lab.database.connect(5, Map.of("env", "staging", "k8s.pod.name", "pod"));
+        lab.database.applied(5);
+        lab.database.vanish(5);
+        lab.settle();
+        assertThat(lab.promotion("production").condition("staging").detail())
+                .startsWith("host-5 ran");
+
+        lab.enroll(6, "staging");
+        lab.runFor(4);
+        assertThat(lab.offered(2)).as(lab.stage("r2")).isEqualTo("b a a");
+    }
+
+    @Test
+    void aRetryThatSucceedsClearsTheFailedRevision() {
+        lab.rejected = "b";
+        lab.commit("b");
+        assertThat(marks()).containsExactly("HEALTH r2 open");
+
+        lab.rejected = "none";
+        act(OperatorAction.RETRY_FAILED);
+        assertThat(marks()).containsExactly("HEALTH r2 open");
+        lab.database.applied(1);
+        lab.database.applied(3);
+        lab.runFor(4);
+        assertThat(marks()).containsExactly("HEALTH r2 PASSED r2");
+        assertThat(lab.offered(2)).isEqualTo("b a a");
+    }
+
+    @Test
+    void aResumeAcceptsTheFailure() {
+        lab.rejected = "b";
+        lab.commit("b");
+        act(OperatorAction.RESUME);
+        assertThat(marks()).containsExactly("HEALTH r2 ACCEPTED r2");
+    }
+
+    @Test
+    void aRollbackIsNoEvidenceAndARevertInGitIs() {
+        lab.rejected = "b";
+        lab.commit("b");
+        act(OperatorAction.ROLLBACK);
+        lab.runFor(1);
+        assertThat(marks()).containsExactly("HEALTH r2 open");
+
+        lab.commit("a");
+        assertThat(marks()).containsExactly("HEALTH r2 RESTORED r3");
+    }
+
+    @Test
+    void acceptLeavesAFailureOpenThatItDoesNotName() {
+        lab.rejected = "b";
+        lab.commit("b");
+        String seen = lab.database.revisions("staging").marks().getFirst().id();
+        lab.commit("bb");
+
+        assertThat(
+                        lab.database
+                                .acceptance()
+                                .accept(
+                                        lab.active(),
+                                        "staging",
+                                        List.of(seen),
+                                        "user:1",
+                                        "harmless")
+                                .open())
+                .hasSize(1);
+        assertThat(marks()).containsExactly("HEALTH r2 ACCEPTED r3", "HEALTH r3 open");
+        assertThat(lab.audit("fleet.accept")).containsExactly("user:1 harmless");
+    }
+
+    @Test
+    void aWaveCheckEndsItsMarkOnlyWithDataAndAgainstItsOriginalValue() {
+        commitChecked("b", new CheckReply.Measured(10, ""), 100);
+        commitChecked("c", new CheckReply.Nothing("empty"), 10);
+        commitChecked("d", new CheckReply.Measured(10, ""), 10);
+        assertThat(marks()).containsExactly("WAVE_CHECK r2 open");
+
+        commitChecked("e", new CheckReply.Measured(100, ""), 10);
+        assertThat(marks()).containsExactly("WAVE_CHECK r2 PASSED r5");
+    }
+
+    @Test
+    void aWaveCheckWithoutDataHoldsThePromotionUntilItPassesWithData() {
+        commitChecked("b", new CheckReply.Nothing("empty"), 100);
+        lab.runFor(4);
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+
+        lab.other = "c";
+        commitChecked("b", new CheckReply.Measured(100, ""), 100);
+        lab.runFor(4);
+        assertThat(lab.offered(2)).isEqualTo("b c a");
+    }
+
+    private void commitChecked(String shared, CheckReply reply, double before) {
+        lab.fleets.put("staging", "rollout: {configPolicy: special}");
+        lab.policy =
+                "waves: [{name: all, percent: 100, checks: [{name: sent, prometheus: {url: \"https://prometheus.test\", query: sent}, passWhen: ratio >= 0.9, passes: 1, interval: 10s, timeout: 30s, noData: pass}]}]";
+        List<Effect.AskCheck> asked = new ArrayList<>();
+        lab.database.checks(asked::add);
+        lab.commit(shared);
+        lab.runFor(1);
+        Effect.AskCheck check = asked.getLast();
+        lab.database
+                .replica()
+                .answered(
+                        check.rollout(),
+                        new EngineEvent.CheckAnswered(
+                                check.wave(),
+                                check.check(),
+                                check.due(),
+                                reply,
+                                Optional.of(before),
+                                ""));
+        lab.settle();
+    }
+
+    private void act(OperatorAction action) {
+        lab.database
+                .replica()
+                .act(
+                        lab.database.rollout().id(),
+                        new EngineEvent.Requested(
+                                action, new Person("user:1", Optional.empty()), "test"),
+                        ActionPrecondition.NONE);
+        lab.settle();
+    }
+
+    private List<String> marks() {
+        return lab.database.revisions("staging").marks().stream()
+                .map(each ->
+                        "%s %s %s"
+                                .formatted(
+                                        each.kind(),
+                                        each.revision(),
+                                        each.end()
+                                                .map(end -> end.how() + " " + end.revision())
+                                                .orElse("open")))
+                .toList();
+    }
+}
