@@ -258,6 +258,7 @@ final class PackageTable {
                         "rollout.api",
                         "rollout",
                         "evidence: signs what a rollout did",
+                        "assignment: the failures of a fleet",
                         "dataflow: findings name components and signals",
                         "gitops.model, gitops.sync: the waves of a policy",
                         "gitops.api: commits as a caller may see them",

@@ -47,6 +47,7 @@ final class PromotionServerTest {
             ApiClient other = withToken(fleet, "operator", "{\"sees\":[\"windows-hosts\"]}");
             assertThat(other.status("/fleets/linux-hosts/promotion")).isEqualTo(404);
             assertThat(other.post(PROMOTE, REASON)).isEqualTo(403);
+            acceptsOnlyKnownFailuresOfItsOwnFleet(api, other);
             assertThat(
                             withToken(fleet, "viewer", "{\"sees\":[\"linux-hosts\"]}")
                                     .post(PROMOTE, REASON))
@@ -80,6 +81,16 @@ final class PromotionServerTest {
             assertThat(Json.write(api.get("/audit?action=fleet.skip_soak&result=success")))
                     .containsOnlyOnce("outage");
         }
+    }
+
+    private static void acceptsOnlyKnownFailuresOfItsOwnFleet(ApiClient api, ApiClient other) {
+        String accept = "/fleets/linux-hosts/accept";
+        String unknown = "{\"failures\":[\"00000000\"]}";
+        assertThat(api.status("/fleets/linux-hosts/failures")).isEqualTo(200);
+        assertThat(other.status("/fleets/linux-hosts/failures")).isEqualTo(404);
+        assertThat(other.post(accept, unknown)).isEqualTo(403);
+        assertThat(api.post(accept, unknown)).isEqualTo(412);
+        assertThat(api.post(accept, "{\"failures\":[]}")).isEqualTo(400);
     }
 
     private static FleetPromotionDto promotion(ApiClient api) {

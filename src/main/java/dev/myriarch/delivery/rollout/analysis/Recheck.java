@@ -11,6 +11,7 @@ import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -62,7 +63,9 @@ public record Recheck(RoundInput round, AnalysisSource source, CheckFinding find
                 new ControlGroup(
                         () -> new ControlGroup.Members(List.of(), List.of(), List.of()),
                         round.intervals(1));
-        Judgement judgement = new Judge(round, control).judge(seen, false);
+        // An outage excuses a fault, and is no evidence that one has ended.
+        Judgement judgement =
+                new Judge(round, control, new OutageExcuses(Map::of)).judge(seen, false);
         if (judgement.isSilent()) {
             return Result.NO_DATA;
         }

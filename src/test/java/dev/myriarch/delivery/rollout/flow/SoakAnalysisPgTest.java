@@ -2,7 +2,6 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
@@ -56,10 +55,11 @@ final class SoakAnalysisPgTest {
             assertThat(fleet.runs(2)).isEqualTo("good");
 
             fleet.ownRates.clear();
-            assertThat(fleet.rollOut("fixed", Rates.HEALTHY).state().reason()).contains("rose");
-            fleet.act(OperatorAction.ACCEPT_FINDING);
-            fleet.runUntilStopped();
-            run(fleet, 3);
+            assertThat(fleet.rollOut("fixed", Rates.HEALTHY).state().status())
+                    .isEqualTo(RolloutStatus.COMPLETED);
+            // The fault took over an hour to show, so the fix has to last as long.
+            fleet.step(Analysis.WATCH);
+            run(fleet, 12);
             assertThat(fleet.runs(2)).isEqualTo("fixed");
         }
     }
