@@ -1190,6 +1190,45 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/FleetDetail"}
         default: {$ref: "#/components/responses/Problem"}
+  /fleet-history:
+    get:
+      operationId: listFleetHistory
+      x-permission: read
+      x-fleet-scoped: true
+      tags: [fleets]
+      summary: List what each fleet runs, and the state of the latest revisions in it
+      parameters:
+        - name: limit
+          in: query
+          description: Number of revisions
+          schema: {type: integer, minimum: 1, maximum: 50, default: 10}
+      responses:
+        "200":
+          description: The fleets against the revisions
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/FleetHistoryOverview"}
+        default: {$ref: "#/components/responses/Problem"}
+  /fleets/{name}/history:
+    get:
+      operationId: getFleetHistory
+      x-permission: read
+      x-fleet-scoped: true
+      tags: [fleets]
+      summary: Get the revisions that change a fleet, each with its state and reason
+      parameters:
+        - {$ref: "#/components/parameters/fleetName"}
+        - name: revision
+          in: query
+          description: Any commit hash, or at least its first 4 digits; `lookup` then says where that commit is
+          schema: {type: string}
+      responses:
+        "200":
+          description: The history
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/FleetHistory"}
+        default: {$ref: "#/components/responses/Problem"}
   /fleets/{name}/flow:
     get:
       operationId: getFleetFlow
@@ -5732,11 +5771,12 @@ components:
             new commit, an unpin or another decision of an operator. never: it changes nothing in the fleet, was undone before
             it ran, or is older than the history
           enum: [ran, coming, blocked, never]
+        held: {type: boolean, description: True while an upstream fleet holds it; absent otherwise}
         reason: {$ref: "#/components/schemas/HistoryReason"}
         entry: {$ref: "#/components/schemas/HistoryEntry"}
         rollouts:
           type: array
-          description: The latest rollout of each kind that carries its change, which may be that of a later entry
+          description: The rollouts that carry its change, which may be those of a later entry. As for `ran`, a collector upgrade counts only alone
           items: {$ref: "#/components/schemas/RolloutSummary"}
     FleetHistoryOverview:
       type: object

@@ -91,6 +91,7 @@ public final class AgentsCapability implements Capability {
                                 this::newestRelease,
                                 rollouts::targetsOf,
                                 rollouts.stoppedAgents()::among,
+                                rollouts.history()::ofAgents,
                                 () -> stopped(readOnly),
                                 core.repository().snapshot()::current,
                                 hostPackage ->

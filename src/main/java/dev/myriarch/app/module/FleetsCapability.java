@@ -29,6 +29,7 @@ public final class FleetsCapability implements Capability {
                                                 fleet, core.versions().targets().of(fleet)),
                                 agents::newestReleaseOf,
                                 rollouts::live,
+                                rollouts.history()::ofFleets,
                                 rollouts::policies,
                                 rollouts::pins));
         blueprints =

@@ -16,6 +16,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.api.CommitHandlers;
 import dev.myriarch.delivery.rollout.api.CommitLookup;
 import dev.myriarch.delivery.rollout.api.FleetsBehind;
+import dev.myriarch.delivery.rollout.api.HistoryHandlers;
 import dev.myriarch.delivery.rollout.api.MissingRollouts;
 import dev.myriarch.delivery.rollout.api.PolicyHandlers;
 import dev.myriarch.delivery.rollout.api.RolloutChanges;
@@ -31,10 +32,12 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.ExecutorAnswered;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.ExecutorFailure;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.history.FleetObserver;
 import dev.myriarch.delivery.rollout.pg.AnalysisSourcePg;
 import dev.myriarch.delivery.rollout.pg.CheckFactsPg;
 import dev.myriarch.delivery.rollout.pg.CommitAuthorsPg;
 import dev.myriarch.delivery.rollout.pg.DecisionStorePg;
+import dev.myriarch.delivery.rollout.pg.HistoryStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
@@ -117,6 +120,7 @@ public final class RolloutCapability implements Capability {
     private final RevertWiring reverts;
     private final MarkWiring marks;
     private final PromotionWiring promotions;
+    private final HistoryWiring history;
     private final ExecutorCalls calls;
     private final CheckCalls checks;
     private final AnalysisRounds rounds;
@@ -256,6 +260,17 @@ public final class RolloutCapability implements Capability {
         this.marks = MarkWiring.of(core, rounds::source);
         this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops);
         this.promotions = new PromotionWiring(core, rounds, redactor);
+        this.history =
+                new HistoryWiring(
+                        core,
+                        new FleetObserver(
+                                new HistoryStorePg(core.database()),
+                                rollouts,
+                                views,
+                                () -> around(true),
+                                hostPackages,
+                                runner::catchUpWaits),
+                        handlers);
         this.commits =
                 new CommitHandlers(
                         lookup,
@@ -310,8 +325,12 @@ public final class RolloutCapability implements Capability {
         try {
             scheduler.run();
         } finally {
-            if (!readOnly.isOn()) {
-                hosts.planIfDue();
+            try {
+                if (!readOnly.isOn()) {
+                    hosts.planIfDue();
+                }
+            } finally {
+                history.recordIfDue();
             }
         }
     }
@@ -322,6 +341,7 @@ public final class RolloutCapability implements Capability {
     }
 
     private Optional<Instant> tick() {
+        history.recordSoon();
         runner.tick();
         if (runner.takeEnded()) {
             scheduler.planSoon();
@@ -403,6 +423,7 @@ public final class RolloutCapability implements Capability {
                         active,
                         each -> marks.reconciler().reconcile(each, reverts.reconciler()::record))
                 .ifPresent(promoted -> {
+                    history.planned(promoted);
                     try {
                         reverts.reconciler().reconcilePins(promoted);
                     } finally {
@@ -461,6 +482,10 @@ public final class RolloutCapability implements Capability {
                 policies.ofFleet(fleet, RolloutKind.VERSION, scope));
     }
 
+    HistoryHandlers history() {
+        return history.handlers();
+    }
+
     StoppedAgents stoppedAgents() {
         return stoppedAgents;
     }
@@ -515,6 +540,7 @@ public final class RolloutCapability implements Capability {
         all.putAll(reverts.handlers());
         all.putAll(marks.handlers().handlers());
         all.putAll(promotions.handlers());
+        all.putAll(history.handlers().handlers());
         return all;
     }
 
@@ -557,6 +583,7 @@ public final class RolloutCapability implements Capability {
             case BusEvent.AgentStateChanged _, BusEvent.RolloutChanged _ -> scheduler.decideSoon();
             case BusEvent.DesiredStateChanged _,
                     BusEvent.AgentCommanded _,
+                    BusEvent.FleetHistoryChanged _,
                     BusEvent.AgentMoved _,
                     BusEvent.ReleaseChanged _,
                     BusEvent.ReleasesRequested _,

@@ -127,7 +127,7 @@ public final class HostPackages {
                 .reduce((one, other) -> one + ". " + other);
     }
 
-    private Optional<String> missing(Fleet fleet, HostPackage program) {
+    public Optional<String> missing(Fleet fleet, HostPackage program) {
         if (!(target(fleet, program) instanceof HostTarget.Wanted wanted)) {
             return Optional.empty();
         }

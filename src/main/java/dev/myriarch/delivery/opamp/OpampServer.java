@@ -289,6 +289,7 @@ public final class OpampServer implements AutoCloseable {
             case BusEvent.GitopsSynced _,
                     BusEvent.RolloutChanged _,
                     BusEvent.FleetVersionChanged _,
+                    BusEvent.FleetHistoryChanged _,
                     BusEvent.ReleaseChanged _,
                     BusEvent.ReleasesRequested _,
                     BusEvent.GitopsSyncRequested _,

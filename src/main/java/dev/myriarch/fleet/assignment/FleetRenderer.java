@@ -190,7 +190,7 @@ public final class FleetRenderer {
                                 : Optional.empty());
     }
 
-    Optional<ConfigHash> hash(FleetSource source, Agent agent) {
+    public Optional<ConfigHash> hash(FleetSource source, Agent agent) {
         return render(source, agent) instanceof RenderResult.Rendered rendered
                 ? Optional.of(rendered.hash())
                 : Optional.empty();
@@ -296,7 +296,7 @@ public final class FleetRenderer {
         return compared.isEmpty() ? new Verdict.Stays(List.of()) : new Verdict.Ends();
     }
 
-    static Value tree(RenderResult.Rendered config) {
+    public static Value tree(RenderResult.Rendered config) {
         return YamlReader.read(config.body(), YamlLimits.defaults()).getFirst().toValue();
     }
 }

@@ -35,7 +35,7 @@ public record FleetSource(
                 && rendered.hash().equals(hash);
     }
 
-    boolean selects(Agent agent) {
+    public boolean selects(Agent agent) {
         return revision.match(AgentFacts.of(inventory.apply(agent), agent).view())
                         instanceof FleetMatcher.Match.Member(Fleet member)
                 && member.name().equals(fleet.name());

@@ -72,6 +72,7 @@ public final class AuthServices implements AutoCloseable {
                     BusEvent.GitopsSynced _,
                     BusEvent.RolloutChanged _,
                     BusEvent.FleetVersionChanged _,
+                    BusEvent.FleetHistoryChanged _,
                     BusEvent.ReleaseChanged _,
                     BusEvent.ReleasesRequested _,
                     BusEvent.GitopsSyncRequested _,

@@ -60,6 +60,9 @@ public sealed interface BusEvent {
     /** The chosen version or the pin of this fleet changed. */
     record FleetVersionChanged(String fleet) implements BusEvent {}
 
+    /** The leader has written the history of a fleet. */
+    record FleetHistoryChanged(String fleet) implements BusEvent {}
+
     /** The audit log has more entries than before. */
     record AuditLogGrew() implements BusEvent {}
 

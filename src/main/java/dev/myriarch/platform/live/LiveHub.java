@@ -125,6 +125,8 @@ public final class LiveHub implements AutoCloseable {
                     summarize(now);
                 }
                 case BusEvent.RolloutChanged(UUID id) -> send(LiveEvent.rolloutUpdated(id));
+                case BusEvent.FleetHistoryChanged(String fleet) ->
+                        send(LiveEvent.fleetUpdated(fleet));
                 case BusEvent.FleetVersionChanged(String fleet) ->
                         send(LiveEvent.fleetUpdated(fleet));
                 case BusEvent.ReleaseChanged(String distribution, String version) ->

@@ -34,6 +34,7 @@ import dev.myriarch.platform.gen.ConfigProofDto;
 import dev.myriarch.platform.gen.FacetCountDto;
 import dev.myriarch.platform.gen.IdentityConflictDto;
 import dev.myriarch.platform.gen.RevisionChoiceDto;
+import dev.myriarch.platform.gen.RevisionStatusDto;
 import dev.myriarch.platform.gen.RolloutTargetDto;
 import dev.myriarch.platform.gen.SharedTroubleDto;
 import java.util.ArrayList;
@@ -84,6 +85,7 @@ final class AgentBodies {
             OutdatedCollectors outdated,
             Map<AgentId, AgentStanding> standings,
             Map<AgentId, StoppedRollout> stopped,
+            Map<AgentId, RevisionStatusDto> revisions,
             Function<Agent, Optional<String>> nearest) {
         AgentStanding standing(Agent agent) {
             return standings.getOrDefault(agent.id(), AgentStanding.UNKNOWN);
@@ -134,7 +136,7 @@ final class AgentBodies {
                 new TreeMap<>(description.labels()),
                 agent.links().updater().isPresent(),
                 cause(agent, around),
-                Optional.empty());
+                Optional.ofNullable(around.revisions().get(agent.id())));
     }
 
     static Optional<String> cause(Agent agent, Surroundings around) {

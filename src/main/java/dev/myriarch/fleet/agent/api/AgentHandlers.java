@@ -47,6 +47,7 @@ import dev.myriarch.platform.gen.FacetCountDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.Query;
 import dev.myriarch.platform.gen.RevisionChoiceDto;
+import dev.myriarch.platform.gen.RevisionStatusDto;
 import dev.myriarch.platform.gen.RolloutTargetDto;
 import dev.myriarch.platform.gen.SharedTroubleDto;
 import java.time.InstantSource;
@@ -56,6 +57,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -102,6 +104,7 @@ public final class AgentHandlers {
             Supplier<Optional<SemanticVersion>> newest,
             Function<Agent, List<RolloutTargetDto>> targets,
             Function<List<Agent>, Map<AgentId, StoppedRollout>> rolloutStopped,
+            BiFunction<List<Agent>, FleetScope, Map<AgentId, RevisionStatusDto>> revisions,
             Supplier<Optional<String>> stopped,
             Supplier<Optional<Snapshot>> snapshot,
             Function<HostPackage, Map<String, String>> hostTargets,
@@ -180,7 +183,7 @@ public final class AgentHandlers {
 
     /** Why the agent is in its state, as the agent list shows it. */
     public Optional<String> cause(Agent agent) {
-        return AgentBodies.cause(agent, around(List.of(agent)));
+        return AgentBodies.cause(agent, around(List.of(agent), FleetScope.EVERYTHING));
     }
 
     /** Of collectors that no fleet matches, the first one stands for the others. */
@@ -202,15 +205,17 @@ public final class AgentHandlers {
                 .orElse(trouble);
     }
 
-    private AgentBodies.Surroundings around(List<Agent> shown) {
-        return around(shown, outdated());
+    private AgentBodies.Surroundings around(List<Agent> shown, FleetScope fleets) {
+        return around(shown, fleets, outdated());
     }
 
-    private AgentBodies.Surroundings around(List<Agent> shown, OutdatedCollectors outdated) {
+    private AgentBodies.Surroundings around(
+            List<Agent> shown, FleetScope fleets, OutdatedCollectors outdated) {
         return new AgentBodies.Surroundings(
                 outdated,
                 agents.standings(shown.stream().map(Agent::id).toList()),
                 others.rolloutStopped().apply(shown),
+                others.revisions().apply(shown, fleets),
                 others.nearestFleet());
     }
 
@@ -264,14 +269,14 @@ public final class AgentHandlers {
                         .map(agents::total)
                         .orElse(0L);
         return ApiResponse.json(
-                AgentBodies.page(page, around(page.items(), outdated), warnings, unsearched)
+                AgentBodies.page(page, around(page.items(), fleets, outdated), warnings, unsearched)
                         .toValue());
     }
 
     /** An agent may have moved to a hidden fleet since the download began. */
     private Map<AgentId, Value.Mapping> rows(List<AgentId> ids, FleetScope fleets) {
         List<Agent> found = agents.findBriefly(ids);
-        AgentBodies.Surroundings around = around(found);
+        AgentBodies.Surroundings around = around(found, fleets);
         return found.stream()
                 .map(agent -> AgentBodies.summary(agent, around))
                 .filter(row -> fleets.sees(row.fleetName().orElse("")))
@@ -363,7 +368,9 @@ public final class AgentHandlers {
                 AgentBodies.detail(
                                 agent,
                                 partner,
-                                around(Stream.concat(Stream.of(agent), partner.stream()).toList()),
+                                around(
+                                        Stream.concat(Stream.of(agent), partner.stream()).toList(),
+                                        request.required(Principal.class).fleets()),
                                 others.targets().apply(agent),
                                 actions.of(agent),
                                 others.revision().apply(agent))

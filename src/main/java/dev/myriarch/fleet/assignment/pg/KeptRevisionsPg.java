@@ -36,6 +36,7 @@ final class KeptRevisionsPg {
             """
             DELETE FROM kept_revisions k WHERE revision <> ? AND revision NOT IN (SELECT revision FROM fleet_revisions)
               AND revision NOT IN (SELECT unnest(kept) FROM fleet_promotions)
+              AND revision NOT IN (SELECT revision FROM fleet_histories)
               AND NOT EXISTS (SELECT FROM fleet_pins p WHERE k.revision IN (p.revision, p.reverted_revision, p.checked_revision) AND %s)
             """
                     .formatted(FleetRevisionsPg.IS_OPEN);

@@ -22,6 +22,7 @@ import dev.myriarch.platform.gen.FleetSummaryDto;
 import dev.myriarch.platform.gen.FleetSummaryListDto;
 import dev.myriarch.platform.gen.FleetVersionTargetDto;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.RevisionStatusDto;
 import dev.myriarch.platform.gen.RolloutPolicyDto;
 import dev.myriarch.platform.gen.RolloutSummaryDto;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ public final class FleetHandlers {
             Function<Fleet, FleetVersionTargetDto> target,
             Function<String, Optional<SemanticVersion>> newest,
             Function<FleetScope, List<RolloutSummaryDto>> rollouts,
+            Function<FleetScope, Map<String, RevisionStatusDto>> revisions,
             BiFunction<Fleet, FleetScope, Policies> policies,
             BiFunction<Snapshot, FleetScope, Map<String, FleetPinDto>> pins) {}
 
@@ -156,6 +158,7 @@ public final class FleetHandlers {
             Map<String, Members> members,
             Map<String, FleetPinDto> pins,
             List<RolloutSummaryDto> rollouts,
+            Map<String, RevisionStatusDto> revisions,
             Function<String, Optional<SemanticVersion>> newest) {}
 
     private Surroundings surroundings(FleetScope scope) {
@@ -164,6 +167,7 @@ public final class FleetHandlers {
                 members.counts(),
                 active.get().map(snapshot -> others.pins().apply(snapshot, scope)).orElse(Map.of()),
                 others.rollouts().apply(scope),
+                others.revisions().apply(scope),
                 distribution -> newest.computeIfAbsent(distribution, others.newest()));
     }
 
@@ -182,7 +186,7 @@ public final class FleetHandlers {
                 newest.map(SemanticVersion::toString),
                 target,
                 Optional.ofNullable(now.pins().get(fleet.name())),
-                Optional.empty());
+                Optional.ofNullable(now.revisions().get(fleet.name())));
     }
 
     /** Where a name is wrong, the right ones help; few enough to read. */

@@ -76,6 +76,10 @@ final class BusCodec {
                 entries.put("rollout", Value.of(rollout.toString()));
                 yield put(entries, "rollout_changed");
             }
+            case BusEvent.FleetHistoryChanged(String fleet) -> {
+                entries.put("fleet", Value.of(fleet));
+                yield put(entries, "fleet_history_changed");
+            }
             case BusEvent.FleetVersionChanged(String fleet) -> {
                 entries.put("fleet", Value.of(fleet));
                 yield put(entries, "fleet_version_changed");
@@ -144,6 +148,8 @@ final class BusCodec {
                             new BusEvent.GitopsSynced(json.text("revision"), json.flag("applied")));
             case "rollout_changed" ->
                     Optional.of(new BusEvent.RolloutChanged(UUID.fromString(json.text("rollout"))));
+            case "fleet_history_changed" ->
+                    Optional.of(new BusEvent.FleetHistoryChanged(json.text("fleet")));
             case "fleet_version_changed" ->
                     Optional.of(new BusEvent.FleetVersionChanged(json.text("fleet")));
             case "release_changed" ->

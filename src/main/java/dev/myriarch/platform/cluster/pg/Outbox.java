@@ -73,6 +73,7 @@ final class Outbox {
                                 BusEvent.GitopsSynced _,
                                 BusEvent.RolloutChanged _,
                                 BusEvent.FleetVersionChanged _,
+                                BusEvent.FleetHistoryChanged _,
                                 BusEvent.ReleaseChanged _,
                                 BusEvent.ReleasesRequested _,
                                 BusEvent.GitopsSyncRequested _,

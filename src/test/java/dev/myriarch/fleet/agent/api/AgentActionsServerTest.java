@@ -77,6 +77,7 @@ final class AgentActionsServerTest {
                                                 Optional::empty,
                                                 _ -> List.of(),
                                                 _ -> Map.of(),
+                                                (_, _) -> Map.of(),
                                                 () -> stopped,
                                                 Optional::empty,
                                                 _ -> Map.of(),

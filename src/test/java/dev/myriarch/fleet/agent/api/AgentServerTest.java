@@ -90,6 +90,7 @@ final class AgentServerTest {
                                 () -> newest,
                                 _ -> List.of(),
                                 _ -> stopped,
+                                (_, _) -> Map.of(),
                                 Optional::empty,
                                 () -> snapshot,
                                 _ -> Map.of(),

@@ -52,6 +52,7 @@ final class ConfigDiffServerTest {
                                 Optional::empty,
                                 _ -> List.of(),
                                 _ -> Map.of(),
+                                (_, _) -> Map.of(),
                                 Optional::empty,
                                 Optional::empty,
                                 _ -> Map.of(),

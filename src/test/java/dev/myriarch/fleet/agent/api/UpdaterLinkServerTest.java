@@ -61,6 +61,7 @@ final class UpdaterLinkServerTest {
                                                 Optional::empty,
                                                 _ -> List.of(),
                                                 _ -> Map.of(),
+                                                (_, _) -> Map.of(),
                                                 Optional::empty,
                                                 Optional::empty,
                                                 _ -> Map.of(),

@@ -83,6 +83,7 @@ final class FleetServerTest {
                                     SemanticVersion.parse(
                                             distribution.equals("acme") ? "0.150.0" : "0.151.0"),
                             _ -> List.of(),
+                            _ -> Map.of(),
                             (fleet, scope) -> {
                                 PolicyHandlers policies = new PolicyHandlers(() -> active, "UTC");
                                 return new FleetHandlers.Policies(

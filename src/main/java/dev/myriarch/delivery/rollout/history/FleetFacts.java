@@ -1,0 +1,74 @@
+package dev.myriarch.delivery.rollout.history;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.VersionNotes;
+import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.plan.CatchUpWait;
+import dev.myriarch.delivery.rollout.promotion.Stage;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Pin;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the leader knows of a fleet after it has planned.
+ *
+ * @param rollouts the recent ones, the newest first
+ * @param waits why live rollouts do not move
+ */
+record FleetFacts(
+        Followed followed,
+        FleetRevisions revisions,
+        List<Rollout> rollouts,
+        Map<RolloutId, Waiting> waits,
+        Map<RolloutKind, HistoryStore.Hosts> hosts,
+        List<CatchUpWait> catchUps,
+        Map<String, HistoryStore.Sync> syncs,
+        Remedies remedies) {
+
+    /**
+     * @param revision the promoted or active one; empty while the first one waits
+     * @param isEvaluated whether the agents were evaluated with it and with the pin
+     * @param stages of the revisions that await their promotion, the oldest first
+     */
+    record Followed(
+            String revision,
+            boolean isEvaluated,
+            List<Stage> stages,
+            boolean areChangesStopped,
+            Optional<FleetHistory.Rejection> rejection) {}
+
+    /** The actions that depend on Git or on other fleets. */
+    interface Remedies {
+        /** Undoes the fleet's commits after {@code from}, up to {@code to}. */
+        HistoryAction undo(String from, String to);
+
+        /** Empty if the fleet has no open failure. */
+        Optional<HistoryAction> accept(String fleet);
+
+        /** What ends the wait for a promotion. */
+        List<HistoryAction> of(Stage stage);
+    }
+
+    HistoryStore.Hosts hostsOf(RolloutKind kind) {
+        return hosts.getOrDefault(kind, HistoryStore.Hosts.NONE);
+    }
+
+    Optional<Pin> pin() {
+        return revisions.pin().filter(Pin::holds);
+    }
+
+    /** Empty text for a rollout that brings no revision, such as a restart or a chosen version. */
+    static String revisionOf(Rollout rollout) {
+        if (rollout.change().kind() == RolloutKind.CONFIG) {
+            return rollout.isRestart() ? "" : rollout.change().to();
+        }
+        return rollout.request().origin() == RolloutOrigin.GITOPS
+                ? VersionNotes.of(rollout).commit()
+                : "";
+    }
+}

@@ -1,0 +1,127 @@
+package dev.myriarch.delivery.rollout.history;
+
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The stored answer to what a fleet runs, what waits, and why. {@link HistoryIntake} adds entries,
+ * and {@link HistoryRules} decides the rest. The entry number 0 and the index -1 stand for no
+ * entry.
+ *
+ * @param revision the active one when the leader wrote it
+ * @param position the sync of that revision
+ * @param entries oldest first; a hotfix follows the entry that it is based on
+ */
+public record FleetHistory(
+        String fleet,
+        String revision,
+        long position,
+        List<HistoryEntry> entries,
+        Map<RolloutKind, Completed> completed,
+        Summary summary) {
+    public FleetHistory {
+        entries = List.copyOf(entries);
+        completed = Map.copyOf(completed);
+    }
+
+    /**
+     * The entry up to which one kind of rollout is complete.
+     *
+     * @param rollout the latest completed rollout that has been counted
+     */
+    public record Completed(long entry, Optional<RolloutId> rollout) {
+        static final Completed NONE = new Completed(0, Optional.empty());
+    }
+
+    /**
+     * @param running the entry whose configuration the fleet runs
+     * @param assigned the entry whose configuration its agents are assigned
+     * @param catchUp why hosts lack what has completed
+     */
+    public record Summary(
+            long running,
+            long assigned,
+            Optional<HistoryReason> catchUp,
+            Optional<Rejection> rejection) {}
+
+    /** Commits for the fleet that the server has not applied. */
+    public record Rejection(int commits, HistoryReason reason) {}
+
+    static FleetHistory empty(String fleet) {
+        return new FleetHistory(
+                fleet,
+                "",
+                0,
+                List.of(),
+                Map.of(),
+                new Summary(0, 0, Optional.empty(), Optional.empty()));
+    }
+
+    int indexOf(long number) {
+        return lastIndex(each -> each.number() == number);
+    }
+
+    /**
+     * The entry that a revision has for the fleet.
+     *
+     * @param at chooses among entries of the same revision
+     */
+    int indexOf(String wanted, Instant at, Map<String, HistoryStore.Sync> syncs) {
+        Predicate<HistoryEntry> isNamed =
+                each -> each.revision().equals(wanted) || each.source().through().equals(wanted);
+        int then = lastIndex(isNamed.and(each -> !each.source().syncedAt().isAfter(at)));
+        int named = then >= 0 ? then : lastIndex(isNamed);
+        HistoryStore.Sync sync = syncs.get(wanted);
+        return named >= 0 || sync == null || !sync.fixes().isEmpty() || sync.position() > position
+                ? named
+                : lastIndex(
+                        each -> !each.isHotfix() && each.source().position() <= sync.position());
+    }
+
+    int lastIndex(Predicate<HistoryEntry> test) {
+        int index = entries.size() - 1;
+        while (index >= 0 && !test.test(entries.get(index))) {
+            index--;
+        }
+        return index;
+    }
+
+    Optional<HistoryEntry> at(int index) {
+        return index < 0 ? Optional.empty() : Optional.of(entries.get(index));
+    }
+
+    long numberAt(int index) {
+        return at(index).map(HistoryEntry::number).orElse(0L);
+    }
+
+    /** The revision that the entry at this index changes; empty text for the first entry. */
+    String revisionBefore(int index) {
+        return entries.subList(0, Math.max(0, index)).reversed().stream()
+                .filter(each -> !each.isHotfix())
+                .findFirst()
+                .map(each -> each.source().through())
+                .orElse("");
+    }
+
+    /** The entries that a host lacks while it runs the one at this index. */
+    List<HistoryEntry> after(int index) {
+        List<Long> fixes = at(index).map(HistoryEntry::fixes).orElse(List.of());
+        return entries.stream()
+                .skip(index + 1L)
+                .filter(each -> !each.isHotfix() && !fixes.contains(each.number()))
+                .toList();
+    }
+
+    FleetHistory with(List<HistoryEntry> next) {
+        return new FleetHistory(fleet, revision, position, next, completed, summary);
+    }
+
+    FleetHistory seen(String name, String nextRevision, long nextPosition) {
+        return new FleetHistory(name, nextRevision, nextPosition, entries, completed, summary);
+    }
+}

@@ -1,0 +1,189 @@
+package dev.myriarch.delivery.rollout.history;
+
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.history.HistoryAction.Kind;
+import dev.myriarch.delivery.rollout.history.HistoryReason.Cause;
+import dev.myriarch.delivery.rollout.history.HistoryReason.Code;
+import dev.myriarch.delivery.rollout.history.HistoryReason.Outlook;
+import dev.myriarch.delivery.rollout.promotion.Stage;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Mark;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.platform.domain.FleetScope;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The reasons that come from Git, promotions, pins and failures. Pure. */
+final class FleetReasons {
+    static final HistoryReason RUNNING = Code.RUNNING.because("the fleet runs it");
+    static final HistoryReason UNPLANNED =
+            Code.PENDING.because("the leader has not planned the rollout yet");
+    static final HistoryReason UNRECORDED =
+            Code.UNAVAILABLE
+                    .because("the leader has not recorded the active revision for the fleet yet")
+                    .withDetails(
+                            List.of(
+                                    "if this lasts, check that a replica of this release leads, and read its log"));
+    static final HistoryReason NO_AGENTS =
+            Code.NO_AGENTS.because("the fleet has no agents").with(Outlook.BLOCKED);
+    static final HistoryReason HOTFIX_ENDED =
+            Code.LATER_COMMIT
+                    .because("the fleet no longer follows this hotfix")
+                    .with(Outlook.NEVER);
+    static final HistoryReason CHANGES_STOPPED =
+            Code.CHANGES_STOPPED
+                    .because("an administrator has stopped all changes")
+                    .withActions(
+                            List.of(
+                                    HistoryAction.manual(
+                                            Kind.OTHER,
+                                            "ask an administrator to allow changes again")));
+    static final HistoryAction FIX = HistoryAction.manual(Kind.COMMIT, "commit a fix");
+
+    private FleetReasons() {}
+
+    static HistoryReason followed(HistoryEntry by) {
+        return Code.LATER_COMMIT
+                .because("the fleet has moved on to " + by.label())
+                .with(Cause.of(by.revision()))
+                .with(Outlook.NEVER);
+    }
+
+    static HistoryReason undone(Optional<HistoryEntry> by) {
+        return Code.UNDONE
+                .because(
+                        "%s undid or overwrote the change before it completed in the fleet"
+                                .formatted(by.map(HistoryEntry::label).orElse("a later commit")))
+                .with(Cause.of(by.map(HistoryEntry::revision).orElse("")))
+                .with(Outlook.NEVER);
+    }
+
+    static HistoryReason unmanaged(String obstacle) {
+        return Code.UNMANAGED_VERSION
+                .because(obstacle)
+                .with(Outlook.BLOCKED)
+                .withActions(
+                        List.of(
+                                HistoryAction.manual(
+                                        Kind.OTHER,
+                                        "install the version on the hosts, or change it in Git")));
+    }
+
+    static HistoryReason pinned(Pin pin, boolean isReverted, FleetFacts facts) {
+        HistoryReason reason =
+                isReverted
+                        ? Code.REVERTED.because(
+                                "an operator reverted the fleet, and Git still has the change")
+                        : Code.PINNED.because("the fleet is pinned after a revert");
+        String unpin =
+                "let fleet %s follow Git again, including the reverted change"
+                        .formatted(pin.fleet());
+        return reason.with(Outlook.BLOCKED)
+                .with(Cause.of(pin.reverted().revision()))
+                .withDetails(List.of("reason of the revert: " + pin.request().reason()))
+                .withActions(
+                        List.of(
+                                facts.remedies().undo(pin.revision(), pin.reverted().revision()),
+                                HistoryAction.ofFleet(Kind.UNPIN, unpin, pin.fleet(), "", "")));
+    }
+
+    /**
+     * @param before the revision before the one of the first mark
+     */
+    static HistoryReason failure(List<Mark> marks, String before, FleetFacts facts) {
+        Mark first = marks.getFirst();
+        FleetRevisions own = facts.revisions();
+        List<HistoryAction> actions = new ArrayList<>();
+        if (first.isOfConfiguration()) {
+            actions.add(
+                    own.replacements().stream()
+                            .map(FleetRevisions.Replacement::earlier)
+                            .filter(own::isKnownGood)
+                            .findFirst()
+                            .map(good ->
+                                    revert(
+                                            own.fleet(),
+                                            good.revision(),
+                                            "revert fleet %s to its last revision without a failure"))
+                            .orElseGet(() -> facts.remedies().undo(before, first.revision())));
+        } else {
+            actions.add(
+                    HistoryAction.manual(
+                            Kind.OTHER, "return to the previous version, or repair the hosts"));
+        }
+        facts.remedies().accept(own.fleet()).ifPresent(actions::add);
+        return Code.REGRESSION
+                .because(
+                        first.kind() == Mark.Kind.REGRESSION
+                                ? "a regression is unresolved"
+                                : "a failed check is unresolved")
+                .with(
+                        new Cause(
+                                "",
+                                first.revision(),
+                                "",
+                                first.hosts(),
+                                Optional.of(new RolloutId(first.rollout())),
+                                Optional.empty()))
+                .withDetails(
+                        marks.stream()
+                                .flatMap(each -> Stream.of(each.text(), each.waitsFor()))
+                                .toList())
+                .withActions(actions);
+    }
+
+    static HistoryAction revert(String fleet, String to, String text) {
+        return HistoryAction.ofFleet(Kind.REVERT, text.replace("%s", fleet), fleet, "--to", to);
+    }
+
+    static HistoryReason promotion(Stage stage, FleetFacts facts) {
+        boolean hasFailed =
+                stage.waits().stream()
+                        .anyMatch(wait ->
+                                wait.reason() == Stage.Reason.FAILED
+                                        || wait.reason() == Stage.Reason.REVERTED);
+        Outlook otherwise = stage.state() == Stage.State.HELD ? Outlook.HELD : Outlook.COMING;
+        FleetScope own =
+                new FleetScope(Optional.of(Set.of(facts.revisions().fleet())), Optional.empty());
+        Cause cause =
+                stage.waits().stream()
+                        .findFirst()
+                        .map(wait ->
+                                new Cause(
+                                        wait.reason().text(),
+                                        wait.revision(),
+                                        wait.upstream(),
+                                        List.of(),
+                                        Optional.empty(),
+                                        stage.expectedAt()
+                                                .map(at -> at.truncatedTo(ChronoUnit.SECONDS))))
+                        .orElse(Cause.NONE);
+        return new HistoryReason(
+                Code.PROMOTION,
+                stage.message(own),
+                hasFailed ? Outlook.BLOCKED : otherwise,
+                cause,
+                List.of(),
+                List.of(stage.message(FleetScope.EVERYTHING)),
+                facts.remedies().of(stage));
+    }
+
+    static HistoryReason rejected(String revision, boolean isHeld, String text) {
+        return (isHeld ? Code.HELD_BACK : Code.REJECTED)
+                .because(text)
+                .with(Cause.of(revision))
+                .with(isHeld ? Outlook.COMING : Outlook.BLOCKED)
+                .withActions(
+                        List.of(
+                                isHeld
+                                        ? HistoryAction.manual(
+                                                Kind.OTHER,
+                                                "have the revision confirmed or approved")
+                                        : HistoryAction.manual(
+                                                Kind.COMMIT, "commit a fix of the invalid files")));
+    }
+}

@@ -1,0 +1,317 @@
+package dev.myriarch.delivery.rollout.history;
+
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.history.HistoryStore.Sync;
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.FleetChange.Program;
+import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.gitops.model.CommitLog;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.PromotionOrder;
+import dev.myriarch.fleet.gitops.model.RevisionImpact;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.Ellipsis;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.HotfixId;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adds the revisions that a fleet's history lacks, each compared once with the one before. After an
+ * upgrade, these are all that the fleet's rollouts, pin and promotion name. Confined to one pass of
+ * the leader.
+ */
+final class HistoryIntake {
+    private static final int MAX_TITLE = 200;
+
+    private final AssignmentHistory assignments;
+    private final FleetRenderer renderer;
+    private final AgentStore agents;
+    private final Function<String, CommitLog> logSince;
+    private final Instant now;
+    private final Map<List<String>, Set<String>> impacts = new HashMap<>();
+
+    /**
+     * @param assignments of the active revision as Git declares it
+     */
+    HistoryIntake(
+            AssignmentHistory assignments,
+            FleetRenderer renderer,
+            AgentStore agents,
+            Function<String, CommitLog> logSince,
+            Instant now) {
+        this.assignments = assignments;
+        this.renderer = renderer;
+        this.agents = agents;
+        this.logSince = logSince;
+        this.now = now;
+    }
+
+    /** The fleet's present name, then its earlier ones. */
+    static String[] names(FleetRevisions own) {
+        return Stream.concat(
+                        Stream.of(own.fleet()),
+                        own.entries().reversed().stream().map(FleetRevisions.Entry::declaredAs))
+                .distinct()
+                .toArray(String[]::new);
+    }
+
+    /**
+     * @param named the revisions that the fleet has had or awaits, the oldest first
+     * @param awaited those that the promotion holds as changes, also if no present agent differs
+     */
+    FleetHistory upToDate(
+            FleetHistory stored,
+            FleetRevisions own,
+            List<String> named,
+            Set<String> awaited,
+            Map<String, Sync> syncs) {
+        String active = assignments.evaluated().revision();
+        Function<String, Sync> syncOf =
+                revision ->
+                        syncs.getOrDefault(revision, new Sync(stored.position(), now, List.of()));
+        String[] names =
+                Stream.concat(Stream.of(names(own)), Stream.of(stored.fleet()))
+                        .toArray(String[]::new);
+        List<String> unseen =
+                Stream.concat(
+                                named.stream()
+                                        .filter(each ->
+                                                !each.equals(active)
+                                                        && HotfixId.parse(each).isEmpty())
+                                        .filter(each ->
+                                                stored.entries().isEmpty()
+                                                        || syncOf.apply(each).position()
+                                                                > stored.position())
+                                        .sorted(
+                                                Comparator.comparingLong(
+                                                        each -> syncOf.apply(each).position())),
+                                Stream.of(active))
+                        .toList();
+        FleetHistory history = stored.seen(own.fleet(), stored.revision(), stored.position());
+        for (String revision : unseen) {
+            Sync sync = syncOf.apply(revision);
+            history =
+                    (revision.equals(history.revision())
+                                    ? history
+                                    : add(
+                                            history,
+                                            revision,
+                                            sync,
+                                            names,
+                                            awaited.contains(revision)))
+                            .seen(own.fleet(), revision, sync.position());
+        }
+        for (String revision : named) {
+            if (!syncOf.apply(revision).fixes().isEmpty()
+                    && history.indexOf(revision, Instant.MAX, syncs) < 0) {
+                history = withHotfix(history, revision, syncOf.apply(revision), syncs);
+            }
+        }
+        return stored.entries().isEmpty() ? withLastGood(history, own, syncs) : history;
+    }
+
+    /** The rollout of the last good revision may be deleted, or it needed none. */
+    private static FleetHistory withLastGood(
+            FleetHistory history, FleetRevisions own, Map<String, Sync> syncs) {
+        long good =
+                own.entries().reversed().stream()
+                        .filter(each ->
+                                each.state() == FleetRevisions.State.GOOD && !each.byRevert())
+                        .findFirst()
+                        .map(each ->
+                                history.numberAt(
+                                        history.indexOf(each.revision(), Instant.MAX, syncs)))
+                        .orElse(0L);
+        return new FleetHistory(
+                history.fleet(),
+                history.revision(),
+                history.position(),
+                history.entries(),
+                Map.of(RolloutKind.CONFIG, new FleetHistory.Completed(good, Optional.empty())),
+                history.summary());
+    }
+
+    private record Difference(Set<RolloutKind> kinds, ChangeSample sample) {
+        static final Difference NONE = new Difference(Set.of(), ChangeSample.NONE);
+        static final Difference UNKNOWN =
+                new Difference(Set.of(RolloutKind.CONFIG), ChangeSample.NONE);
+    }
+
+    private FleetHistory add(
+            FleetHistory history, String revision, Sync sync, String[] names, boolean isAwaited) {
+        int last = history.lastIndex(each -> !each.isHotfix());
+        Optional<FleetSource> before =
+                last < 0 ? Optional.empty() : assignments.source(history.revision(), names);
+        Optional<FleetSource> after = assignments.source(revision, names);
+        Supplier<List<FleetCommit>> commits =
+                () ->
+                        logSince.apply(last < 0 ? revision : history.revision())
+                                .between(history.fleet(), history.revision(), revision);
+        Difference difference;
+        if (before.isPresent() && after.isPresent()) {
+            difference = compare(history.fleet(), before.get(), after.get());
+        } else {
+            difference =
+                    last >= 0 && commits.get().isEmpty() ? Difference.NONE : Difference.UNKNOWN;
+        }
+        List<HistoryEntry> entries = new ArrayList<>(history.entries());
+        if (difference.kinds().isEmpty() && !isAwaited) {
+            entries.set(last, entries.get(last).through(revision));
+            return history.with(entries);
+        }
+        long number = nextNumber(history);
+        after.ifPresent(source -> findUndone(entries, number, source, history.fleet()));
+        List<HistoryEntry.OwnCommit> own =
+                commits.get().stream()
+                        .map(each ->
+                                new HistoryEntry.OwnCommit(
+                                        each.sha(),
+                                        Ellipsis.inMiddle(each.subject(), MAX_TITLE),
+                                        Ellipsis.inMiddle(each.author(), MAX_TITLE)))
+                        .toList();
+        var source =
+                new HistoryEntry.Source(
+                        revision,
+                        revision,
+                        last < 0 ? sync.position() - 1 : history.position(),
+                        sync.position(),
+                        sync.at());
+        entries.add(
+                new HistoryEntry(
+                        number,
+                        source,
+                        own,
+                        Math.max(1, own.size()),
+                        difference.kinds().isEmpty()
+                                ? Difference.UNKNOWN.kinds()
+                                : difference.kinds(),
+                        List.of(),
+                        difference.sample(),
+                        HistoryEntry.Status.NEW));
+        return history.with(entries);
+    }
+
+    private static long nextNumber(FleetHistory history) {
+        return history.entries().stream().mapToLong(HistoryEntry::number).max().orElse(0) + 1;
+    }
+
+    private Difference compare(String fleet, FleetSource before, FleetSource after) {
+        Snapshot from = before.revision();
+        Snapshot to = after.revision();
+        if (from.hasSameLimits(to)
+                && !impacts.computeIfAbsent(
+                                List.of(from.revision(), to.revision()),
+                                _ -> RevisionImpact.between(from, to))
+                        .contains(after.fleet().meta().key())) {
+            return Difference.NONE;
+        }
+        Set<RolloutKind> kinds = EnumSet.noneOf(RolloutKind.class);
+        Stream.of(Program.values())
+                .filter(each -> !each.in(before.fleet()).equals(each.in(after.fleet())))
+                .forEach(each ->
+                        kinds.add(
+                                switch (each) {
+                                    case DISTRIBUTION, COLLECTOR -> RolloutKind.VERSION;
+                                    case SUPERVISOR -> RolloutKind.SUPERVISOR;
+                                    case UPDATER -> RolloutKind.UPDATER;
+                                }));
+        Optional<Agent> changed =
+                renderer.members(fleet)
+                        .filter(agent ->
+                                !renderer.hash(before, agent).equals(renderer.hash(after, agent))
+                                        || (!before.selects(agent) && after.selects(agent)))
+                        .findFirst();
+        if (changed.isPresent()
+                || (!PromotionOrder.declarations(from, before.fleet())
+                                .equals(PromotionOrder.declarations(to, after.fleet()))
+                        && renderer.members(fleet).findAny().isEmpty())) {
+            kinds.add(RolloutKind.CONFIG);
+        }
+        return new Difference(
+                kinds,
+                ChangeSample.between(
+                        changed.map(Agent::id), values(before, changed), values(after, changed)));
+    }
+
+    /** Another member stands in for a sample's agent that is gone. */
+    private void findUndone(
+            List<HistoryEntry> entries, long number, FleetSource source, String fleet) {
+        Map<Optional<AgentId>, Optional<Set<String>>> byAgent = new HashMap<>();
+        Function<Optional<AgentId>, Optional<Set<String>>> render =
+                id -> {
+                    Optional<Agent> agent =
+                            id.flatMap(each ->
+                                    agents.find(each)
+                                            .or(() -> renderer.members(fleet).findFirst()));
+                    boolean isComparable =
+                            id.isEmpty()
+                                    || agent.flatMap(each -> renderer.hash(source, each))
+                                            .isPresent();
+                    return isComparable
+                            ? Optional.of(ChangeSample.values(values(source, agent), true))
+                            : Optional.empty();
+                };
+        entries.replaceAll(each ->
+                each.sample().isOpen()
+                        ? byAgent.computeIfAbsent(each.sample().agent(), render)
+                                .map(later -> each.with(each.sample().comparedWith(number, later)))
+                                .orElse(each)
+                        : each);
+    }
+
+    /** The versions, with the agent's configuration or else the declarations. */
+    private Value values(FleetSource source, Optional<Agent> agent) {
+        Map<String, Value> values = new HashMap<>();
+        Stream.of(Program.values())
+                .forEach(each -> values.put(each.name(), Value.of(each.in(source.fleet()))));
+        if (agent.isEmpty()) {
+            values.putAll(PromotionOrder.declarations(source.revision(), source.fleet()));
+        } else if (renderer.render(source, agent.get()) instanceof RenderResult.Rendered config) {
+            values.put("config", FleetRenderer.tree(config));
+        }
+        return new Value.Mapping(values);
+    }
+
+    private FleetHistory withHotfix(
+            FleetHistory history, String revision, Sync sync, Map<String, Sync> syncs) {
+        List<HistoryEntry> fixes =
+                sync.fixes().reversed().stream()
+                        .flatMap(each ->
+                                history.at(history.indexOf(each, Instant.MAX, syncs)).stream())
+                        .toList();
+        Set<RolloutKind> kinds =
+                fixes.stream().flatMap(each -> each.kinds().stream()).collect(Collectors.toSet());
+        List<HistoryEntry> entries = new ArrayList<>(history.entries());
+        entries.add(
+                history.lastIndex(each -> each.source().position() <= sync.position()) + 1,
+                new HistoryEntry(
+                        nextNumber(history),
+                        new HistoryEntry.Source(
+                                revision, revision, sync.position(), sync.position(), now),
+                        fixes.stream().flatMap(each -> each.commits().stream()).toList(),
+                        fixes.stream().mapToInt(HistoryEntry::commitCount).sum(),
+                        kinds.isEmpty() ? Difference.UNKNOWN.kinds() : kinds,
+                        fixes.stream().map(HistoryEntry::number).toList(),
+                        ChangeSample.NONE,
+                        HistoryEntry.Status.NEW));
+        return history.with(entries);
+    }
+}
