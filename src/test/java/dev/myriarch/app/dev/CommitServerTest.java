@@ -178,6 +178,13 @@ final class CommitServerTest {
                 assertThat(rollout.causedBy())
                         .contains(new CommitTitleDto(own, "Scrape less often", "Test"));
                 assertThat(rollout.commits().orElseThrow()).hasSize(1);
+                assertThat(ApiClient.text(caller.get("/commits/" + own), "rollouts.0.id"))
+                        .isEqualTo(id);
+                assertThat(
+                                ApiClient.text(
+                                        caller.get("/fleets/linux-hosts/revert-plan"),
+                                        "revisions.0.replacedBy.message"))
+                        .isEqualTo("Scrape less often");
             }
             assertThat(myrctl(fleet, "fleet revert linux-hosts --reason=bad --yes").out())
                     .contains(

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Pins and revert plans as the API shows them. Thread-safe.
@@ -116,16 +117,24 @@ public record RevertBodies(
             Snapshot active,
             FleetScope scope,
             List<String> warnings) {
-        Optional<GitRevertDto> git =
-                gitRevert(
-                        history.log(ends(plan.gitRange())), fleet, plan.gitRange(), active, scope);
+        CommitLog log =
+                history.log(
+                        Stream.concat(
+                                        ends(plan.gitRange()).stream(),
+                                        plan.revisions().stream()
+                                                .flatMap(each ->
+                                                        Stream.of(
+                                                                each.commit().sha(),
+                                                                each.replacedBy().sha())))
+                                .toList());
+        Optional<GitRevertDto> git = gitRevert(log, fleet, plan.gitRange(), active, scope);
         RevertDiff diff = plan.diff();
         return new RevertPlanDto(
                 plan.revisions().stream()
                         .map(each ->
                                 new EarlierRevisionDto(
-                                        commit(each.commit(), scope),
-                                        commit(each.replacedBy(), scope),
+                                        commit(each.commit(), log, fleet, scope),
+                                        commit(each.replacedBy(), log, fleet, scope),
                                         each.replacedAt()))
                         .toList(),
                 plan.to(),
@@ -146,8 +155,18 @@ public record RevertBodies(
                 warnings);
     }
 
-    private GitOpsCommitDto commit(Commit commit, FleetScope scope) {
-        Commit shown = visible.apply(commit, scope);
+    /**
+     * A revision that ends with another fleet's commit gets the title of this fleet's latest one.
+     */
+    private GitOpsCommitDto commit(Commit commit, CommitLog log, String fleet, FleetScope scope) {
+        Commit shown =
+                log.between(fleet, "", commit.sha()).stream()
+                        .findFirst()
+                        .filter(own -> own.hasTitle() && !own.sha().equals(commit.sha()))
+                        .map(own ->
+                                new Commit(
+                                        commit.sha(), own.author(), own.subject(), commit.time()))
+                        .orElseGet(() -> visible.apply(commit, scope));
         return new GitOpsCommitDto(shown.sha(), shown.author(), shown.message(), shown.time());
     }
 

@@ -106,8 +106,7 @@ public final class CommitHandlers {
         VisibleCommits visible = commits.visible().apply(scope);
         CommitSummaryDto commit = visible.find(request.path("sha"));
         CommitStages stages = new CommitStages(commit.sha(), promotions.all(), scope);
-        List<RolloutSummaryDto> own =
-                rolloutHandlers.summaries(rolloutsOf(commit.sha(), scope), scope);
+        List<RolloutSummaryDto> own = rolloutHandlers.summaries(rolloutsOf(commit, scope), scope);
         List<MissingRolloutDto> without = withoutRollout(commit, own, stages);
         List<CommitStageDto> shown =
                 stages.list(
@@ -143,23 +142,31 @@ public final class CommitHandlers {
                         missing.explain(fleet, stages.promotedAt(fleet).orElse(commit.syncedAt())));
     }
 
-    private List<Rollout> rolloutsOf(String sha, FleetScope scope) {
-        return commits.links().rolloutsOf(sha).stream()
+    /** A rejected revision has those of the one that shipped it, in the fleets that it touches. */
+    private List<Rollout> rolloutsOf(CommitSummaryDto commit, FleetScope scope) {
+        List<String> touched =
+                commit.commits().orElse(List.of()).stream()
+                        .flatMap(each -> each.fleets().stream())
+                        .toList();
+        return commits.links().rolloutsOf(commit.shippedWith().orElse(commit.sha())).stream()
                 .flatMap(id -> rollouts.find(id).stream())
+                .filter(rollout ->
+                        commit.shippedWith().isEmpty()
+                                || touched.contains(rollout.change().fleet()))
                 .filter(rollout -> scope.sees(rollout.change().fleet()))
                 .toList();
     }
 
     private ApiResponse approve(ApiRequest request) throws IOException {
         FleetScope scope = scope(request);
-        String sha = commits.visible().apply(scope).find(request.path("sha")).sha();
+        CommitSummaryDto commit = commits.visible().apply(scope).find(request.path("sha"));
         CommitApprovalDto body = CommitApprovalDto.read(request.json());
         Requested requested =
                 new Requested(
                         OperatorAction.APPROVE,
                         RolloutHandlers.person(request),
                         body.reason().orElse("").strip());
-        List<Rollout> own = rolloutsOf(sha, scope);
+        List<Rollout> own = rolloutsOf(commit, scope);
         List<Wave> waves =
                 body.waves().map(named -> named(own, named)).orElseGet(() -> waiting(own));
         if (waves.isEmpty()) {

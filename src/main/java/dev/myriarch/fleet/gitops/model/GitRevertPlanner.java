@@ -30,7 +30,10 @@ final class GitRevertPlanner {
         List<Item> standing = withoutUndone(all);
         List<Item> own = standing.stream().filter(Item::isOwn).toList();
         List<FleetCommit> commits = own.stream().map(Item::commit).toList();
+        List<FleetCommit> conflicts = conflicts(standing);
+        // A later change without a title may be a force push that has dropped the commits.
         if (!isComplete
+                || !conflicts.stream().allMatch(FleetCommit::hasTitle)
                 || all.stream().noneMatch(Item::isOwn)
                 || own.stream().anyMatch(each -> each.change().diff().isEmpty())) {
             return GitRevert.withoutCommand(
@@ -56,7 +59,7 @@ final class GitRevertPlanner {
                 "reverts " + Plural.of(own.size(), "commit"),
                 commits,
                 fleets(standing, active),
-                conflicts(standing),
+                conflicts,
                 sideEffects(own, parts));
     }
 

@@ -275,12 +275,16 @@ final class FleetCommitsServerTest {
         repository.execute("DELETE FROM gitops_syncs WHERE revision = '%s'".formatted(one));
         assertThat(revert("web", first, two).command()).as("deleted sync").isEmpty();
 
+        String three = set("web", 3);
+        repository.apply();
+        assertThat(revert("web", two, three).command()).isPresent();
         String dropped = misspell("web", 3);
         repository.reject();
         git.git("reset", "--quiet", "--hard", first);
         set("web", 4);
         String forced = repository.apply();
         assertThat(revert("web", two, forced).command()).as("force push").isEmpty();
+        assertThat(revert("web", two, three).command()).as("no longer on the branch").isEmpty();
         assertThat(listed(WEB, dropped).getFirst().shippedWith()).isEmpty();
 
         String added = set("db", 1);
