@@ -29,7 +29,7 @@ public record CommandRun(int exitCode, String out, String err) {
     }
 
     /** On a terminal, where a user types {@code input}. */
-    static CommandRun typing(
+    public static CommandRun typing(
             Path folder, Map<String, String> environment, String input, String... args) {
         return run(folder, environment, input, true, args);
     }

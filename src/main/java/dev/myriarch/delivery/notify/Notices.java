@@ -11,6 +11,7 @@ import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
+import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.time.Duration;
 import java.time.Instant;
@@ -178,7 +179,11 @@ public final class Notices {
                 .formatted(
                         change.fleet(),
                         RolloutPurpose.previousRevision(rollout)
-                                .map(revision -> " --to " + ShortRevision.compact(revision))
+                                .map(revision ->
+                                        " --to "
+                                                + (HotfixId.parse(revision).isPresent()
+                                                        ? ShortRevision.argument(revision)
+                                                        : ShortRevision.compact(revision)))
                                 .orElse(""));
     }
 

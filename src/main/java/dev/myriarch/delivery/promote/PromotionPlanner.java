@@ -95,6 +95,10 @@ public record PromotionPlanner(
                         warnings.add(
                                 "it builds on %s, which has a failure in this fleet: %s"
                                         .formatted(ShortRevision.of(followed), mark.text())));
+        if (own.endsUnfinished()) {
+            warnings.add(
+                    "the fleet has not completed its last rollout, so the diff can include that change too");
+        }
         own.withheld().stream()
                 .filter(stop -> !stop.revision().isEmpty())
                 .forEach(stop ->

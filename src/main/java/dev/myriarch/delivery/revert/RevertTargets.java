@@ -76,7 +76,7 @@ public record RevertTargets(String fleet, List<EarlierRevision> earlier, Optiona
                                         ? "it has none"
                                         : "choose from "
                                                 + all.stream()
-                                                        .map(ShortRevision::of)
+                                                        .map(ShortRevision::choice)
                                                         .collect(Collectors.joining(", "))));
     }
 

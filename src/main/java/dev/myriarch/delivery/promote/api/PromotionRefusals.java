@@ -25,13 +25,17 @@ record PromotionRefusals(Snapshot active, Fleet fleet, Principal caller) {
     private static final int MAX_NAMED_FILES = 3;
 
     Optional<String> of(PromotionChoice choice) {
+        return of(choice.outcome(), choice.revision(), choice.isHotfix());
+    }
+
+    Optional<String> of(PromotionOutcome outcome, String revision, boolean isHotfix) {
         Optional<String> why =
-                switch (choice.outcome()) {
-                    case PromotionOutcome.Accepted _ -> ofCaller().filter(_ -> choice.isHotfix());
+                switch (outcome) {
+                    case PromotionOutcome.Accepted _ -> ofCaller().filter(_ -> isHotfix);
                     case PromotionOutcome.Refused(String text) -> Optional.of(text);
                     case PromotionOutcome.Conflict(List<String> paths) ->
                             Optional.of(
-                                    "an earlier waiting revision has also changed %s; promote it with the revisions before it, or revert the earlier change in Git"
+                                    "an earlier waiting revision has also changed %s; promote it with the revisions before it, or revert both in Git and commit the fix again"
                                             .formatted(files(paths)));
                     case PromotionOutcome.Invalid(Issue error) ->
                             Optional.of(
@@ -39,9 +43,9 @@ record PromotionRefusals(Snapshot active, Fleet fleet, Principal caller) {
                                             .formatted(error(error)));
                 };
         return why.map(text ->
-                choice.isHotfix()
+                isHotfix
                         ? "revision %s cannot be promoted alone: %s"
-                                .formatted(ShortRevision.of(choice.revision()), text)
+                                .formatted(ShortRevision.of(revision), text)
                         : text);
     }
 

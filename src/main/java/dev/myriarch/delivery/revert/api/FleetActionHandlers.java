@@ -16,6 +16,7 @@ import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.http.rest.ApiRequest;
@@ -102,8 +103,23 @@ public final class FleetActionHandlers {
                                 plan,
                                 found.active(),
                                 request.required(Principal.class).fleets(),
-                                withReadOnly(RevertBodies.warnings(plan)))
+                                withReadOnly(
+                                        Stream.concat(
+                                                        RevertBodies.warnings(plan).stream(),
+                                                        plan.to().stream()
+                                                                .flatMap(to ->
+                                                                        droppedHotfixes(found, to)))
+                                                .toList()))
                         .toValue());
+    }
+
+    private static Stream<String> droppedHotfixes(Found found, String to) {
+        return HotfixId.parse(found.active().revisionOf(found.fleet().name())).stream()
+                .flatMap(id -> id.fixes().stream())
+                .filter(fix -> HotfixId.parse(to).filter(id -> id.hasFix(fix)).isEmpty())
+                .map(fix ->
+                        "the revert drops hotfix %s, and can undo a version that it sets; later commits wait until you revert it in Git too"
+                                .formatted(fix));
     }
 
     private RevertPlan plan(Found found, String to) {

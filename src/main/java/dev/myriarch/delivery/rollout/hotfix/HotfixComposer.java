@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 public final class HotfixComposer {
     private static final Duration MAX_VALIDATION_TIME = Duration.ofSeconds(20);
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(2);
     private static final int MAX_CACHED = 4096;
 
     private static final PromotionOutcome NOT_KEPT =
@@ -36,6 +37,9 @@ public final class HotfixComposer {
     /** The files of a revision never change, and the leader asks again in every pass. */
     private final Map<HotfixSources, PromotionOutcome> outcomes = new ConcurrentHashMap<>();
 
+    /** So that a slow validation does not delay every pass of the leader. */
+    private final Map<HotfixSources, Instant> timedOutUntil = new ConcurrentHashMap<>();
+
     /**
      * @param kept returns the files of a revision
      */
@@ -45,7 +49,11 @@ public final class HotfixComposer {
         this.clock = clock;
     }
 
-    private record Composition(FileTree base, FileTree result, List<String> conflicts) {}
+    /**
+     * @param paths of the last patch that was applied
+     */
+    private record Composition(
+            FileTree base, FileTree result, List<String> paths, List<String> conflicts) {}
 
     /**
      * @throws MyriarchException when the validation times out
@@ -54,6 +62,10 @@ public final class HotfixComposer {
         PromotionOutcome known = outcomes.get(sources);
         if (known != null) {
             return known;
+        }
+        timedOutUntil.values().removeIf(clock.instant()::isAfter);
+        if (timedOutUntil.containsKey(sources)) {
+            throw timeout();
         }
         PromotionOutcome outcome =
                 compose(sources).map(each -> validate(sources, each)).orElse(NOT_KEPT);
@@ -108,7 +120,7 @@ public final class HotfixComposer {
         Optional<Composition> composition =
                 kept.apply(sources.base().revision())
                         .map(FileTree::new)
-                        .map(base -> new Composition(base, base, List.of()));
+                        .map(base -> new Composition(base, base, List.of(), List.of()));
         for (Hotfix.Patch patch : sources.patches()) {
             composition =
                     composition.flatMap(each ->
@@ -125,6 +137,7 @@ public final class HotfixComposer {
                     return new Composition(
                             onto.base(),
                             onto.result().taking(paths, trees.getLast()),
+                            paths,
                             paths.stream()
                                     .filter(path -> !onto.result().hasSame(path, trees.getFirst()))
                                     .toList());
@@ -135,9 +148,9 @@ public final class HotfixComposer {
         if (!composition.conflicts().isEmpty()) {
             return new PromotionOutcome.Conflict(composition.conflicts());
         }
-        if (composition.base().differences(composition.result()).isEmpty()) {
+        if (composition.paths().isEmpty()) {
             return new PromotionOutcome.Refused(
-                    "it changes no file of the promoted revision; name the revision that brought the change");
+                    "it changes no file that the server reads; name the revision that brought the change");
         }
         String id = HotfixId.of(composition.result().hash(), sources.revisions()).text();
         Instant end = clock.instant().plus(MAX_VALIDATION_TIME);
@@ -149,8 +162,8 @@ public final class HotfixComposer {
                         () -> clock.instant().isAfter(end));
         if (result.snapshot().isEmpty()) {
             if (clock.instant().isAfter(end)) {
-                throw new MyriarchException(
-                        ErrorCode.UNAVAILABLE, "validating the hotfix timed out; try again");
+                timedOutUntil.put(sources, clock.instant().plus(RETRY_DELAY));
+                throw timeout();
             }
             return new PromotionOutcome.Invalid(result.issues().getFirst());
         }
@@ -186,6 +199,11 @@ public final class HotfixComposer {
                                 before.host().updaterVersion(),
                                 after.host().updaterVersion(),
                                 base.host().updaterVersion())));
+    }
+
+    private static MyriarchException timeout() {
+        return new MyriarchException(
+                ErrorCode.UNAVAILABLE, "validating the hotfix timed out; try again in two minutes");
     }
 
     private static <T> T changed(T before, T after, T otherwise) {

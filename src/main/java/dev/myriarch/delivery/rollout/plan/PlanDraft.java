@@ -23,6 +23,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
 import dev.myriarch.delivery.rollout.engine.OperatorSteps;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
@@ -261,7 +262,11 @@ final class PlanDraft {
         return switch (view.kind()) {
             case CONFIG ->
                     "configuration "
-                            + target.substring(0, Math.min(REVISION_DIGITS, target.length()));
+                            + HotfixId.parse(target)
+                                    .map(HotfixId::label)
+                                    .orElse(
+                                            target.substring(
+                                                    0, Math.min(REVISION_DIGITS, target.length())));
             case VERSION -> "version " + target;
             case SUPERVISOR, UPDATER, CONNECTION, SECRETS -> view.kind().text() + " " + target;
         };

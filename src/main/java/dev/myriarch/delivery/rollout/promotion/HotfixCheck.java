@@ -5,6 +5,8 @@ import dev.myriarch.delivery.rollout.hotfix.HotfixSources;
 import dev.myriarch.delivery.rollout.hotfix.PromotionOutcome;
 import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.time.Instant;
@@ -30,8 +32,15 @@ public final class HotfixCheck {
     /** For code that prints the command. The files are compared and validated only once. */
     public boolean accepts(Promotion promotion, String revision) {
         int index = promotion.indexOf(revision);
-        return index > promotion.promotedIndex()
-                && check(promotion, index) instanceof PromotionOutcome.Accepted;
+        try {
+            return index > promotion.promotedIndex()
+                    && check(promotion, index) instanceof PromotionOutcome.Accepted;
+        } catch (MyriarchException e) {
+            if (e.code() != ErrorCode.UNAVAILABLE) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /**

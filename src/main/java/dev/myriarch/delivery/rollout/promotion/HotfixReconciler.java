@@ -42,7 +42,11 @@ record HotfixReconciler(HotfixComposer composer, PromotionStore store) {
 
     private Promotion afterCommit(Promotion promotion) {
         List<Hotfix> undone =
-                promotion.hotfixes().all().filter(fix -> isUndone(promotion, fix)).toList();
+                promotion
+                        .hotfixes()
+                        .all()
+                        .filter(fix -> !reapplies(promotion, fix) && isUndone(promotion, fix))
+                        .toList();
         Promotion dropped = promotion.with(promotion.hotfixes().without(undone::contains));
         if (undone.isEmpty() || composes(dropped)) {
             return dropped;
@@ -64,6 +68,29 @@ record HotfixReconciler(HotfixComposer composer, PromotionStore store) {
                         && composes(stacked)
                 ? stacked
                 : promotion;
+    }
+
+    /**
+     * If the hotfix is itself the revert of a shared change, a commit that undoes it applies that
+     * change again, and has to wait.
+     */
+    private static boolean reapplies(Promotion promotion, Hotfix fix) {
+        FleetChange change = change(promotion, fix);
+        return promotion.hotfixes().wanted().contains(fix)
+                && promotion
+                        .steps()
+                        .getLast()
+                        .reconfigured(promotion.fleet())
+                        .anyMatch(promotion.after().fleets()::contains)
+                && promotion
+                        .steps()
+                        .subList(0, HotfixRules.indexOf(promotion, fix))
+                        .reversed()
+                        .stream()
+                        .map(Step::own)
+                        .filter(change::touches)
+                        .limit(1)
+                        .anyMatch(change::isInverseOf);
     }
 
     /** Files alone do not show it: a commit may move the change to another file. */

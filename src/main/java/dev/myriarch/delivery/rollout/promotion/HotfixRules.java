@@ -148,15 +148,14 @@ public final class HotfixRules {
         // for.
         boolean isStarting =
                 own.pin().filter(pin -> pin.state() == Pin.State.REQUESTED).isPresent();
+        Optional<FleetRevisions.Entry> revert =
+                own.good().filter(_ -> !isStarting && hasConfigurationOfBase(promotion, completed));
         return promotion.with(
                 promotion
                         .hotfixes()
                         .without(fix ->
                                 indexOf(promotion, fix) <= completed || isOrphan(promotion, fix))
-                        .reverting(fix ->
-                                !isStarting
-                                        && own.entries().stream()
-                                                .anyMatch(entry -> reverts(entry, fix))));
+                        .reverting(fix -> revert.filter(entry -> reverts(entry, fix)).isPresent()));
     }
 
     /** After a downgrade, a leader of an earlier release has numbered the steps anew. */
@@ -164,6 +163,16 @@ public final class HotfixRules {
         int index = indexOf(promotion, fix);
         return index < 1
                 || !promotion.steps().get(index - 1).revision().equals(fix.patch().parent());
+    }
+
+    /**
+     * After a revert to anything earlier, the pin withholds the hotfix. Dropping it could end that
+     * pin, and roll out the promoted revision with the value that the hotfix replaced.
+     */
+    private static boolean hasConfigurationOfBase(Promotion promotion, int index) {
+        return index >= 0
+                && promotion.steps().subList(index + 1, promotion.promotedIndex() + 1).stream()
+                        .noneMatch(step -> step.own().changesConfiguration());
     }
 
     private static boolean reverts(FleetRevisions.Entry entry, Hotfix fix) {

@@ -20,6 +20,12 @@ public final class ShortRevision {
         return prefix(revision, DIGITS);
     }
 
+    /** For a list from which a user picks an {@link #argument}. */
+    public static String choice(String revision) {
+        return argument(revision)
+                + HotfixId.parse(revision).map(id -> " (" + id.label() + ")").orElse("");
+    }
+
     /** 7 digits, as in the web UI: for table columns and notifications. */
     public static String compact(String revision) {
         return label(revision, COMPACT_DIGITS);

@@ -8,6 +8,8 @@ import dev.myriarch.delivery.revert.RevisionReconciler;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.delivery.rollout.hotfix.PromotionOutcome;
@@ -111,6 +113,9 @@ final class HotfixPgTest {
 
         assertThat(lab.offered(2)).isEqualTo("a a a");
         assertThat(version()).isEqualTo("0.140.0");
+
+        production("");
+        assertThat(version()).isEmpty();
     }
 
     @ParameterizedTest
@@ -149,6 +154,73 @@ final class HotfixPgTest {
         assertThat(evaluated).isEmpty();
         lab.settle();
         assertThat(lab.offered(2)).isEqualTo("a a a");
+    }
+
+    @Test
+    void supersedesAPausedRolloutOncePromoted() {
+        lab.start();
+        lab.rejected = "bad";
+        production("\nparameters: {own: bad}");
+        RolloutId paused = lab.database.rollout().id();
+        lab.commit("b");
+        String fix = production(FIX);
+        assertThat(lab.database.rollouts().find(paused).orElseThrow().state().status())
+                .isEqualTo(RolloutStatus.PAUSED);
+
+        hotfix(fix);
+
+        assertThat(lab.database.rollouts().find(paused).orElseThrow().state().status())
+                .isEqualTo(RolloutStatus.SUPERSEDED);
+        assertThat(lab.offered(2)).isEqualTo("a a fix");
+    }
+
+    @Test
+    void aRevertPastThePromotedRevisionDoesNotBringBackWhatTheHotfixReplaced() {
+        lab.start();
+        production("\nparameters: {own: bad}");
+        lab.revert("production");
+        lab.commit("b");
+        hotfix(production(FIX));
+        assertThat(lab.offered(2)).isEqualTo("a a fix");
+
+        lab.revert("production");
+        lab.settle();
+
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+    }
+
+    @Test
+    void aSharedChangeThatAHotfixRevertedWaitsWhenItIsCommittedAgain() {
+        lab.start();
+        promote(lab.commit("b"));
+        production(VERSION);
+        lab.fleets.put("staging", FIX);
+        production(VERSION + FIX);
+        hotfix(lab.commit("a"));
+
+        lab.commit("b");
+
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+    }
+
+    @Test
+    void passesAChangeThatFailedInStagingAndThePreviewBlamesOnlyThat() {
+        lab.start();
+        lab.rejected = "bad";
+        lab.commit("bad");
+        lab.revert("staging");
+        String fix = production(FIX);
+
+        assertThat(
+                        lab.skips()
+                                .preview("production", new PromotionChoice.Request(fix, false))
+                                .carried())
+                .extracting(PromotionChoice.Carried::hasFailed)
+                .containsExactly(true, false);
+        hotfix(fix);
+        lab.runFor(4);
+
+        assertThat(lab.offered(2)).isEqualTo("a a fix");
     }
 
     @Test
