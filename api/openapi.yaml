@@ -7319,7 +7319,7 @@ components:
           items: {$ref: "#/components/schemas/GitOpsPlanFleet"}
         stages:
           type: array
-          description: The order in which fleets get the change, unless it is promoted as a revert; absent when no changed fleet has `rollout.after`
+          description: The order in which fleets get the change; absent when no changed fleet has `rollout.after`
           items: {$ref: "#/components/schemas/GitOpsPlanStage"}
         pins:
           type: array
@@ -7346,7 +7346,7 @@ components:
         fleet: {type: string}
         after:
           type: array
-          description: The fleets of its `rollout.after` that the change affects too
+          description: The fleets of its `rollout.after` in which the change has to soak
           items: {type: string}
         soak: {type: string, description: "Present if the fleet has `rollout.after`, such as 2h0m0s"}
         withoutAgents:
@@ -7354,6 +7354,7 @@ components:
           description: The fleets of `after` that would hold the change, because they have no agents
           items: {type: string}
         behind: {type: string, description: The latest revision that is already waiting for this fleet}
+        held: {type: string, description: Why the revision would be held if it were applied now}
     GitOpsPlanPin:
       type: object
       required: [fleet, revision, ends, remaining]

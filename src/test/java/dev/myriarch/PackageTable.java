@@ -337,7 +337,7 @@ final class PackageTable {
                         "assignment: gives them the configurations of the revision",
                         "gitops.model, gitops.sync: the revision",
                         "gitops.validate, blueprint.render: renders it for the builds that fleets select",
-                        "rollout, rollout.controller, rollout.decision, rollout.plan, rollout.policy: plans how the change reaches them"),
+                        "rollout, rollout.controller, rollout.decision, rollout.plan, rollout.policy, rollout.promotion: plans how the change reaches them"),
                 api(
                         "preview.api",
                         "preview",

@@ -52,6 +52,6 @@ final class DiffStagesTest {
         assertThat(CommandRun.in(folder, "diff", "--base", "HEAD", "-o", "markdown").out())
                 .containsSubsequence(
                         "\n- stage 1: payments-staging, web-staging\n",
-                        "- stage 2: web-production, after a soak of 2h in web-staging (unless it is a revert)\n");
+                        "- stage 2: web-production, after a soak of 2h in web-staging\n");
     }
 }

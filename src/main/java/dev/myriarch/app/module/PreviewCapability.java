@@ -10,9 +10,6 @@ import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
-import dev.myriarch.delivery.rollout.promotion.PromotionStore;
-import dev.myriarch.delivery.rollout.promotion.Stage;
-import dev.myriarch.delivery.rollout.promotion.Stages;
 import dev.myriarch.distribution.artifact.io.ComponentLists;
 import dev.myriarch.fleet.assignment.AssignmentDryRun;
 import dev.myriarch.fleet.assignment.InventoryScan;
@@ -35,10 +32,11 @@ public final class PreviewCapability implements Capability {
             ServerSettings.Rollouts settings,
             Core core,
             SecretRedactor redactor,
-            ComponentLists lists) {
+            ComponentLists lists,
+            RolloutCapability rollouts) {
         var agents = core.stores().inventory().agents();
         var assignments = core.stores().repository().assignments();
-        PromotionStore promotions = PromotionWiring.store(core);
+
         Previewer previewer =
                 new Previewer(
                         core.repository().snapshot()::current,
@@ -47,6 +45,7 @@ public final class PreviewCapability implements Capability {
                                 assignments,
                                 core.repository().revisions(),
                                 core.versions().targets()::version),
+                        rollouts.promotionForecast(),
                         new Previewer.Rollouts(
                                 new RolloutViewsPg(core.database()),
                                 new RolloutStorePg(core.database()),
@@ -81,14 +80,7 @@ public final class PreviewCapability implements Capability {
                         new PlanBodies(
                                 core.stores().repository().rendered(),
                                 redactor,
-                                core.hostSecrets()::grants,
-                                fleet ->
-                                        promotions
-                                                .find(fleet)
-                                                .flatMap(each ->
-                                                        Stages.waiting(each).reversed().stream()
-                                                                .findFirst())
-                                                .map(Stage::revision)),
+                                core.hostSecrets()::grants),
                         core.clock());
     }
 

@@ -48,6 +48,8 @@ final class PromotionWiring {
         this.store = store(core);
         RevisionCache revisions = core.repository().revisions();
         FleetRenderer renderer = new FleetRenderer(core.stores().inventory().agents(), revisions);
+        Supplier<List<String>> olderReplicas = core.stores().replicas()::withoutHotfixes;
+        HotfixCheck hotfixes = new HotfixCheck(revisions.store(), olderReplicas, core.clock());
         this.reconciler =
                 new PromotionReconciler(
                         revisions,
@@ -57,6 +59,7 @@ final class PromotionWiring {
                                 new RolloutStorePg(core.database()),
                                 new RolloutViewsPg(core.database()),
                                 watches),
+                        hotfixes,
                         new PromotionReconciler.Effects(
                                 core.repository().snapshot()::reload,
                                 core.repository().assignment()::reassign,
@@ -69,8 +72,6 @@ final class PromotionWiring {
                                                 "could not check the promotion of fleet " + fleet,
                                                 e)),
                         core.clock());
-        Supplier<List<String>> olderReplicas = core.stores().replicas()::withoutHotfixes;
-        HotfixCheck hotfixes = new HotfixCheck(revisions.store(), olderReplicas, core.clock());
         this.handlers =
                 new PromotionHandlers(
                         core.repository().snapshot(),

@@ -43,6 +43,7 @@ import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.delivery.rollout.pg.SenderFailuresPg;
 import dev.myriarch.delivery.rollout.promotion.PromotionEvent;
+import dev.myriarch.delivery.rollout.promotion.PromotionForecast;
 import dev.myriarch.delivery.rollout.senders.SenderFailures;
 import dev.myriarch.distribution.artifact.PackageOffers;
 import dev.myriarch.distribution.artifact.Preparation;
@@ -505,6 +506,10 @@ public final class RolloutCapability implements Capability {
 
     Map<String, String> heldPromotions(FleetScope scope) {
         return promotions.held(scope);
+    }
+
+    PromotionForecast promotionForecast() {
+        return promotions.reconciler().forecast();
     }
 
     /**

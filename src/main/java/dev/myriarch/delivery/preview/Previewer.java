@@ -13,6 +13,7 @@ import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.delivery.rollout.promotion.PromotionForecast;
 import dev.myriarch.fleet.assignment.AssignmentDryRun;
 import dev.myriarch.fleet.assignment.InventoryScan;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
@@ -20,6 +21,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.InventoryCoverageCheck;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.ObjectKind;
+import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.AgentMoves;
@@ -51,6 +53,7 @@ public final class Previewer {
     private final Supplier<Optional<Snapshot>> active;
     private final AssignmentDryRun dryRun;
     private final Rollouts rollouts;
+    private final PromotionForecast promotions;
     private final Supplier<UUID> newId;
     private final InstantSource clock;
 
@@ -71,11 +74,13 @@ public final class Previewer {
     public Previewer(
             Supplier<Optional<Snapshot>> active,
             AssignmentDryRun dryRun,
+            PromotionForecast promotions,
             Rollouts rollouts,
             Supplier<UUID> newId,
             InstantSource clock) {
         this.active = active;
         this.dryRun = dryRun;
+        this.promotions = promotions;
         this.rollouts = rollouts;
         this.newId = newId;
         this.clock = clock;
@@ -86,7 +91,27 @@ public final class Previewer {
      */
     public Preview of(
             Snapshot candidate, Function<Fleet, Optional<BuildComponentCheck.Build>> builds) {
-        BuildComponentCheck components = new BuildComponentCheck(candidate, builds);
+        Optional<Snapshot> now = active.get();
+        if (now.isEmpty() || !candidate.hasUpstreams()) {
+            return of(candidate, builds, Map.of());
+        }
+        Map<String, PromotedRevision> shown = new HashMap<>();
+        Map<String, PromotionOrder.Wait> waits = new HashMap<>();
+        promotions
+                .of(now.get(), candidate, dryRun.earlierNames(now.get(), candidate))
+                .forEach((fleet, outcome) -> {
+                    shown.put(fleet, outcome.shown());
+                    waits.put(fleet, outcome.waits());
+                });
+        return of(candidate.withPromoted(shown), builds, waits);
+    }
+
+    private Preview of(
+            Snapshot candidate,
+            Function<Fleet, Optional<BuildComponentCheck.Build>> builds,
+            Map<String, PromotionOrder.Wait> waits) {
+        Snapshot declared = candidate.declared();
+        BuildComponentCheck components = new BuildComponentCheck(declared, builds);
         Set<Group> checked = new HashSet<>();
         Optional<Snapshot> now = active.get();
         DryRunResults results =
@@ -110,7 +135,7 @@ public final class Previewer {
                                     .filter(fleet ->
                                             checked.add(
                                                     new Group(fleet, decision.change().assigned())))
-                                    .flatMap(candidate::fleet)
+                                    .flatMap(declared::fleet)
                                     .ifPresent(fleet ->
                                             components.add(
                                                     fleet,
@@ -132,7 +157,7 @@ public final class Previewer {
                 AgentMoves.of(active.get(), candidate, results.moves().departures()),
                 fleets,
                 results.texts(),
-                stages(candidate, fleets, results.fleets().keySet()),
+                stages(candidate, fleets, results.fleets().keySet(), waits),
                 pins,
                 inventory.result(),
                 components.finish(),
@@ -140,16 +165,19 @@ public final class Previewer {
     }
 
     private List<PromotionOrder.Step> stages(
-            Snapshot candidate, List<FleetChange> fleets, Set<String> withAgents) {
+            Snapshot candidate,
+            List<FleetChange> fleets,
+            Set<String> withAgents,
+            Map<String, PromotionOrder.Wait> waits) {
         Set<String> changed = new HashSet<>();
         fleets.forEach(fleet -> changed.add(fleet.name()));
         HostVersionChange.between(active.get(), candidate)
                 .forEach(change -> changed.add(change.fleet()));
-        return active.get()
-                .map(before ->
-                        PromotionOrder.of(
-                                before, candidate, changed, name -> !withAgents.contains(name)))
-                .orElse(List.of());
+        return PromotionOrder.of(
+                candidate,
+                changed,
+                fleet -> waits.getOrDefault(fleet.name(), PromotionOrder.Wait.NONE),
+                name -> !withAgents.contains(name));
     }
 
     /** Agents with the same configuration, of which one is enough. */

@@ -111,4 +111,26 @@ public final class AssignmentDryRun {
             Snapshot candidate, String fleet, Map<AgentId, ConfigHash> assigned) {
         return stopped.among(revisions.beforePreview(candidate, Map.of()), fleet, assigned);
     }
+
+    /** By new fleet of the candidate, the deleted one whose selector or agents it takes. */
+    public Map<String, String> earlierNames(Snapshot active, Snapshot candidate) {
+        List<Fleet> deleted =
+                active.fleets().stream()
+                        .filter(each -> candidate.fleet(each.name()).isEmpty())
+                        .toList();
+        Map<String, String> names = new TreeMap<>();
+        for (Fleet fleet : candidate.fleets()) {
+            if (active.fleet(fleet.name()).isEmpty()) {
+                deleted.stream()
+                        .filter(each ->
+                                each.match().selector().equals(fleet.match().selector())
+                                        || renderer.members(each.name())
+                                                .anyMatch(
+                                                        new FleetSource(candidate, fleet)::selects))
+                        .findFirst()
+                        .ifPresent(each -> names.put(fleet.name(), each.name()));
+            }
+        }
+        return names;
+    }
 }

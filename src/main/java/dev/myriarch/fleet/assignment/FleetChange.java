@@ -16,15 +16,32 @@ import java.util.stream.Stream;
  * What a commit changes for a fleet, as hashes. It is small enough to store, and shows whether a
  * later commit undoes, repeats or edits it. Pure.
  *
- * @param settings at most {@value #MAX_SETTINGS}, the versions first; a change and its inverse keep
- *     the same paths
+ * @param settings every changed path; see {@link ChangedSettings} for per-host values
  * @param forward digest of all settings; 0 for no change
  * @param backward the digest that the inverse change has
  * @param versions the new value of each version that changes; empty text if it is no longer managed
+ * @param retained values of waiting commits that some hosts keep, although their path changes
  */
 public record FleetChange(
-        List<Setting> settings, long forward, long backward, Map<Program, String> versions) {
-    private static final int MAX_SETTINGS = 100;
+        List<Setting> settings,
+        long forward,
+        long backward,
+        Map<Program, String> versions,
+        Set<Long> retained) {
+    /** Of a path with per-host values, this many are listed. */
+    public static final int MAX_VALUES = 8;
+
+    /** The path of the summary of per-host paths. */
+    static final long OTHER_PATHS = hash("other paths");
+
+    /** Listed in a change that renders the same for all present agents. */
+    static final SettingDifferences.Difference FOR_LATER_AGENTS =
+            new SettingDifferences.Difference("only for later agents", "false", "true");
+
+    private static final Setting FOR_LATER_AGENTS_HASHED = FOR_LATER_AGENTS.hashed();
+
+    /** An earlier release stored only this many settings. */
+    private static final int EARLIER_LIMIT = 100;
 
     private static final Map<Long, Program> PROGRAMS =
             Stream.of(Program.values())
@@ -40,6 +57,12 @@ public record FleetChange(
     public FleetChange {
         settings = List.copyOf(settings);
         versions = Map.copyOf(versions);
+        retained = Set.copyOf(retained);
+    }
+
+    public FleetChange(
+            List<Setting> settings, long forward, long backward, Map<Program, String> versions) {
+        this(settings, forward, backward, versions, Set.of());
     }
 
     /** What a fleet declares a version or name for. */
@@ -74,6 +97,18 @@ public record FleetChange(
             return of("version " + program, from, to);
         }
 
+        /** Stands for all the values that hosts get at a path. */
+        static Setting summary(long path, Stream<Setting> settings) {
+            return new Setting(
+                    path,
+                    path,
+                    hash("summary " + settings.mapToLong(Setting::to).distinct().sum()));
+        }
+
+        public boolean isSummary() {
+            return from == path;
+        }
+
         /** Empty for a setting that is no version. */
         public Optional<Program> program() {
             return Optional.ofNullable(PROGRAMS.get(path));
@@ -81,17 +116,17 @@ public record FleetChange(
     }
 
     /**
-     * @param listed settings that depend on the other elements of a list, so the digests omit them
+     * @param settings those that the digests cover
+     * @param listed those that are stored
      */
     public static FleetChange of(
             Set<Setting> settings, Set<Setting> listed, Map<Program, String> versions) {
         return new FleetChange(
-                Stream.concat(settings.stream(), listed.stream())
+                listed.stream()
                         .sorted(
-                                Comparator.comparing((Setting each) -> each.program().isEmpty())
-                                        .thenComparingLong(Setting::path)
-                                        .thenComparingLong(each -> each.from() ^ each.to()))
-                        .limit(MAX_SETTINGS)
+                                Comparator.comparingLong(Setting::path)
+                                        .thenComparingLong(Setting::from)
+                                        .thenComparingLong(Setting::to))
                         .toList(),
                 settings.stream().mapToLong(each -> hash(each.from() + " " + each.to())).sum(),
                 settings.stream().mapToLong(each -> hash(each.to() + " " + each.from())).sum(),
@@ -121,19 +156,18 @@ public record FleetChange(
         return isInverseOf(earlier) || shares(Setting::to, earlier, Setting::from);
     }
 
-    /** Whether it gives the setting the same value. */
-    public boolean gives(Setting setting) {
-        return settings.stream().anyMatch(each -> each.to() == setting.to());
+    /** Whether it takes away a value that the earlier change gave. */
+    public boolean replacesPartOf(FleetChange earlier) {
+        return shares(Setting::from, earlier, Setting::to);
     }
 
-    /** Whether it takes away the value that the setting was given. */
-    public boolean replaces(Setting setting) {
-        return settings.stream().anyMatch(each -> each.from() == setting.to());
+    public Set<Long> paths() {
+        return settings.stream().map(Setting::path).collect(Collectors.toSet());
     }
 
-    /** Whether it changes the setting, whatever the values. */
-    public boolean touches(Setting setting) {
-        return settings.stream().anyMatch(each -> each.path() == setting.path());
+    /** The new values. */
+    public Set<Long> values() {
+        return settings.stream().map(Setting::to).collect(Collectors.toSet());
     }
 
     /**
@@ -144,25 +178,20 @@ public record FleetChange(
                 && (other.settings.isEmpty() || shares(Setting::path, other, Setting::path));
     }
 
-    /** Whether both may change a setting that is beyond the limit of one of them. */
-    public boolean mayShareUnlisted(FleetChange other) {
-        return mayOmitOneOf(other) || other.mayOmitOneOf(this);
+    /** Whether it may change a path that it does not list. */
+    public boolean isIncomplete() {
+        return (!isEmpty() && settings.isEmpty())
+                || settings.size() == EARLIER_LIMIT
+                || settings.stream().anyMatch(each -> each.path() == OTHER_PATHS);
     }
 
-    private boolean mayOmitOneOf(FleetChange other) {
-        return settings.size() == MAX_SETTINGS
-                && other.settings.stream()
-                        .anyMatch(each ->
-                                each.program().isEmpty()
-                                        && each.path() >= settings.getLast().path());
+    /** Whether its settings are declarations that change nothing for the fleet's present agents. */
+    public boolean isOnlyForLaterAgents() {
+        return settings.contains(FOR_LATER_AGENTS_HASHED);
     }
 
-    /** The settings that the other change has too, or all if there are none. */
-    public FleetChange sharedWith(FleetChange other) {
-        Set<Long> paths = other.settings.stream().map(Setting::path).collect(Collectors.toSet());
-        List<Setting> shared =
-                settings.stream().filter(each -> paths.contains(each.path())).toList();
-        return shared.isEmpty() ? this : new FleetChange(shared, forward, backward, versions);
+    public FleetChange retaining(Set<Long> values) {
+        return new FleetChange(settings, forward, backward, versions, values);
     }
 
     private boolean shares(

@@ -15,9 +15,6 @@ import java.util.Optional;
 
 /** The order in which fleets get a change, and what a fleet waits for, in words. */
 public final class StageText {
-    /** Only the history of a fleet's promotions shows what counts as a revert. */
-    private static final String UNLESS_REVERT = " (unless it is a revert)";
-
     private StageText() {}
 
     /** In the form of a server's plan. A fleet without a sample agent can still have agents. */
@@ -29,6 +26,7 @@ public final class StageText {
                                         step.fleet(),
                                         step.after(),
                                         step.soak().map(GoDuration::format),
+                                        Optional.empty(),
                                         Optional.empty(),
                                         Optional.empty())
                                 .toValue())
@@ -62,19 +60,17 @@ public final class StageText {
                 DescriptionBuilder.around(
                         ", behind the waiting revision %s",
                         ShortRevision.of(ResponseFields.text(stage, "behind")));
+        String held = DescriptionBuilder.around("; held: %s", ResponseFields.text(stage, "held"));
         if (after.isEmpty()) {
-            if (!behind.isEmpty()) {
-                return behind + UNLESS_REVERT;
-            }
-            return soak.isEmpty()
-                    ? ""
-                    : ", without a soak, unless an earlier fleet is still trying the same values";
+            return behind.isEmpty() && !soak.isEmpty()
+                    ? ", without a soak of its own" + held
+                    : behind + held;
         }
         return ", after a soak of %s in %s%s%s"
                 .formatted(
                         duration(soak),
                         String.join(" and ", after),
-                        behind + UNLESS_REVERT,
+                        behind + held,
                         DescriptionBuilder.around(
                                 "; the soak cannot start, because there are no agents in %s",
                                 String.join(" or ", stage.at("withoutAgents").textsOrEmpty())));

@@ -72,8 +72,7 @@ class OnePlanPgTest {
                                     new PlanBodies(
                                             _ -> Optional.empty(),
                                             TestRedactor.create(),
-                                            (_, _) -> false,
-                                            _ -> Optional.empty()),
+                                            (_, _) -> false),
                                     fleet.clock())
                             .handlers();
             plan =

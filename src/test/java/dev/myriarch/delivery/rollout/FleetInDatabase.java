@@ -27,6 +27,7 @@ import dev.myriarch.delivery.rollout.pg.PromotionStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.delivery.rollout.pg.SenderFailuresPg;
+import dev.myriarch.delivery.rollout.promotion.HotfixCheck;
 import dev.myriarch.delivery.rollout.promotion.PromotionReconciler;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.delivery.rollout.promotion.UpstreamObserver;
@@ -258,6 +259,7 @@ public final class FleetInDatabase implements AutoCloseable {
         return new Previewer(
                 snapshot::current,
                 new AssignmentDryRun(agents, assignments, revisions, targets::version),
+                promotions().forecast(),
                 new Previewer.Rollouts(
                         new RolloutViewsPg(database()),
                         rollouts(),
@@ -456,6 +458,7 @@ public final class FleetInDatabase implements AutoCloseable {
                 new FleetComparison(new FleetRenderer(agents, revisions)),
                 UpstreamObserver.of(
                         promotionStore(), rollouts(), new RolloutViewsPg(database()), watch),
+                new HotfixCheck(revisions.store(), List::of, clock),
                 new PromotionReconciler.Effects(
                         snapshot::reload,
                         assignment::reassign,

@@ -48,19 +48,19 @@ final class PlanCommentTest {
     }
 
     @Test
-    void stagesPromiseNoWaitForARevert() {
+    void stagesNameWhatEachFleetWaitsFor() {
         Value plan =
                 Json.read(
                         """
                         {"valid": true, "agents": 2, "changed": 2, "stages": [
-                          {"stage": 1, "fleet": "edge", "after": [], "soak": "1h0m0s", "behind": "abc1234"},
+                          {"stage": 1, "fleet": "edge", "after": [], "soak": "1h0m0s", "behind": "abc1234", "held": "it failed"},
                           {"stage": 1, "fleet": "test", "after": []},
                           {"stage": 2, "fleet": "live", "after": ["test"], "soak": "2h0m0s", "withoutAgents": ["test"]}]}
                         """);
         String[] lines = {
-            "stage 1: edge, behind the waiting revision abc1234 (unless it is a revert)\n",
+            "stage 1: edge, behind the waiting revision abc1234; held: it failed\n",
             "stage 1: test\n",
-            "stage 2: live, after a soak of 2h in test (unless it is a revert); the soak cannot start, because there are no agents in test\n"
+            "stage 2: live, after a soak of 2h in test; the soak cannot start, because there are no agents in test\n"
         };
 
         assertThat(PlanFormatter.text(plan, false)).containsSubsequence(lines);

@@ -20,8 +20,6 @@ import dev.myriarch.fleet.gitops.api.GitopsBodies;
 import dev.myriarch.fleet.gitops.api.MoveBodies;
 import dev.myriarch.fleet.gitops.model.InventoryCoverage;
 import dev.myriarch.fleet.gitops.model.Issue;
-import dev.myriarch.fleet.gitops.model.ObjectKind;
-import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.names.HostSecretNames;
@@ -46,21 +44,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Turns plans into bodies of the API. Thread-safe.
  *
  * @param rendered configurations that agents have now
  * @param hostSecrets whether a fleet gets the host secret of a name
- * @param waiting the latest revision that waits for its promotion to a fleet
  */
 public record PlanBodies(
         RenderedConfigs rendered,
         SecretRedactor redactor,
-        BiPredicate<String, String> hostSecrets,
-        Function<String, Optional<String>> waiting) {
+        BiPredicate<String, String> hostSecrets) {
     /**
      * Per fleet. A template that renders differently on every host would give one change per host.
      */
@@ -153,30 +147,18 @@ public record PlanBodies(
     }
 
     private List<GitOpsPlanStageDto> stages(Preview preview) {
-        return preview.stages().stream().map(step -> stage(step, preview)).toList();
+        return preview.stages().stream().map(PlanBodies::stage).toList();
     }
 
-    /** A renamed fleet keeps the revisions that wait under its earlier name. */
-    private Optional<String> behind(String fleet, Preview preview) {
-        Stream<String> earlierNames =
-                preview.moves().departures().stream()
-                        .filter(each -> each.takenBy().containsKey(fleet))
-                        .map(each -> each.fleet())
-                        .filter(name ->
-                                preview.removed().contains(ObjectMeta.key(ObjectKind.FLEET, name)));
-        return Stream.concat(Stream.of(fleet), earlierNames)
-                .flatMap(name -> waiting.apply(name).stream())
-                .findFirst();
-    }
-
-    private GitOpsPlanStageDto stage(PromotionOrder.Step step, Preview preview) {
+    private static GitOpsPlanStageDto stage(PromotionOrder.Step step) {
         return new GitOpsPlanStageDto(
                 step.stage(),
                 step.fleet(),
                 step.after(),
                 step.soak().map(GoDuration::format),
                 Optional.of(step.withoutAgents()).filter(fleets -> !fleets.isEmpty()),
-                step.soak().flatMap(_ -> behind(step.fleet(), preview)));
+                step.waits().behind(),
+                step.waits().held());
     }
 
     private static GitOpsPlanPinDto pin(AssignmentDryRun.PinOutcome outcome) {

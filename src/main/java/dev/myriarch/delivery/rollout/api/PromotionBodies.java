@@ -43,7 +43,7 @@ public final class PromotionBodies {
                                         each.upstream(),
                                         each.reason().text(),
                                         each.revision(),
-                                        each.message(scope.sees(each.upstream())),
+                                        stage.message(each, scope),
                                         each.until()))
                         .toList(),
                 stage.expectedAt(),

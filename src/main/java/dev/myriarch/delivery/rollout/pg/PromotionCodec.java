@@ -3,8 +3,8 @@ package dev.myriarch.delivery.rollout.pg;
 import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.Proof;
+import dev.myriarch.delivery.rollout.promotion.Soak;
 import dev.myriarch.delivery.rollout.promotion.Step;
-import dev.myriarch.delivery.rollout.promotion.Trial;
 import dev.myriarch.delivery.rollout.promotion.Upstream;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetChange.Program;
@@ -22,15 +22,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The column {@code fleet_promotions.state}. A write compares the stored text with that of what it
- * has read, so a further field must be absent at its default.
+ * has read, also in the previous release. So it gets no further field; see {@link
+ * PromotionDetailsCodec}.
  */
 final class PromotionCodec {
+    /** In the order of {@link Step.Status}. */
+    private static final List<String> STATUSES = List.of("PENDING", "CARRIED", "PROVEN", "RAN");
+
     private PromotionCodec() {}
 
     static String write(Promotion promotion) {
@@ -56,24 +61,31 @@ final class PromotionCodec {
                                 Value.of(promotion.isEvaluated()))));
     }
 
-    static Promotion read(String fleet, String json, Hotfixes hotfixes) {
+    static Promotion read(
+            String fleet, String json, Hotfixes hotfixes, PromotionDetailsCodec details) {
         JsonObject stored = JsonObject.readStored(json, "the promotion of a fleet");
-        return new Promotion(
-                fleet,
-                new Fleet.After(stored.texts("fleets"), Duration.parse(stored.text("soak"))),
-                stored.objects("steps").stream().map(PromotionCodec::step).toList(),
-                objects(
-                        stored.object("conditions"),
-                        each ->
-                                new Upstream.Condition(
-                                        Upstream.Health.valueOf(each.text("health")),
-                                        Upstream.Stop.valueOf(each.text("stop")),
-                                        each.optionalText("stoppedAt").orElse(""),
-                                        each.text("detail"))),
-                Instant.parse(stored.text("observedAt")),
-                stored.texts("brought"),
-                stored.flag("evaluated"),
-                hotfixes);
+        return details.withStages(
+                new Promotion(
+                        fleet,
+                        new Fleet.After(
+                                stored.texts("fleets"), Duration.parse(stored.text("soak"))),
+                        stored.objects("steps").stream().map(each -> step(each, details)).toList(),
+                        objects(
+                                stored.object("conditions"),
+                                (upstream, each) ->
+                                        details.withHosts(
+                                                upstream,
+                                                new Upstream.Condition(
+                                                        Upstream.Health.valueOf(
+                                                                each.text("health")),
+                                                        Upstream.Stop.valueOf(each.text("stop")),
+                                                        each.optionalText("stoppedAt").orElse(""),
+                                                        each.text("detail")))),
+                        Instant.parse(stored.text("observedAt")),
+                        stored.texts("brought"),
+                        stored.flag("evaluated"),
+                        hotfixes,
+                        List.of()));
     }
 
     private static Value condition(Upstream.Condition condition) {
@@ -94,94 +106,86 @@ final class PromotionCodec {
         entries.put("source", step.source().toValue());
         entries.put("seenAt", text(step.seenAt()));
         entries.put("own", change(step.own()));
-        entries.put("trials", mapping(step.trials(), PromotionCodec::trial));
-        entries.put("needs", Value.ofTexts(step.needs().stream().sorted().toList()));
-        entries.put("passage", text(progress.passage()));
+        entries.put("trials", mapping(step.soaks(), PromotionCodec::soak));
+        entries.put("needs", Value.ofTexts(step.waitsFor().stream().sorted().toList()));
+        entries.put(
+                "passage",
+                text(STATUSES.get(List.of(Step.Status.values()).indexOf(progress.status()))));
         entries.put("replaced", Value.of(progress.isReplaced()));
         if (progress.hasFailed()) {
             entries.put("failed", Value.of(true));
         }
         progress.promotedAt().ifPresent(at -> entries.put("promotedAt", text(at)));
-        progress.skip()
-                .ifPresent(skip ->
-                        entries.put(
-                                "skip",
-                                Value.ofTexts(
-                                        Map.of(
-                                                "by",
-                                                skip.by(),
-                                                "reason",
-                                                skip.reason(),
-                                                "at",
-                                                skip.at().toString()))));
+        progress.skip().ifPresent(skip -> entries.put("skip", StageCodec.write(skip)));
         return new Value.Mapping(entries);
     }
 
-    private static Step step(JsonObject stored) {
+    private static Step step(JsonObject stored, PromotionDetailsCodec details) {
+        long number = stored.integer("number", 0, Long.MAX_VALUE);
+        PromotedRevision source = PromotedRevision.read(stored.textMap("source"));
+        String key = PromotionDetailsCodec.key(number, source.revision());
         return new Step(
-                stored.integer("number", 0, Long.MAX_VALUE),
-                PromotedRevision.read(stored.textMap("source")),
+                number,
+                source,
                 Instant.parse(stored.text("seenAt")),
-                change(stored.object("own")),
-                objects(stored.object("trials"), PromotionCodec::trial),
+                change(stored.object("own")).retaining(details.retained(key)),
+                objects(
+                        stored.object("trials"),
+                        (upstream, each) -> soak(each, details.notes(key, upstream))),
                 Set.copyOf(stored.texts("needs")),
                 new Step.Progress(
-                        Step.Passage.valueOf(stored.text("passage")),
+                        List.of(Step.Status.values()).get(STATUSES.indexOf(stored.text("passage"))),
                         stored.optionalText("promotedAt").map(Instant::parse),
                         stored.flag("replaced"),
                         stored.entries().containsKey("failed"),
-                        stored.optionalObject("skip")
-                                .map(skip ->
-                                        new Step.Skip(
-                                                skip.text("by"),
-                                                skip.text("reason"),
-                                                Instant.parse(skip.text("at"))))));
+                        stored.optionalObject("skip").map(StageCodec::skip)));
     }
 
-    private static Value trial(Trial trial) {
+    private static Value soak(Soak soak) {
         Map<String, Value> entries =
                 new TreeMap<>(
                         Map.of(
                                 "change",
-                                change(trial.change()),
+                                change(soak.change()),
                                 "versions",
-                                mapping(trial.versions(), Value::of),
+                                mapping(soak.versions(), Value::of),
                                 "state",
-                                text(trial.state()),
+                                text(soak.state()),
                                 "soaked",
-                                text(trial.soaked()),
+                                text(soak.soaked()),
                                 "startedLate",
-                                Value.of(trial.startedLate()),
+                                Value.of(soak.startedLate()),
                                 "cutShort",
                                 Value.ofTexts(
-                                        trial.cutShort().stream()
+                                        soak.replacedEarly().stream()
                                                 .sorted()
                                                 .map(String::valueOf)
                                                 .toList())));
-        if (!trial.proof().equals(Proof.WITHOUT_DOUBT)) {
+        if (!soak.proof().equals(Proof.WITHOUT_DOUBT)) {
             entries.put(
                     "proof",
                     new Value.Mapping(
                             Map.of(
                                     "idle",
-                                    Value.of(trial.proof().isIdle()),
+                                    Value.of(soak.proof().isIdle()),
                                     "unproven",
-                                    Value.ofTexts(trial.proof().unproven()))));
+                                    Value.ofTexts(soak.proof().unproven()))));
         }
         return new Value.Mapping(entries);
     }
 
-    private static Trial trial(JsonObject stored) {
-        return new Trial(
+    private static Soak soak(JsonObject stored, Soak.Notes notes) {
+        return new Soak(
                 change(stored.object("change")),
                 versions(stored),
-                Trial.State.valueOf(stored.text("state")),
+                Soak.State.valueOf(stored.text("state")),
                 Duration.parse(stored.text("soaked")),
                 stored.texts("cutShort").stream().map(Long::valueOf).collect(Collectors.toSet()),
                 stored.flag("startedLate"),
                 stored.optionalObject("proof")
                         .map(each -> new Proof(each.flag("idle"), each.texts("unproven")))
-                        .orElse(Proof.WITHOUT_DOUBT));
+                        .orElse(Proof.WITHOUT_DOUBT),
+                notes);
     }
 
     /** The hashes in one text: both digests, then three for each setting. */
@@ -231,8 +235,9 @@ final class PromotionCodec {
         return new Value.Mapping(entries);
     }
 
-    private static <T> Map<String, T> objects(JsonObject stored, Function<JsonObject, T> read) {
+    private static <T> Map<String, T> objects(
+            JsonObject stored, BiFunction<String, JsonObject, T> read) {
         return stored.entries().keySet().stream()
-                .collect(Collectors.toMap(key -> key, key -> read.apply(stored.object(key))));
+                .collect(Collectors.toMap(key -> key, key -> read.apply(key, stored.object(key))));
     }
 }

@@ -24,17 +24,17 @@ import java.util.stream.Collectors;
 /** The table {@code fleet_promotions}, and the agents of upstream fleets. Thread-safe. */
 public final class PromotionStorePg implements PromotionStore {
     private static final String ALL =
-            "SELECT fleet, state::text AS state, hotfixes::text AS hotfixes FROM fleet_promotions";
+            "SELECT fleet, state::text AS state, hotfixes::text AS hotfixes, details::text AS details FROM fleet_promotions";
     private static final String FIND = ALL + " WHERE fleet = ?";
 
     private static final String INSERT =
             """
-            INSERT INTO fleet_promotions (promoted, kept, brought, state, hotfixes, fleet) VALUES (?, ?, ?, ?, ?, ?)
+            INSERT INTO fleet_promotions (promoted, kept, brought, state, hotfixes, details, fleet) VALUES (?, ?, ?, ?, ?, ?, ?)
             ON CONFLICT DO NOTHING
             """;
 
     private static final String UPDATE =
-            "UPDATE fleet_promotions SET promoted = ?, kept = ?, brought = ?, state = ?, hotfixes = ? WHERE fleet = ? AND state = ? AND hotfixes = ?";
+            "UPDATE fleet_promotions SET promoted = ?, kept = ?, brought = ?, state = ?, hotfixes = ?, details = ? WHERE fleet = ? AND state = ? AND hotfixes = ?";
 
     private static final String DELETE = "DELETE FROM fleet_promotions WHERE fleet = ?";
 
@@ -91,7 +91,10 @@ public final class PromotionStorePg implements PromotionStore {
 
     private static Promotion promotion(Row row) {
         return PromotionCodec.read(
-                row.text("fleet"), row.text("state"), HotfixCodec.read(row.text("hotfixes")));
+                row.text("fleet"),
+                row.text("state"),
+                HotfixCodec.read(row.text("hotfixes")),
+                PromotionDetailsCodec.read(row.text("details")));
     }
 
     @Override
@@ -104,6 +107,7 @@ public final class PromotionStorePg implements PromotionStore {
                             .texts(next.brought())
                             .json(PromotionCodec.write(next))
                             .json(HotfixCodec.write(next.hotfixes()))
+                            .json(PromotionDetailsCodec.write(next))
                             .text(next.fleet());
                     expected.ifPresent(each ->
                             parameters

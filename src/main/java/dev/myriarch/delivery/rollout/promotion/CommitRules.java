@@ -3,7 +3,6 @@ package dev.myriarch.delivery.rollout.promotion;
 import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetChange.Program;
-import dev.myriarch.fleet.assignment.FleetChange.Setting;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import java.time.Instant;
@@ -28,12 +27,14 @@ final class CommitRules {
      * A revision, compared with the one of the last step.
      *
      * @param upstreams what it changes for each upstream fleet
+     * @param separate the upstream fleets that it changes through other edits than the fleet
      * @param sameAs the revert target that gives the fleet exactly the same
      */
     record Commit(
             PromotedRevision source,
             FleetChange own,
             Map<String, FleetChange> upstreams,
+            Set<String> separate,
             Optional<Long> sameAs) {}
 
     /** Of a fleet that has run this revision without waiting. */
@@ -49,7 +50,8 @@ final class CommitRules {
                 now,
                 List.of(),
                 false,
-                Hotfixes.NONE);
+                Hotfixes.NONE,
+                List.of());
     }
 
     /** With a further revision that the fleet has run without waiting. */
@@ -77,13 +79,21 @@ final class CommitRules {
             first = waitingFor(each.getKey(), each.getValue(), first);
         }
         return new Promotion(
-                fleet, after, List.of(first), Map.of(), now, List.of(), false, Hotfixes.NONE);
+                fleet,
+                after,
+                List.of(first),
+                Map.of(),
+                now,
+                List.of(),
+                false,
+                Hotfixes.NONE,
+                List.of());
     }
 
     private static Step waitingFor(String upstream, FleetChange change, Step step) {
-        Set<String> needs = new HashSet<>(step.needs());
-        needs.add(upstream);
-        return step.with(step.trials(), needs).with(upstream, Trial.of(change, Map.of()));
+        Set<String> waitsFor = new HashSet<>(step.waitsFor());
+        waitsFor.add(upstream);
+        return step.with(step.soaks(), waitsFor).with(upstream, Soak.of(change, Map.of(), false));
     }
 
     /**
@@ -101,9 +111,10 @@ final class CommitRules {
         for (Step step : promotion.steps()) {
             Step next =
                     step.with(
-                            renamed(step.trials(), earlierNames),
+                            renamed(step.soaks(), earlierNames),
                             earlierNames.keySet().stream()
-                                    .filter(name -> step.needs().contains(earlierNames.get(name)))
+                                    .filter(name ->
+                                            step.waitsFor().contains(earlierNames.get(name)))
                                     .collect(Collectors.toSet()));
             for (String upstream : after.fleets()) {
                 if (!earlierNames.containsKey(upstream)
@@ -130,100 +141,125 @@ final class CommitRules {
 
     /**
      * At the limit, the next commit takes the place of the last step, so the older ones keep
-     * soaking. A step with a failure stays, because it holds the later ones.
+     * soaking. The step that failed stays, and so does one that has undone earlier steps.
      */
     static Promotion withRoom(Promotion promotion) {
         List<Step> steps = promotion.steps();
         boolean hasFailed =
-                steps.getLast().trials().values().stream()
-                        .anyMatch(trial -> trial.state() == Trial.State.FAILED);
-        return promotion.pending().size() < MAX_PENDING || hasFailed
+                steps.getLast().soaks().values().stream()
+                        .anyMatch(soak ->
+                                soak.state() == Soak.State.FAILED
+                                        && soak.notes().failure().stream()
+                                                .allMatch(each ->
+                                                        each.revision()
+                                                                .equals(
+                                                                        steps.getLast()
+                                                                                .revision())));
+        boolean isRevert =
+                steps.size() > 1
+                        && steps.getLast().waitsFor().isEmpty()
+                        && steps.get(steps.size() - 2).progress().isReplaced();
+        return promotion.pending().size() < MAX_PENDING || hasFailed || isRevert
                 ? promotion
                 : promotion.with(steps.subList(0, steps.size() - 1));
     }
 
     static Promotion add(Promotion promotion, Commit commit, Instant now) {
         List<Step> steps = new ArrayList<>(promotion.steps());
-        long number = steps.getLast().number() + 1;
-        Map<String, Trial> trials = new HashMap<>();
-        Set<String> needs = new HashSet<>();
+        Map<String, Soak> soaks = new HashMap<>();
         commit.upstreams()
                 .forEach((upstream, change) -> {
-                    UpstreamTrials earlier = new UpstreamTrials(promotion.steps(), upstream);
-                    noteReplaced(steps, earlier, change);
                     if (!change.isEmpty()) {
-                        trials.put(upstream, Trial.of(change, versions(earlier, change)));
-                    }
-                    boolean copies =
-                            commit.own().settings().stream()
-                                    .anyMatch(each -> earlier.giver(each, steps.size() - 1) >= 0);
-                    if (copies || (!commit.own().isEmpty() && !change.isEmpty())) {
-                        needs.add(upstream);
+                        soaks.put(
+                                upstream,
+                                Soak.of(
+                                        change,
+                                        versions(steps, upstream, change),
+                                        commit.separate().contains(upstream)));
                     }
                 });
-        int first = RevertRules.firstUndone(promotion, commit);
-        boolean isRevert = first >= 0;
-        if (isRevert) {
-            RevertRules.apply(steps, first, commit, promotion, now);
+        int reverted = RevertRules.firstUndone(promotion, commit);
+        if (reverted >= 0) {
+            RevertRules.apply(steps, reverted, commit, promotion);
         }
         int undone =
                 IntStream.range(0, steps.size())
-                        .filter(index ->
-                                (isRevert && index == first) || undoes(commit, steps, index))
+                        .filter(index -> index == reverted || undoes(commit, steps.get(index)))
                         .findFirst()
                         .orElse(steps.size());
         steps.subList(undone, steps.size()).replaceAll(Step::replaced);
+        boolean mayWait = reverted < 0 && !commit.own().isEmpty();
         steps.add(
                 new Step(
-                        number,
+                        steps.getLast().number() + 1,
                         commit.source(),
                         now,
                         commit.own(),
-                        trials,
-                        isRevert ? Set.of() : needs,
+                        soaks,
+                        mayWait ? commit.upstreams().keySet() : Set.of(),
                         Step.Progress.NEW));
+        return compared(promotion.with(steps), commit.upstreams().keySet());
+    }
+
+    /**
+     * Notes which upstream fleets the last step waits for, and which unsoaked values it replaces
+     * there.
+     */
+    private static Promotion compared(Promotion promotion, Set<String> upstreams) {
+        List<Step> steps = new ArrayList<>(promotion.steps());
+        int last = steps.size() - 1;
+        OwnValues own = new OwnValues(steps);
+        Set<String> waitsFor = new HashSet<>(steps.getLast().waitsFor());
+        for (String upstream : upstreams) {
+            Requirements required = new Requirements(promotion, upstream, own);
+            if (required.of(last).stream()
+                    .noneMatch(each -> each.isOfValue() || each.until() > last)) {
+                waitsFor.remove(upstream);
+            }
+            required.replacedEarly()
+                    .forEach((index, values) -> {
+                        Step step = steps.get(index);
+                        steps.set(
+                                index,
+                                step.with(
+                                        upstream,
+                                        step.soak(upstream)
+                                                .orElseThrow()
+                                                .withReplacedEarly(values)));
+                    });
+        }
+        steps.set(last, steps.getLast().with(steps.getLast().soaks(), waitsFor));
         return promotion.with(steps);
     }
 
-    /** Where the stored settings cannot show it, a change that has not soaked counts as undone. */
-    private static boolean undoes(Commit commit, List<Step> steps, int index) {
-        Step step = steps.get(index);
-        return step.isPending()
-                && (commit.own().undoesPartOf(step.own())
-                        || (commit.own().mayShareUnlisted(step.own())
-                                && step.needs().stream()
-                                        .map(name -> new UpstreamTrials(steps, name))
-                                        .anyMatch(trials -> !trials.hasSoakedSince(index))));
-    }
-
-    /** Notes the values that the upstream fleet loses before they have soaked. */
-    private static void noteReplaced(List<Step> steps, UpstreamTrials earlier, FleetChange change) {
-        int last = steps.size() - 1;
-        for (Setting setting : change.settings()) {
-            Setting lost = new Setting(setting.path(), setting.to(), setting.from());
-            int giver = earlier.giver(lost, last);
-            if (giver >= 0
-                    && earlier.replacer(lost, giver) > last
-                    && earlier.running(lost, giver, last).stream()
-                            .noneMatch(each -> each.state() == Trial.State.SOAKED)) {
-                Step step = steps.get(giver);
-                steps.set(
-                        giver,
-                        step.with(
-                                earlier.upstream(),
-                                step.trial(earlier.upstream()).orElseThrow().withCutShort(lost)));
-            }
+    /** Where the stored settings cannot tell, a change that is soaking counts as undone. */
+    private static boolean undoes(Commit commit, Step step) {
+        if (!step.isPending() || commit.own().isEmpty()) {
+            return false;
         }
+        return commit.own().undoesPartOf(step.own())
+                || step.waitsFor().stream()
+                        .flatMap(name -> step.soak(name).stream())
+                        .anyMatch(soak ->
+                                soak.state() == Soak.State.SOAKING
+                                        && soak.change().isIncomplete()
+                                        && !soak.change().settings().isEmpty());
     }
 
-    /** An edited trial can no longer start, so the new one tries its remaining versions. */
-    private static Map<Program, String> versions(UpstreamTrials earlier, FleetChange change) {
+    /**
+     * With the unsoaked versions of the commits that it edits, whose own soak can no longer start.
+     */
+    private static Map<Program, String> versions(
+            List<Step> steps, String upstream, FleetChange change) {
         Map<Program, String> versions = new EnumMap<>(Program.class);
-        for (Trial trial : earlier.from(0, earlier.steps().size() - 1)) {
-            versions.keySet().removeAll(trial.change().versions().keySet());
-            if (trial.state() != Trial.State.SOAKED && trial.isEditedBy(change)) {
-                versions.putAll(trial.versions());
-            }
+        for (Step step : steps) {
+            versions.keySet().removeAll(step.change(upstream).versions().keySet());
+            step.soak(upstream)
+                    .filter(soak ->
+                            !soak.versions().isEmpty()
+                                    && soak.state() != Soak.State.SOAKED
+                                    && soak.isEditedBy(change))
+                    .ifPresent(soak -> versions.putAll(soak.versions()));
         }
         versions.putAll(change.versions());
         versions.values().removeIf(String::isEmpty);

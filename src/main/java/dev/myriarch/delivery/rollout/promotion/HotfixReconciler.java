@@ -152,7 +152,7 @@ record HotfixReconciler(HotfixComposer composer, PromotionStore store) {
                                         .filter(_ -> step.isPending())
                                         .map(was ->
                                                 step.passed(
-                                                        was.progress().passage(),
+                                                        was.progress().status(),
                                                         was.progress()
                                                                 .promotedAt()
                                                                 .orElse(was.seenAt())))

@@ -56,21 +56,6 @@ public final class HotfixRules {
                 .findFirst();
     }
 
-    /** Present for a pending step that is promoted as a hotfix. */
-    static Optional<Stage> stage(Promotion promotion, Step step) {
-        return of(promotion, step)
-                .map(fix ->
-                        new Stage(
-                                step.revision(),
-                                Stage.State.PROMOTED,
-                                !step.own().isEmpty(),
-                                List.of(),
-                                Optional.empty(),
-                                Optional.of(fix.at()),
-                                Optional.of(new Step.Skip(fix.by(), fix.reason(), fix.at())),
-                                List.of()));
-    }
-
     /** With a request for the step at this index, which is not the first. */
     static Promotion plus(Promotion promotion, int index, Step.Skip request, Instant lastRevert) {
         Step step = promotion.steps().get(index);
@@ -121,10 +106,6 @@ public final class HotfixRules {
                                 step.revision(),
                                 "an operator reverted this hotfix, and Git still has it",
                                 Optional.empty()));
-    }
-
-    static boolean allows(Promotion promotion, int index) {
-        return index >= floor(promotion) && hold(promotion, index).isEmpty();
     }
 
     /** See {@link Hotfix#lastRevert}. */

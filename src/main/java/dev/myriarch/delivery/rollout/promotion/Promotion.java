@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param conditions of the upstream fleets at {@code observedAt}
  * @param brought the commits whose authors count for the fleet's next rollout
  * @param isEvaluated whether the fleet's agents were evaluated with the promoted revision
+ * @param stages one for each step, as the last pass has found them
  */
 public record Promotion(
         String fleet,
@@ -30,10 +31,12 @@ public record Promotion(
         Instant observedAt,
         List<String> brought,
         boolean isEvaluated,
-        Hotfixes hotfixes) {
+        Hotfixes hotfixes,
+        List<Stage> stages) {
 
     public Promotion {
         steps = List.copyOf(steps);
+        stages = List.copyOf(stages);
         conditions = Map.copyOf(conditions);
         brought = List.copyOf(brought);
     }
@@ -79,7 +82,7 @@ public record Promotion(
         return index;
     }
 
-    List<Step> pending() {
+    public List<Step> pending() {
         return steps.subList(promotedIndex() + 1, steps.size());
     }
 
@@ -118,14 +121,30 @@ public record Promotion(
     Promotion with(List<Step> next) {
         Promotion changed =
                 new Promotion(
-                        fleet, after, next, conditions, observedAt, brought, isEvaluated, hotfixes);
+                        fleet,
+                        after,
+                        next,
+                        conditions,
+                        observedAt,
+                        brought,
+                        isEvaluated,
+                        hotfixes,
+                        stages);
         return replacedBy(changed);
     }
 
     Promotion with(Hotfixes next) {
         return replacedBy(
                 new Promotion(
-                        fleet, after, steps, conditions, observedAt, brought, isEvaluated, next));
+                        fleet,
+                        after,
+                        steps,
+                        conditions,
+                        observedAt,
+                        brought,
+                        isEvaluated,
+                        next,
+                        stages));
     }
 
     private Promotion replacedBy(Promotion changed) {
@@ -133,16 +152,25 @@ public record Promotion(
     }
 
     Promotion evaluated(boolean next) {
-        return new Promotion(fleet, after, steps, conditions, observedAt, brought, next, hotfixes);
+        return new Promotion(
+                fleet, after, steps, conditions, observedAt, brought, next, hotfixes, stages);
     }
 
     Promotion bringing(List<String> commits) {
         return new Promotion(
-                fleet, after, steps, conditions, observedAt, commits, isEvaluated, hotfixes);
+                fleet,
+                after,
+                steps,
+                conditions,
+                observedAt,
+                commits,
+                isEvaluated,
+                hotfixes,
+                stages);
     }
 
     Promotion observed(Map<String, Upstream.Condition> next, Instant at) {
-        return new Promotion(fleet, after, steps, next, at, brought, isEvaluated, hotfixes);
+        return new Promotion(fleet, after, steps, next, at, brought, isEvaluated, hotfixes, stages);
     }
 
     /** For a fleet that replaces this one, or for other settings. */
@@ -155,6 +183,17 @@ public record Promotion(
                 observedAt,
                 brought,
                 isEvaluated && name.equals(fleet),
-                hotfixes);
+                hotfixes,
+                stages);
+    }
+
+    /** With the stages that follow from its present steps. */
+    public Promotion explained() {
+        return withStages(StageBuilder.of(new PromotionPass(this)));
+    }
+
+    public Promotion withStages(List<Stage> next) {
+        return new Promotion(
+                fleet, after, steps, conditions, observedAt, brought, isEvaluated, hotfixes, next);
     }
 }

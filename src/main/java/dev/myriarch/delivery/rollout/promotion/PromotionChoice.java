@@ -96,8 +96,10 @@ public record PromotionChoice(
                                 .anyMatch(each ->
                                         each.revision().equals(step.revision())
                                                 && FAILURES.contains(each.reason()))
-                        || step.trials().values().stream()
-                                .anyMatch(trial -> trial.state() == Trial.State.FAILED);
+                        || step.soaks().values().stream()
+                                .anyMatch(soak ->
+                                        soak.state() == Soak.State.FAILED
+                                                || soak.notes().isFixed());
         return new Carried(
                 index == 0 ? "" : promotion.steps().get(index - 1).revision(), stage, hasFailed);
     }

@@ -23,7 +23,8 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
      * @param before empty for the first promotion of a fleet
      */
     public static List<PromotionEvent> of(Optional<Promotion> before, Promotion after) {
-        return between(before.orElseGet(() -> after.with(after.steps().subList(0, 1))), after);
+        return between(
+                before.orElseGet(() -> after.with(after.steps().subList(0, 1)).explained()), after);
     }
 
     static List<PromotionEvent> between(Promotion before, Promotion after) {
@@ -31,7 +32,7 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
         String revision = after.promoted().revision();
         if (before.pending().stream()
                 .anyMatch(step ->
-                        !step.needs().isEmpty()
+                        !step.waitsFor().isEmpty()
                                 && !step.own().isEmpty()
                                 && isPromoted(step, after))) {
             events.add(
@@ -43,25 +44,37 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
                                     .formatted(
                                             ShortRevision.of(revision),
                                             after.fleet(),
-                                            unproven(before, after, after.promotedIndex()))));
+                                            remarks(after.stages().get(after.promotedIndex())))));
         }
         if (held(before).isEmpty()) {
-            held(after).map(stage -> held(before, after, stage)).ifPresent(events::add);
+            held(after).map(stage -> held(after, stage)).ifPresent(events::add);
         }
-        after.pending().stream()
-                .filter(step -> RevertRules.waits(after, step))
-                .filter(step ->
-                        before.pending().stream()
-                                .noneMatch(each ->
-                                        each.number() == step.number()
-                                                && RevertRules.waits(before, each)))
-                .forEach(step ->
-                        events.add(
-                                held(
-                                        after,
-                                        step.revision(),
-                                        Remarks.waitingRevert(after.fleet()))));
+        for (String revert : newWaitingReverts(before, after)) {
+            events.add(
+                    held(
+                            after,
+                            revert,
+                            Remarks.WAITING_REVERT
+                                    + howToApply(Stages.of(after, revert).orElseThrow())));
+        }
         return events;
+    }
+
+    static List<String> newWaitingReverts(Promotion before, Promotion after) {
+        List<String> known = RevertRules.waiting(before);
+        return RevertRules.waiting(after).stream().filter(each -> !known.contains(each)).toList();
+    }
+
+    private static String howToApply(Stage revert) {
+        if (revert.remedies().isEmpty()) {
+            return "";
+        }
+        Stage.Remedy promote = revert.remedies().getLast();
+        return revert.offers(Stage.Remedy.Kind.HOTFIX)
+                ? ". To apply only the revert, run `myrctl fleet promote %s --only %s --reason revert`"
+                        .formatted(promote.fleet(), ShortRevision.argument(revert.revision()))
+                : ". To apply it now, revert the waiting commits too, or review and promote them all with `myrctl fleet promote %s --revision %s --reason revert`"
+                        .formatted(promote.fleet(), ShortRevision.argument(promote.revision()));
     }
 
     private static PromotionEvent held(Promotion promotion, String revision, String why) {
@@ -73,37 +86,31 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
                         .formatted(ShortRevision.of(revision), promotion.fleet(), why));
     }
 
-    private static PromotionEvent held(Promotion before, Promotion after, Stage stage) {
+    private static PromotionEvent held(Promotion after, Stage stage) {
         boolean isIdle =
                 stage.waits().stream().anyMatch(each -> each.reason() == Stage.Reason.IDLE);
         return held(
                 after,
                 stage.revision(),
-                stage.waits().stream()
-                                .map(each -> each.message(false))
-                                .collect(Collectors.joining("; "))
-                        + (isIdle ? unproven(before, after, after.indexOf(stage.revision())) : ""));
+                stage.waits().stream().map(stage::sentence).collect(Collectors.joining("; "))
+                        + (isIdle
+                                ? remarks(stage) + "; give those checks data, or skip the wait"
+                                : ""));
     }
 
-    /** Of the steps up to {@code last} that were not promoted before. */
-    private static String unproven(Promotion before, Promotion after, int last) {
-        long promoted =
-                before.promotedIndex() < 0
-                        ? -1
-                        : before.steps().get(before.promotedIndex()).number();
-        int first = after.lastIndex(step -> step.number() <= promoted) + 1;
-        return Remarks.unproven(after, Math.min(first, last), last, last).stream()
+    private static String remarks(Stage stage) {
+        return stage.remarks().stream()
                 .map(each -> "; " + each.message(FleetScope.EVERYTHING))
                 .collect(Collectors.joining());
     }
 
-    /** A reverted step has lost its needs; one that only contains a reverted change has not. */
+    /** A reverted step has lost its waits; one that only contains a reverted change has not. */
     private static boolean isPromoted(Step step, Promotion after) {
         return after.steps().stream()
                 .anyMatch(each ->
                         each.number() == step.number()
                                 && !each.isPending()
-                                && (!each.progress().isReplaced() || !each.needs().isEmpty()));
+                                && (!each.progress().isReplaced() || !each.waitsFor().isEmpty()));
     }
 
     private static Optional<Stage> held(Promotion promotion) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +38,22 @@ record PromotionIntake(
         Instant now) {
     private static final Fleet.After NO_WAIT = new Fleet.After(List.of(), Duration.ZERO);
 
+    /** With the failures of its upstream fleets. */
     Promotion of(Fleet fleet) {
+        Promotion promotion = withActiveRevision(fleet);
+        for (String upstream : promotion.after().fleets()) {
+            FleetRevisions theirs = history.of(upstream);
+            promotion =
+                    MarkRules.apply(
+                            promotion,
+                            upstream,
+                            theirs.marks(),
+                            theirs.good().map(FleetRevisions.Entry::revision));
+        }
+        return promotion;
+    }
+
+    private Promotion withActiveRevision(Fleet fleet) {
         Fleet.After after = fleet.updates().after().orElse(NO_WAIT);
         FleetRevisions own = history.of(fleet.name());
         Promotion known =
@@ -52,7 +68,10 @@ record PromotionIntake(
             return next;
         }
         Promotion roomy = RevertRules.withFailures(CommitRules.withRoom(next), own);
-        return CommitRules.add(roomy, compare(roomy, fleet, earlierNames), now);
+        return CommitRules.add(
+                roomy,
+                new CommitComparison(history, comparison, roomy).ofActive(fleet, earlierNames),
+                now);
     }
 
     private Snapshot active() {
@@ -114,7 +133,12 @@ record PromotionIntake(
             promotion =
                     CommitRules.alsoRunning(
                             judged,
-                            commit(judged, revisions.get(index), sources.get(index), Map.of()),
+                            new CommitComparison(history, comparison, judged)
+                                    .of(
+                                            revisions.get(index),
+                                            sources.get(index),
+                                            Map.of(),
+                                            Set.of()),
                             now);
         }
         return Optional.of(promotion);
@@ -155,7 +179,9 @@ record PromotionIntake(
         Map<String, FleetChange> unsettled = new HashMap<>();
         for (String name : after.fleets()) {
             Fleet upstream = active().fleet(name).orElseThrow();
-            if (isAwaited(name) || !observer.isSettled(history, upstream, soakedBefore)) {
+            if (isAwaited(name)
+                    || !history.of(name).openMarks().isEmpty()
+                    || !observer.isSettled(history, upstream, soakedBefore)) {
                 unsettled.put(name, changeSince(upstream, soakedBefore));
             }
         }
@@ -189,7 +215,7 @@ record PromotionIntake(
     private boolean isAwaited(String upstream) {
         return stored.values().stream()
                 .flatMap(each -> each.pending().stream())
-                .anyMatch(step -> step.needs().contains(upstream));
+                .anyMatch(step -> step.waitsFor().contains(upstream));
     }
 
     private Map<String, String> earlierNames(Promotion promotion, Fleet.After after) {
@@ -204,56 +230,5 @@ record PromotionIntake(
                     .ifPresent(earlier -> names.put(upstream, earlier));
         }
         return names;
-    }
-
-    private CommitRules.Commit compare(
-            Promotion promotion, Fleet fleet, Map<String, String> earlierNames) {
-        PromotedRevision last = promotion.steps().getLast().source();
-        Map<String, FleetChange> upstreams = new HashMap<>();
-        for (String name : promotion.after().fleets()) {
-            FleetSource theirs = new FleetSource(active(), active().fleet(name).orElseThrow());
-            String[] names =
-                    Stream.concat(
-                                    Stream.of(name, earlierNames.getOrDefault(name, name)),
-                                    history.of(name).entries().reversed().stream()
-                                            .map(FleetRevisions.Entry::declaredAs))
-                            .toArray(String[]::new);
-            upstreams.put(
-                    name,
-                    history.source(last.revision(), names)
-                            .map(before -> comparison.ofAgents(name, before, theirs))
-                            .orElse(FleetChange.UNKNOWN));
-        }
-        return commit(
-                promotion,
-                PromotedRevision.of(active().revision(), fleet),
-                new FleetSource(active(), fleet),
-                upstreams);
-    }
-
-    private CommitRules.Commit commit(
-            Promotion promotion,
-            PromotedRevision revision,
-            FleetSource next,
-            Map<String, FleetChange> upstreams) {
-        String fleet = promotion.fleet();
-        FleetChange own =
-                source(promotion.steps().getLast())
-                        .map(before -> comparison.ofAnyAgent(fleet, before, next))
-                        .orElse(FleetChange.UNKNOWN);
-        Optional<Long> sameAs =
-                RevertRules.candidates(promotion, own).stream()
-                        .filter(step ->
-                                source(step)
-                                        .map(earlier -> comparison.ofAgents(fleet, earlier, next))
-                                        .filter(FleetChange::isEmpty)
-                                        .isPresent())
-                        .findFirst()
-                        .map(Step::number);
-        return new CommitRules.Commit(revision, own, upstreams, sameAs);
-    }
-
-    private Optional<FleetSource> source(Step step) {
-        return history.source(step.revision(), step.source().declaredAs());
     }
 }

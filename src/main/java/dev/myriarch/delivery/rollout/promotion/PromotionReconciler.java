@@ -12,10 +12,6 @@ import dev.myriarch.fleet.gitops.model.ObjectKind;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.RevisionImpact;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.lib.base.GoDuration;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.platform.audit.AuditAction;
-import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.FleetScope;
 import java.time.Duration;
@@ -48,6 +44,7 @@ public final class PromotionReconciler {
     private final FleetComparison comparison;
     private final UpstreamObserver observer;
     private final HotfixReconciler hotfixes;
+    private final HotfixCheck hotfixCheck;
     private final Effects effects;
     private final InstantSource clock;
     private Instant nextAt = Instant.MAX;
@@ -72,6 +69,7 @@ public final class PromotionReconciler {
             RevisionCache revisions,
             FleetComparison comparison,
             UpstreamObserver observer,
+            HotfixCheck hotfixCheck,
             Effects effects,
             InstantSource clock) {
         this.revisions = revisions;
@@ -80,8 +78,14 @@ public final class PromotionReconciler {
         this.hotfixes =
                 new HotfixReconciler(
                         new HotfixComposer(revisions.store()::files, clock), observer.store());
+        this.hotfixCheck = hotfixCheck;
         this.effects = effects;
         this.clock = clock;
+    }
+
+    /** Predicts with the same collaborators, on any replica and thread. */
+    public PromotionForecast forecast() {
+        return new PromotionForecast(revisions, comparison, observer, hotfixes, clock);
     }
 
     /** Whether an upstream fleet has to be observed again, although nothing has happened. */
@@ -235,7 +239,14 @@ public final class PromotionReconciler {
                     hotfixes.keepingBase(
                             before.orElse(taken),
                             SoakRules.observe(taken, observe(taken, good, now), good, now));
-            Promotion decided = hotfixes.compose(PromotionRules.advance(observed, good, now));
+            Promotion advanced = PromotionRules.advance(observed, good, now);
+            Promotion composed = hotfixes.compose(advanced);
+            Promotion decided =
+                    withCheckedHotfixes(
+                            before.orElse(taken),
+                            composed.hotfixes().equals(advanced.hotfixes())
+                                    ? composed
+                                    : composed.explained());
             Promotion next =
                     before.filter(each ->
                                     !decided.isEvaluated() && isUnaffected(history, each, decided))
@@ -301,7 +312,9 @@ public final class PromotionReconciler {
                     .write(
                             before,
                             next,
-                            before.flatMap(each -> audit(each, next, events, now)).stream()
+                            before
+                                    .flatMap(each -> PromotionAudit.of(each, next, events, now))
+                                    .stream()
                                     .toList())) {
                 return false;
             }
@@ -334,52 +347,27 @@ public final class PromotionReconciler {
         }
     }
 
+    /**
+     * The notification of a waiting revert prints the hotfix command only if that would be
+     * accepted.
+     */
+    private Promotion withCheckedHotfixes(Promotion before, Promotion next) {
+        List<String> refused =
+                PromotionEvent.newWaitingReverts(before, next).stream()
+                        .filter(revision -> !hotfixCheck.accepts(next, revision))
+                        .toList();
+        return next.withStages(
+                next.stages().stream()
+                        .map(stage ->
+                                refused.contains(stage.revision())
+                                        ? stage.without(Stage.Remedy.Kind.HOTFIX)
+                                        : stage)
+                        .toList());
+    }
+
     private static List<String> states(Promotion promotion) {
         return Stages.waiting(promotion).stream()
                 .map(stage -> stage.revision() + stage.message(FleetScope.EVERYTHING))
                 .toList();
-    }
-
-    /** Only for the end of a wait and for a return, not for every commit. */
-    private static Optional<AuditEvent> audit(
-            Promotion before, Promotion next, List<PromotionEvent> events, Instant now) {
-        String reason;
-        if (events.stream().anyMatch(each -> each.type() == PromotionEvent.Type.PROMOTED)) {
-            reason = whyPromoted(before, next);
-        } else if (next.pending().stream()
-                .anyMatch(step ->
-                        before.revision().equals(Optional.of(step.revision()))
-                                && step.number()
-                                        == before.steps().get(before.promotedIndex()).number())) {
-            reason = "the promoted change was reverted";
-        } else if (before.hotfixes().composed().isPresent()
-                && !before.promoted().equals(next.promoted())) {
-            reason = "the hotfixes of the fleet, or the revision below them, have changed";
-        } else {
-            return Optional.empty();
-        }
-        Map<String, String> details =
-                Map.of(
-                        "from",
-                        before.promoted().revision(),
-                        "to",
-                        next.promoted().revision(),
-                        "reason",
-                        reason);
-        return Optional.of(
-                AuditAction.PROMOTE_FLEET.event(
-                        now, "gitops", next.fleet(), true, Value.ofTexts(details)));
-    }
-
-    private static String whyPromoted(Promotion before, Promotion next) {
-        if (!next.after().fleets().containsAll(before.after().fleets())) {
-            return "a commit has changed the fleets that it waits for";
-        }
-        return before.pending().getFirst().progress().skip().isPresent()
-                ? "an operator skipped the wait"
-                : "soaked for %s in %s"
-                        .formatted(
-                                GoDuration.format(next.after().soak()),
-                                String.join(", ", next.after().fleets()));
     }
 }

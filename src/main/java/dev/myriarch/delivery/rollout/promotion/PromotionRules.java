@@ -1,13 +1,12 @@
 package dev.myriarch.delivery.rollout.promotion;
 
-import dev.myriarch.delivery.rollout.promotion.Step.Passage;
+import dev.myriarch.delivery.rollout.promotion.Step.Status;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Promotes the latest revision in which every change has soaked. Pure. */
@@ -19,50 +18,38 @@ final class PromotionRules {
 
     private PromotionRules() {}
 
-    /** What keeps a pending step from being promoted: its own change, and those before it. */
-    static Stream<Need> unmet(Promotion promotion, int last) {
-        return IntStream.rangeClosed(promotion.promotedIndex() + 1, last)
-                .filter(index -> promotion.steps().get(index).progress().skip().isEmpty())
-                .boxed()
-                .flatMap(index -> Need.of(promotion, index).stream())
-                .filter(need -> !need.isMetAt(last));
-    }
-
-    private static boolean isReady(Promotion promotion, int index) {
-        return !promotion.steps().get(index).progress().isReplaced()
-                && HotfixRules.allows(promotion, index)
-                && unmet(promotion, index).findAny().isEmpty();
-    }
-
     /**
+     * The result has the stages of its steps.
+     *
      * @param good the last good revision of the fleet itself
      */
     static Promotion advance(Promotion promotion, Optional<String> good, Instant now) {
+        PromotionPass pass = new PromotionPass(promotion);
         List<Step> steps = new ArrayList<>(promotion.steps());
         int from = promotion.promotedIndex();
         int to = steps.size() - 1;
-        while (to > from && !isReady(promotion, to)) {
+        while (to > from && !pass.isReady(to)) {
             to--;
         }
-        if (to == from) {
-            return promotion;
+        if (to == from || to < HotfixRules.floor(promotion)) {
+            return promotion.withStages(StageBuilder.of(pass));
         }
         for (int index = from + 1; index < to; index++) {
+            // An operator who promotes a fix does not declare the commits before it good.
+            boolean isEligible =
+                    pass.isReady(index) && steps.get(index + 1).progress().skip().isEmpty();
             steps.set(
                     index,
-                    steps.get(index)
-                            .passed(
-                                    isReady(promotion, index) ? Passage.PROVEN : Passage.CARRIED,
-                                    now));
+                    steps.get(index).passed(isEligible ? Status.ELIGIBLE : Status.INCLUDED, now));
         }
-        steps.set(to, steps.get(to).passed(Passage.RAN, now));
+        steps.set(to, steps.get(to).passed(Status.PROMOTED, now));
         // The fleet may not have started the rollout of an earlier promotion.
         int rolledOut = Math.min(from, good.map(promotion::indexOf).orElse(from));
         List<String> brought =
                 changing(steps.subList(from + 1, to + 1)).isEmpty()
                         ? promotion.brought()
                         : changing(steps.subList(rolledOut + 1, to + 1));
-        return trimmed(promotion.with(steps)).bringing(brought);
+        return trimmed(promotion.with(steps)).bringing(brought).explained();
     }
 
     /** Commits for other fleets must not push out what a revert needs. */

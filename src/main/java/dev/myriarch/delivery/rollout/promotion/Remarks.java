@@ -5,99 +5,108 @@ import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-/** What a stage says besides its state and its waits. Pure. */
+/**
+ * What the stages of a pass say besides their state and their waits. Immutable once it is built.
+ */
 final class Remarks {
+    static final String WAITING_REVERT =
+            "the revert is not in effect: its revision contains commits that still wait, and no earlier revision lacks only the reverted change";
+
     private static final int MAX_NAMED = 5;
 
-    private Remarks() {}
+    private final PromotionPass pass;
+    private final List<Step> steps;
+    private final List<List<Remark>> byStep = new ArrayList<>();
 
-    static List<Remark> of(Promotion promotion, int index, List<Stage.Wait> waits) {
-        List<Remark> remarks = new ArrayList<>();
-        for (Stage.Wait wait : waits) {
-            restarts(promotion, index, wait.upstream()).ifPresent(remarks::add);
-        }
-        if (!waits.isEmpty()) {
-            reverted(promotion, index).ifPresent(remarks::add);
-            remarks.addAll(unproven(promotion, promotion.promotedIndex() + 1, index, index));
-        } else if (index <= promotion.promotedIndex()) {
-            remarks.addAll(unproven(promotion, index, index, promotion.promotedIndex()));
-        }
-        return remarks;
+    Remarks(PromotionPass pass) {
+        this.pass = pass;
+        steps = pass.promotion().steps();
+        steps.forEach(_ -> byStep.add(new ArrayList<>()));
+        pass.promotion().after().fleets().forEach(this::addRestarts);
+        addReverts();
+        pass.promotion().after().fleets().forEach(this::addUnproven);
     }
 
-    /** By upstream fleet, for those changes of these steps that the step {@code at} still has. */
-    static List<Remark> unproven(Promotion promotion, int first, int last, int at) {
-        Map<String, Set<String>> parts = new TreeMap<>();
-        IntStream.rangeClosed(first, last)
-                .boxed()
-                .flatMap(index -> Need.of(promotion, index).stream())
-                .filter(need ->
-                        need.value().isPresent() || need.trial().change().settings().isEmpty())
-                .filter(need -> need.appliesAt(at))
-                .forEach(need ->
-                        need.soak(promotion.steps().size() - 1).stream()
-                                .flatMap(trial -> trial.proof().unproven().stream())
-                                .forEach(part ->
-                                        parts.computeIfAbsent(need.upstream(), _ -> new TreeSet<>())
-                                                .add(part)));
-        return parts.entrySet().stream()
-                .map(each ->
-                        new Remark(
-                                each.getKey(),
-                                "%s unproven in fleet %s"
-                                        .formatted(
-                                                Plural.of(each.getValue().size(), "part"),
-                                                each.getKey()),
-                                each.getValue().stream()
-                                        .limit(MAX_NAMED)
-                                        .collect(Collectors.joining("; "))))
-                .toList();
-    }
-
-    /** Whether a revert behind waiting changes is in effect, although its own revision waits. */
-    private static Optional<Remark> reverted(Promotion promotion, int index) {
-        Step step = promotion.steps().get(index);
-        if (RevertRules.waits(promotion, step)) {
-            return Optional.of(new Remark("", waitingRevert(promotion.fleet()), ""));
-        }
-        return promotion
-                .revision()
-                .filter(_ -> RevertRules.revertedBy(promotion, step) >= 0)
-                .map(revision ->
-                        new Remark(
-                                "",
-                                "the revert does not wait for that: until then the fleet follows revision %s, without the reverted commit and any promoted since"
-                                        .formatted(ShortRevision.of(revision)),
-                                ""));
-    }
-
-    static String waitingRevert(String fleet) {
-        return "the revert is not in effect: its revision contains commits that still wait, and a return to an earlier one would take back a version, or changes that were not promoted within the last day. To apply it now, revert the waiting commits too, or promote them with `myrctl fleet promote %s --reason ...`"
-                .formatted(fleet);
+    List<Remark> of(int index) {
+        return byStep.get(index);
     }
 
     /** Explains why earlier commits wait for longer than their own soak. */
-    private static Optional<Remark> restarts(Promotion promotion, int last, String upstream) {
-        long count =
-                IntStream.range(promotion.promotedIndex() + 1, last)
-                        .filter(index ->
-                                Need.lost(promotion, index, last)
-                                        .anyMatch(need -> need.upstream().equals(upstream)))
-                        .count();
-        String text =
-                count == 1
-                        ? "a value of an earlier commit was changed before the end of its soak in fleet %s, so the commits since then wait for the new value"
-                                .formatted(upstream)
-                        : "values of %d earlier commits were changed before the end of their soak in fleet %s; nothing after them is promoted until these settings stay the same for the whole soak, or an operator skips the wait"
-                                .formatted(count, upstream);
-        return Optional.of(new Remark(upstream, text, "")).filter(_ -> count > 0);
+    private void addRestarts(String upstream) {
+        int[] replacedAt = new int[steps.size()];
+        int count = 0;
+        for (int index = pass.promotion().promotedIndex() + 1; index < steps.size(); index++) {
+            pass.requirements(upstream, index).stream()
+                    .filter(each -> each.kind() == Requirement.Kind.DROPPED && each.replacesSteps())
+                    .mapToInt(Requirement::goneAt)
+                    .min()
+                    .ifPresent(at -> replacedAt[at]++);
+            count += replacedAt[index];
+            if (count > 0) {
+                String text =
+                        count == 1
+                                ? "a value of an earlier commit was changed before the end of its soak in fleet %s, so the commits since then wait for the new value"
+                                        .formatted(upstream)
+                                : "values of %d earlier commits were changed before the end of their soak in fleet %s; nothing after them is promoted until these settings stay the same for the whole soak, or an operator skips the wait"
+                                        .formatted(count, upstream);
+                of(index).add(new Remark(upstream, text, ""));
+            }
+        }
+    }
+
+    /** Whether a revert behind waiting changes is in effect, although its own revision waits. */
+    private void addReverts() {
+        Promotion promotion = pass.promotion();
+        RevertRules.pendingReverts(promotion)
+                .forEach((index, isInEffect) ->
+                        promotion
+                                .revision()
+                                .ifPresent(revision ->
+                                        of(index)
+                                                .add(
+                                                        new Remark(
+                                                                "",
+                                                                isInEffect
+                                                                        ? "the revert does not wait for that: until then the fleet follows revision %s, without the reverted commit"
+                                                                                .formatted(
+                                                                                        ShortRevision
+                                                                                                .of(
+                                                                                                        revision))
+                                                                        : WAITING_REVERT,
+                                                                ""))));
+    }
+
+    /** Each step has the parts of the earlier ones that are promoted with it. */
+    private void addUnproven(String upstream) {
+        Set<String> parts = new TreeSet<>();
+        int promoted = pass.promotion().promotedIndex();
+        for (int index = 0; index < steps.size(); index++) {
+            Step step = steps.get(index);
+            int at = step.isPending() ? steps.size() - 1 : promoted;
+            for (Requirement each : pass.requirements(upstream, index)) {
+                if (each.goneAt() > at && (each.isOfValue() || pass.keeps(at, index))) {
+                    parts.addAll(each.soak().proof().unproven());
+                }
+            }
+            if (!parts.isEmpty()) {
+                of(index)
+                        .add(
+                                new Remark(
+                                        upstream,
+                                        Plural.of(parts.size(), "part")
+                                                + " unproven in fleet "
+                                                + upstream,
+                                        parts.stream()
+                                                .limit(MAX_NAMED)
+                                                .collect(Collectors.joining("; "))));
+            }
+            if (step.progress().status() == Step.Status.PROMOTED) {
+                parts.clear();
+            }
+        }
     }
 }

@@ -4,8 +4,6 @@ import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetChange.Setting;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntPredicate;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,9 +24,6 @@ final class RevertRules {
     /** Each comparison renders all agents of the fleet. */
     private static final int MAX_COMPARED = 10;
 
-    /** A revert may take back the settings promoted within this time, until it is promoted too. */
-    static final Duration RECENT = Duration.ofDays(1);
-
     private RevertRules() {}
 
     /**
@@ -40,7 +35,10 @@ final class RevertRules {
         record.entries().stream()
                 .filter(each -> !each.byRevert() && each.state() != FleetRevisions.State.CANDIDATE)
                 .forEach(each ->
-                        verdicts.put(each.revision(), each.state() != FleetRevisions.State.GOOD));
+                        verdicts.put(
+                                each.revision(),
+                                each.state() != FleetRevisions.State.GOOD
+                                        || !record.marksOn(each.revision()).isEmpty()));
         List<Step> steps = new ArrayList<>(promotion.steps());
         boolean isFailing = false;
         boolean hasVerdict = false;
@@ -113,7 +111,7 @@ final class RevertRules {
         // Reverting a revert or a fix would bring back a bad change.
         boolean isSafe =
                 steps.get(index).isPending()
-                        ? !steps.get(index).needs().isEmpty()
+                        ? !steps.get(index).waitsFor().isEmpty()
                         : restoresGoodValues(steps, index);
         return isSafe ? index : -1;
     }
@@ -126,7 +124,7 @@ final class RevertRules {
                 earlier.stream()
                         .takeWhile(step ->
                                 step.progress().hasFailed()
-                                        || step.progress().passage() == Step.Passage.CARRIED)
+                                        || step.progress().status() == Step.Status.INCLUDED)
                         .toList();
         if (doubtful.isEmpty() && earlier.getFirst().isKnownGood()) {
             return true;
@@ -137,42 +135,32 @@ final class RevertRules {
     }
 
     /** Ends the waits of the reverted steps. */
-    static void apply(
-            List<Step> steps, int first, CommitRules.Commit commit, Promotion before, Instant now) {
+    static void apply(List<Step> steps, int first, CommitRules.Commit commit, Promotion before) {
         int last = commit.sameAs().isPresent() ? steps.size() : first + 1;
-        steps.subList(first, last).replaceAll(Step::withoutNeeds);
+        steps.subList(first, last).replaceAll(Step::withoutWaits);
         int promoted = before.promotedIndex();
         if (first > promoted
-                || steps.stream().noneMatch(step -> step.isPending() && !step.needs().isEmpty())) {
+                || steps.stream()
+                        .noneMatch(step -> step.isPending() && !step.waitsFor().isEmpty())) {
             return;
         }
-        // The commit contains changes that still wait, so an earlier revision has to stand in.
         List<FleetChange> changes =
                 Stream.concat(steps.stream().map(Step::own), Stream.of(commit.own())).toList();
-        standIn(before, changes, first, promoted, index -> isRecent(steps.get(index), now))
+        withoutOnlyReverted(before, changes, first, promoted)
                 .ifPresent(index ->
                         steps.subList(index + 1, promoted + 1)
-                                .replaceAll(step -> step.withoutNeeds().pendingAgain().replaced()));
-    }
-
-    private static boolean isRecent(Step step, Instant now) {
-        return step.own().versions().isEmpty()
-                && step.progress().promotedAt().filter(now.minus(RECENT)::isBefore).isPresent();
+                                .replaceAll(step -> step.withoutWaits().pendingAgain().replaced()));
     }
 
     /** The step that the fleet returns to when the promotion of this one is withdrawn. */
-    static Optional<Integer> previous(Promotion promotion, int index, Instant now) {
+    static Optional<Integer> previous(Promotion promotion, int index) {
         List<Step> steps = promotion.steps();
-        return standIn(
-                        promotion,
-                        steps.stream().map(Step::own).toList(),
-                        index,
-                        index - 1,
-                        each -> isRecent(steps.get(each), now))
+        return withoutOnlyReverted(
+                        promotion, steps.stream().map(Step::own).toList(), index, index - 1)
                 .or(() ->
                         steps.subList(0, index).reversed().stream()
                                 .filter(step ->
-                                        step.progress().passage().compareTo(Step.Passage.PROVEN)
+                                        step.progress().status().compareTo(Step.Status.ELIGIBLE)
                                                 >= 0)
                                 .map(steps::indexOf)
                                 .findFirst());
@@ -180,24 +168,18 @@ final class RevertRules {
 
     /**
      * The last good step before {@code first}, if Git has reverted every change between it and the
-     * step {@code kept}, except those that the fleet may lose for a while.
+     * step {@code last}.
      *
      * @param changes of the fleet, by step
      */
-    private static Optional<Integer> standIn(
-            Promotion promotion,
-            List<FleetChange> changes,
-            int first,
-            int kept,
-            IntPredicate mayLose) {
+    private static Optional<Integer> withoutOnlyReverted(
+            Promotion promotion, List<FleetChange> changes, int first, int last) {
         return goodTargets(promotion).stream()
                 .map(promotion.steps()::indexOf)
                 .filter(index -> index < first)
                 .findFirst()
-                .filter(target ->
-                        unreverted(changes, target + 1)
-                                .allMatch(index -> index > kept || mayLose.test(index)))
-                .filter(target -> keepsVersions(promotion.steps().subList(target, kept + 1)));
+                .filter(target -> unreverted(changes, target + 1).allMatch(index -> index > last))
+                .filter(target -> keepsVersions(promotion.steps().subList(target, last + 1)));
     }
 
     /** A version from before the fleet had upstream fleets can come without a change. */
@@ -230,17 +212,37 @@ final class RevertRules {
         return open.stream();
     }
 
-    /** The earlier step whose change this one reverts without a soak; -1 for none. */
-    static int revertedBy(Promotion promotion, Step step) {
-        return step.needs().isEmpty()
-                ? promotion.lastIndex(earlier ->
-                        earlier.number() < step.number() && step.own().isInverseOf(earlier.own()))
-                : -1;
+    /** By index, the pending reverts, and whether the fleet already lacks the reverted change. */
+    static Map<Integer, Boolean> pendingReverts(Promotion promotion) {
+        Map<Integer, Boolean> reverts = new TreeMap<>();
+        Map<Long, Integer> byInverse = new HashMap<>();
+        for (int index = 0; index < promotion.steps().size(); index++) {
+            Step step = promotion.steps().get(index);
+            Integer reverted = byInverse.get(step.own().forward());
+            if (reverted != null && step.isPending()) {
+                // A revert that is itself reverted no longer asks for anything.
+                boolean wasRevert = reverts.remove(reverted) != null;
+                if (!wasRevert
+                        && step.waitsFor().isEmpty()
+                        && HotfixRules.of(promotion, step).isEmpty()) {
+                    Step earlier = promotion.steps().get(reverted);
+                    reverts.put(
+                            index,
+                            earlier.isPending() && HotfixRules.of(promotion, earlier).isEmpty());
+                }
+            }
+            if (!step.own().isEmpty()) {
+                byInverse.put(step.own().backward(), index);
+            }
+        }
+        return reverts;
     }
 
-    /** Whether the step is a pending revert of a change that the promoted revision still has. */
-    static boolean waits(Promotion promotion, Step step) {
-        int reverted = revertedBy(promotion, step);
-        return step.isPending() && reverted >= 0 && reverted <= promotion.promotedIndex();
+    /** The revisions of the reverts that are not in effect. */
+    static List<String> waiting(Promotion promotion) {
+        return pendingReverts(promotion).entrySet().stream()
+                .filter(each -> !each.getValue())
+                .map(each -> promotion.steps().get(each.getKey()).revision())
+                .toList();
     }
 }

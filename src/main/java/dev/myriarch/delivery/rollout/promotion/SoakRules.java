@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.rollout.promotion;
 
-import dev.myriarch.delivery.rollout.promotion.Trial.State;
+import dev.myriarch.delivery.rollout.promotion.Soak.State;
 import dev.myriarch.delivery.rollout.promotion.Upstream.Health;
 import dev.myriarch.fleet.assignment.FleetChange.Program;
 import java.time.Duration;
@@ -19,10 +19,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Applies an observation of the upstream fleets to their trials. Pure.
+ * Applies an observation of the upstream fleets to their soaks. Pure.
  *
- * <p>A trial keeps soaking while later commits roll out on top of it, so frequent commits starve
- * nothing. A fault cannot be attributed to one of them, so it counts against all.
+ * <p>A soak goes on while later commits roll out on top of it, so frequent commits starve nothing.
+ * A fault cannot be attributed to one of them, so it counts against all.
  */
 final class SoakRules {
     /** A longer time between two observations adds no soak time. */
@@ -37,20 +37,20 @@ final class SoakRules {
      */
     static Optional<Instant> openSince(
             Promotion promotion, String upstream, Optional<String> good) {
-        int latest = promotion.lastIndex(step -> step.trial(upstream).isPresent());
+        int latest = promotion.lastIndex(step -> step.soak(upstream).isPresent());
         int completed = completed(promotion, good);
         boolean isAwaited =
-                promotion.pending().stream().anyMatch(step -> step.needs().contains(upstream));
+                promotion.pending().stream().anyMatch(step -> step.waitsFor().contains(upstream));
         List<Step> steps = promotion.steps();
         return IntStream.range(0, steps.size())
                 .filter(index -> {
                     Step step = steps.get(index);
-                    return step.trial(upstream)
-                                    .filter(trial ->
-                                            switch (trial.state()) {
+                    return step.soak(upstream)
+                                    .filter(soak ->
+                                            switch (soak.state()) {
                                                 case SOAKING ->
                                                         isAwaited
-                                                                || !trial.isIdleAfter(
+                                                                || !soak.isIdleAfter(
                                                                         promotion.after().soak());
                                                 case WAITING, UNTRIED ->
                                                         index == latest
@@ -62,7 +62,7 @@ final class SoakRules {
                                                 case SOAKED, FAILED -> false;
                                             })
                                     .isPresent()
-                            || (index > completed && step.needs().contains(upstream));
+                            || (index > completed && step.waitsFor().contains(upstream));
                 })
                 .mapToObj(index -> steps.get(index).seenAt())
                 .findFirst();
@@ -89,7 +89,7 @@ final class SoakRules {
         for (var each : new TreeMap<>(upstreams).entrySet()) {
             String name = each.getKey();
             boolean wasClean = promotion.condition(name).health() == Health.CLEAN;
-            next = takenBack(next, name, each.getValue(), good, now);
+            next = takenBack(next, name, each.getValue(), good);
             next = observe(next, name, each.getValue(), wasClean ? elapsed : Duration.ZERO);
             conditions.put(name, each.getValue().condition());
         }
@@ -101,36 +101,54 @@ final class SoakRules {
                 : next.observed(conditions, now);
     }
 
+    /**
+     * What the next observation does if nothing has changed but the soak time that a commit sets.
+     */
+    static Promotion withPresentSoakTime(Promotion promotion) {
+        List<Step> steps = new ArrayList<>(promotion.steps());
+        for (String name : promotion.after().fleets()) {
+            if (promotion.condition(name).health() == Health.CLEAN) {
+                steps.replaceAll(step ->
+                        step.soak(name)
+                                .filter(soak -> soak.state() == State.SOAKING)
+                                .map(soak ->
+                                        step.with(
+                                                name,
+                                                soak.soakedFor(
+                                                        Duration.ZERO,
+                                                        promotion.after().soak(),
+                                                        Duration.ZERO)))
+                                .orElse(step));
+            }
+        }
+        return promotion.with(steps);
+    }
+
     private static boolean isSoaking(Promotion promotion) {
         return promotion.conditions().entrySet().stream()
                 .filter(each -> each.getValue().health() == Health.CLEAN)
                 .flatMap(each ->
                         promotion.steps().stream()
-                                .flatMap(step -> step.trial(each.getKey()).stream()))
-                .anyMatch(trial -> trial.state() == State.SOAKING);
+                                .flatMap(step -> step.soak(each.getKey()).stream()))
+                .anyMatch(soak -> soak.state() == State.SOAKING);
     }
 
     /** A revert or rollback upstream withdraws a promotion whose rollout here has not completed. */
     private static Promotion takenBack(
-            Promotion promotion,
-            String name,
-            Upstream upstream,
-            Optional<String> good,
-            Instant now) {
+            Promotion promotion, String name, Upstream upstream, Optional<String> good) {
         if (upstream.condition().stop() == Upstream.Stop.NONE) {
             return promotion;
         }
         List<Step> steps = new ArrayList<>(promotion.steps());
         int position = position(promotion, upstream);
+        Requirements required = new Requirements(promotion, name, new OwnValues(steps));
         IntStream.rangeClosed(completed(promotion, good) + 1, promotion.promotedIndex())
                 .filter(index -> steps.get(index).progress().skip().isEmpty())
                 .filter(index ->
-                        Need.of(promotion, index).stream()
-                                .anyMatch(need ->
-                                        need.upstream().equals(name) && need.tried() > position))
+                        required.of(index).stream().anyMatch(each -> each.setAt() > position))
                 .boxed()
                 .findFirst()
-                .flatMap(index -> RevertRules.previous(promotion, index, now))
+                .flatMap(index -> RevertRules.previous(promotion, index))
                 .ifPresent(target ->
                         steps.subList(target + 1, steps.size()).replaceAll(Step::pendingAgain));
         return promotion.with(steps);
@@ -145,65 +163,65 @@ final class SoakRules {
         List<Step> steps = new ArrayList<>(promotion.steps());
         int position = position(promotion, upstream);
         Health health = upstream.condition().health();
-        Duration soak = promotion.after().soak();
-        // Of the trials that have reached the fleet, it has completed only the latest for certain.
+        Duration soakTime = promotion.after().soak();
+        // Of the soaks that have reached the fleet, it has completed only the latest for certain.
         boolean isLatest = true;
-        int nextTrial = steps.size();
+        int nextSoak = steps.size();
         Set<Program> changedLater = new HashSet<>();
         for (int index = steps.size() - 1; index >= 0; index--) {
             Step step = steps.get(index);
-            Trial trial = step.trials().get(name);
-            if (trial == null) {
+            Soak soak = step.soaks().get(name);
+            if (soak == null) {
                 continue;
             }
             boolean hasArrived = index <= position;
-            Set<Program> lacking = lacking(trial, upstream);
+            // The fleet runs the earlier changes under a marked revision.
+            health = hasArrived && soak.notes().failure().isPresent() ? Health.FAILING : health;
+            Set<Program> lacking = lacking(soak, upstream);
             boolean isGone = !hasArrived || !changedLater.containsAll(lacking);
-            boolean isUnstarted = trial.state() == State.WAITING || trial.state() == State.UNTRIED;
+            boolean isUnstarted = soak.state() == State.WAITING || soak.state() == State.UNTRIED;
             boolean mayStart =
                     hasArrived
                             && isUnstarted
                             && (isLatest || startsAlone(promotion, name, index, position));
             boolean isOpen =
-                    trial.state() != State.FAILED
-                            && (step.isPending() || trial.state() == State.SOAKING || mayStart);
+                    soak.state() != State.FAILED
+                            && (step.isPending() || soak.state() == State.SOAKING || mayStart);
             boolean isUntried =
                     hasArrived
                             && isUnstarted
-                            && (!ran(steps.subList(index, nextTrial), upstream)
+                            && (!ran(steps.subList(index, nextSoak), upstream)
                                             .orElse(
-                                                    trial.state() != State.UNTRIED
-                                                            || !trial.versions().isEmpty())
+                                                    soak.state() != State.UNTRIED
+                                                            || !soak.versions().isEmpty())
                                     || (mayStart
                                             && !Collections.disjoint(
                                                     lacking, upstream.withoutHost())));
-            Optional<Proof> proof = proof(trial, steps.subList(index, nextTrial), upstream);
-            if (isOpen && isBlamed(promotion, index, upstream)) {
-                trial = trial.with(State.FAILED);
-            } else if (isUntried) {
-                trial = trial.with(State.UNTRIED);
+            Optional<Proof> proof = proof(soak, steps.subList(index, nextSoak), upstream);
+            if (isUntried) {
+                soak = soak.with(State.UNTRIED);
             } else if ((isOpen && (isGone || health == Health.FAILING))
-                    || (trial.state() == State.SOAKED
+                    || (soak.state() == State.SOAKED
                             && isGone
                             && upstream.condition().stop() != Upstream.Stop.NONE)
-                    || (trial.state() == State.UNTRIED && hasArrived && !mayStart)) {
-                trial = trial.with(State.WAITING);
-            } else if (health == Health.CLEAN && trial.state() == State.SOAKING) {
-                trial =
-                        trial.with(proof.map(trial.proof()::improvedBy).orElse(trial.proof()))
-                                .soakedFor(elapsed, soak, upstream.unjudged());
+                    || (soak.state() == State.UNTRIED && hasArrived && !mayStart)) {
+                soak = soak.with(State.WAITING);
+            } else if (health == Health.CLEAN && soak.state() == State.SOAKING) {
+                soak =
+                        soak.with(proof.map(soak.proof()::improvedBy).orElse(soak.proof()))
+                                .soakedFor(elapsed, soakTime, upstream.unjudged());
             } else if (health == Health.CLEAN
                     && mayStart
                     && upstream.isTried()
                     && lacking.isEmpty()) {
-                trial =
-                        trial.started(!isLatest, proof.orElse(Proof.WITHOUT_DOUBT))
-                                .soakedFor(Duration.ZERO, soak, upstream.unjudged());
+                soak =
+                        soak.started(!isLatest, proof.orElse(Proof.WITHOUT_DOUBT))
+                                .soakedFor(Duration.ZERO, soakTime, upstream.unjudged());
             }
-            steps.set(index, step.with(name, trial));
+            steps.set(index, step.with(name, soak));
             isLatest &= !hasArrived;
-            nextTrial = index;
-            changedLater.addAll(trial.change().versions().keySet());
+            nextSoak = index;
+            changedLater.addAll(soak.change().versions().keySet());
         }
         return promotion.with(steps);
     }
@@ -212,15 +230,15 @@ final class SoakRules {
      * The configuration and each version need data in one of their rollouts. Empty without a recent
      * rollout that is analyzed.
      *
-     * @param steps from that of the trial to the next trial
+     * @param steps from that of the soak to the next soak
      */
-    private static Optional<Proof> proof(Trial trial, List<Step> steps, Upstream upstream) {
+    private static Optional<Proof> proof(Soak soak, List<Step> steps, Upstream upstream) {
         List<Upstream.Evidence> own =
                 upstream.evidence().stream()
                         .filter(each ->
                                 each.program()
                                         .map(program ->
-                                                each.to().equals(trial.versions().get(program)))
+                                                each.to().equals(soak.versions().get(program)))
                                         .orElseGet(() ->
                                                 steps.stream()
                                                         .map(Step::revision)
@@ -247,34 +265,20 @@ final class SoakRules {
     }
 
     /**
-     * No later trial stands for a version or for an untried change, so these start also under later
-     * trials, unless one up to {@code last} edits them.
+     * No later soak stands for a version or for an untried change, so these start also under later
+     * soaks, unless one up to {@code last} edits them.
      */
     private static boolean startsAlone(Promotion promotion, String upstream, int index, int last) {
-        UpstreamTrials trials = new UpstreamTrials(promotion.steps(), upstream);
-        Trial trial = trials.at(index).orElseThrow();
-        return (trial.state() == State.UNTRIED || !trial.versions().isEmpty())
-                && trials.from(index + 1, last).stream()
-                        .noneMatch(later -> trial.isEditedBy(later.change()));
+        Soak soak = promotion.steps().get(index).soak(upstream).orElseThrow();
+        return (soak.state() == State.UNTRIED || !soak.versions().isEmpty())
+                && promotion.steps().subList(index + 1, last + 1).stream()
+                        .noneMatch(later -> soak.isEditedBy(later.change(upstream)));
     }
 
-    private static Set<Program> lacking(Trial trial, Upstream upstream) {
-        return trial.versions().entrySet().stream()
+    private static Set<Program> lacking(Soak soak, Upstream upstream) {
+        return soak.versions().entrySet().stream()
                 .filter(each -> !each.getValue().equals(upstream.versions().get(each.getKey())))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-    }
-
-    /**
-     * The next rollout takes the fault as its baseline, so a clean analysis no longer clears the
-     * step.
-     */
-    private static boolean isBlamed(Promotion promotion, int index, Upstream upstream) {
-        return upstream.unresolved().stream()
-                .anyMatch(regression -> {
-                    int known = promotion.indexOf(regression.revision());
-                    return !promotion.steps().get(index).seenAt().isAfter(regression.rolledOutAt())
-                            && (known < 0 || index <= known);
-                });
     }
 }

@@ -60,7 +60,8 @@ public record SoakSkips(PromotionStore store, RevisionStore revisions, HotfixChe
                                     skip,
                                     HotfixRules.lastRevert(revisions.read().of(fleet)))
                             : PromotionRules.skip(promotion, index, skip);
-            if (store.write(Optional.of(promotion), next, List.of(audit(choice, skip)))) {
+            if (store.write(
+                    Optional.of(promotion), next.explained(), List.of(audit(choice, skip)))) {
                 return choice;
             }
         }

@@ -1,7 +1,10 @@
 package dev.myriarch.delivery.rollout.promotion;
 
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.FleetScope;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,20 +16,23 @@ import java.util.stream.Stream;
  *
  * @param changesFleet whether its own commit changes the fleet
  * @param waits at most one for each upstream fleet
- * @param expectedAt when it will be promoted if the upstream fleets stay clean
+ * @param goesWith of a replaced revision whose own change still waits, the one that will bring it
+ * @param remedies what ends the wait, the undo first
  */
 public record Stage(
         String revision,
         State state,
         boolean changesFleet,
         List<Wait> waits,
-        Optional<Instant> expectedAt,
         Optional<Instant> promotedAt,
         Optional<Step.Skip> skip,
-        List<Remark> remarks) {
+        List<Remark> remarks,
+        Optional<String> goesWith,
+        List<Remedy> remedies) {
     public Stage {
         waits = List.copyOf(waits);
         remarks = List.copyOf(remarks);
+        remedies = List.copyOf(remedies);
     }
 
     public enum State {
@@ -45,21 +51,32 @@ public record Stage(
 
     /** From the mildest to the most severe. */
     public enum Reason {
-        SOAKING("soaking in fleet %s"),
-        ROLLING_OUT("waiting for the change to complete in fleet %s"),
-        NO_EVIDENCE("the soak is paused, because there is no current evidence from fleet %s"),
-        NO_AGENTS("fleet %s has no online agents, so it proves nothing"),
+        SOAKING("soaking in fleet %s", "which is soaking in fleet %s"),
+        ROLLING_OUT(
+                "waiting for the change to complete in fleet %s",
+                "which has not completed in fleet %s"),
+        NO_EVIDENCE(
+                "the soak is paused, because there is no current evidence from fleet %s",
+                "whose soak is paused, because there is no current evidence from fleet %s"),
+        NO_AGENTS(
+                "fleet %s has no online agents, so it proves nothing",
+                "which cannot soak, because fleet %s has no online agents"),
         /** Missing evidence that waiting alone does not bring. */
         IDLE(
-                "no agent of fleet %s has shown data going through the change during the whole soak; send data through it there, or skip the wait"),
-        FAILING("fleet %s is failing, and the soak will restart when it has recovered"),
-        REVERTED("the change was reverted in fleet %s"),
-        FAILED("the change failed in fleet %s");
+                "the checks in fleet %s could confirm no part of the change during the whole soak",
+                "of which the checks in fleet %s could confirm no part during the whole soak"),
+        FAILING(
+                "fleet %s is failing, and the soak will restart when it has recovered",
+                "with which fleet %s is failing"),
+        REVERTED("the change was reverted in fleet %s", "which was reverted in fleet %s"),
+        FAILED("the change failed in fleet %s", "which failed in fleet %s");
 
-        private final String message;
+        private final String ofItself;
+        private final String ofAnother;
 
-        Reason(String message) {
-            this.message = message;
+        Reason(String ofItself, String ofAnother) {
+            this.ofItself = ofItself;
+            this.ofAnother = ofAnother;
         }
 
         public String text() {
@@ -72,18 +89,48 @@ public record Stage(
     }
 
     /**
-     * @param revision the one that has to soak, which may be an earlier commit
-     * @param detail only for users who may see the upstream fleet; may be empty
+     * @param revision the one that blocks, which may be another commit
+     * @param detail only for users who may see the upstream fleet, as are the hosts and commands of
+     *     its {@link Upstream.Condition}; may be empty
      */
     public record Wait(
             String upstream,
             Reason reason,
             String revision,
             String detail,
-            Optional<Instant> until) {
-        public String message(boolean seesUpstream) {
-            return reason.message.formatted(upstream)
-                    + (seesUpstream && !detail.isEmpty() ? ": " + detail : "");
+            Optional<Instant> until,
+            List<String> hosts,
+            List<String> commands) {
+        static final Comparator<Wait> SEVERITY =
+                Comparator.comparing(Wait::reason)
+                        .thenComparing(each -> each.until().orElse(Instant.MAX));
+
+        public Wait {
+            hosts = List.copyOf(hosts);
+            commands = List.copyOf(commands);
+        }
+
+        public Wait(
+                String upstream,
+                Reason reason,
+                String revision,
+                String detail,
+                Optional<Instant> until) {
+            this(upstream, reason, revision, detail, until, List.of(), List.of());
+        }
+    }
+
+    /** An action on a fleet and a revision. */
+    public record Remedy(Kind kind, String fleet, String revision) {
+        public enum Kind {
+            /** Undo the revision in Git; a {@code git revert} may conflict. */
+            UNDO,
+            /** Accept the open failures of the upstream fleet. */
+            ACCEPT,
+            /** Promote only this revision, if {@link HotfixCheck} accepts it. */
+            HOTFIX,
+            /** Promote it with all earlier ones, which ends any wait. */
+            PROMOTE
         }
     }
 
@@ -106,18 +153,87 @@ public record Stage(
                 .collect(Collectors.joining("; "));
     }
 
+    /** One of its waits, with the detail if the user may see that. */
+    public String message(Wait wait, FleetScope scope) {
+        return sentence(wait)
+                + (scope.sees(wait.upstream()) && !wait.detail().isEmpty()
+                        ? ": " + wait.detail()
+                        : "");
+    }
+
     private String reasons(FleetScope scope) {
+        return waits.isEmpty()
+                ? sentence()
+                : waits.stream()
+                        .map(each -> message(each, scope))
+                        .collect(Collectors.joining("; "));
+    }
+
+    /** When it will be promoted if the upstream fleets stay clean. */
+    public Optional<Instant> expectedAt() {
+        return blocker().flatMap(Wait::until);
+    }
+
+    /** The most severe wait, or the last one to end. */
+    public Optional<Wait> blocker() {
+        return waits.stream().max(Wait.SEVERITY);
+    }
+
+    /** The reason for its state, which every user of the fleet may see. */
+    public String sentence() {
         return switch (state) {
             case PROMOTED ->
                     skip.isPresent() ? "promoted by an operator, without waiting" : "promoted";
             case REPLACED ->
-                    "replaced by a later commit, which undoes or changes a value in this revision; the other changes go with that commit";
+                    goesWith.map(later ->
+                                    "it cannot be promoted alone, and goes with revision "
+                                            + ShortRevision.of(later))
+                            .orElse(
+                                    "replaced by a later commit, which undoes or changes a value in this revision; the other changes go with that commit");
             case WAITING, SOAKING, HELD ->
-                    waits.isEmpty()
-                            ? "about to be promoted"
-                            : waits.stream()
-                                    .map(each -> each.message(scope.sees(each.upstream())))
-                                    .collect(Collectors.joining("; "));
+                    blocker().map(this::sentence).orElse("about to be promoted");
         };
+    }
+
+    String sentence(Wait wait) {
+        return wait.revision().equals(revision)
+                ? wait.reason().ofItself.formatted(wait.upstream())
+                : "blocked by revision %s, %s"
+                        .formatted(
+                                ShortRevision.of(wait.revision()),
+                                wait.reason().ofAnother.formatted(wait.upstream()));
+    }
+
+    /** What {@link #sentence()} leaves out. */
+    public List<String> details(FleetScope scope) {
+        List<String> details = new ArrayList<>();
+        blocker()
+                .ifPresent(blocker -> {
+                    if (scope.sees(blocker.upstream()) && !blocker.detail().isEmpty()) {
+                        details.add(blocker.detail());
+                    }
+                    waits.stream()
+                            .filter(each -> !each.equals(blocker))
+                            .forEach(each -> details.add(message(each, scope)));
+                });
+        remarks.forEach(each -> details.add(each.message(scope)));
+        return details;
+    }
+
+    boolean offers(Remedy.Kind kind) {
+        return remedies.stream().anyMatch(each -> each.kind() == kind);
+    }
+
+    Stage without(Remedy.Kind kind) {
+        return new Stage(
+                revision,
+                state,
+                changesFleet,
+                waits,
+                promotedAt,
+                skip,
+                remarks,
+                goesWith,
+                remedies.stream().filter(each -> each.kind() != kind).toList());
     }
 }

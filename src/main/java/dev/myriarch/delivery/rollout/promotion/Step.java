@@ -14,31 +14,31 @@ import java.util.stream.Stream;
  *
  * @param number rises by commit; a revision can be applied twice
  * @param own what it changes for the fleet
- * @param trials by upstream fleet that it changes
- * @param needs the upstream fleets in which this change must soak; see {@link Need}
+ * @param soaks by upstream fleet that it changes
+ * @param waitsFor the upstream fleets in which this change must soak; see {@link Requirements}
  */
 public record Step(
         long number,
         PromotedRevision source,
         Instant seenAt,
         FleetChange own,
-        Map<String, Trial> trials,
-        Set<String> needs,
+        Map<String, Soak> soaks,
+        Set<String> waitsFor,
         Progress progress) {
     public Step {
-        trials = Map.copyOf(trials);
-        needs = Set.copyOf(needs);
+        soaks = Map.copyOf(soaks);
+        waitsFor = Set.copyOf(waitsFor);
     }
 
     /** How a step has reached the fleet. */
-    public enum Passage {
+    public enum Status {
         PENDING,
         /** As a part of a later revision; it could not have been promoted alone. */
-        CARRIED,
+        INCLUDED,
         /** As a part of a later revision; it could have been promoted too. */
-        PROVEN,
+        ELIGIBLE,
         /** It has been the fleet's promoted revision. */
-        RAN
+        PROMOTED
     }
 
     /**
@@ -47,20 +47,20 @@ public record Step(
      * @param hasFailed it contains a change that failed or was reverted in the fleet itself
      */
     public record Progress(
-            Passage passage,
+            Status status,
             Optional<Instant> promotedAt,
             boolean isReplaced,
             boolean hasFailed,
             Optional<Skip> skip) {
         static final Progress NEW =
-                new Progress(Passage.PENDING, Optional.empty(), false, false, Optional.empty());
+                new Progress(Status.PENDING, Optional.empty(), false, false, Optional.empty());
 
-        private Progress with(Passage next, Optional<Instant> at) {
+        private Progress with(Status next, Optional<Instant> at) {
             return new Progress(next, at, isReplaced, hasFailed, skip);
         }
 
         private Progress with(boolean replaced, boolean failed, Optional<Skip> skipped) {
-            return new Progress(passage, promotedAt, replaced, failed, skipped);
+            return new Progress(status, promotedAt, replaced, failed, skipped);
         }
     }
 
@@ -79,48 +79,48 @@ public record Step(
     public Stream<String> reconfigured(String fleet) {
         return Stream.concat(
                 Stream.of(fleet).filter(_ -> own.changesConfiguration()),
-                trials.entrySet().stream()
+                soaks.entrySet().stream()
                         .filter(each -> each.getValue().change().changesConfiguration())
                         .map(Map.Entry::getKey));
     }
 
     boolean isPending() {
-        return progress.passage() == Passage.PENDING;
+        return progress.status() == Status.PENDING;
     }
 
     /** Whether a return to its settings is a revert. */
     boolean isKnownGood() {
-        return !progress.isReplaced() && progress.passage().compareTo(Passage.PROVEN) >= 0;
+        return !progress.isReplaced() && progress.status().compareTo(Status.ELIGIBLE) >= 0;
     }
 
-    Optional<Trial> trial(String upstream) {
-        return Optional.ofNullable(trials.get(upstream));
+    Optional<Soak> soak(String upstream) {
+        return Optional.ofNullable(soaks.get(upstream));
     }
 
-    Step with(String upstream, Trial trial) {
-        Map<String, Trial> next = new HashMap<>(trials);
-        next.put(upstream, trial);
-        return with(next, needs);
+    Step with(String upstream, Soak soak) {
+        Map<String, Soak> next = new HashMap<>(soaks);
+        next.put(upstream, soak);
+        return with(next, waitsFor);
     }
 
-    Step with(Map<String, Trial> nextTrials, Set<String> nextNeeds) {
-        return new Step(number, source, seenAt, own, nextTrials, nextNeeds, progress);
+    Step with(Map<String, Soak> nextSoaks, Set<String> nextWaits) {
+        return new Step(number, source, seenAt, own, nextSoaks, nextWaits, progress);
     }
 
-    Step withoutNeeds() {
-        return with(trials, Set.of());
+    Step withoutWaits() {
+        return with(soaks, Set.of());
     }
 
-    Step passed(Passage passage, Instant at) {
-        return with(progress.with(passage, Optional.of(at)));
+    Step passed(Status status, Instant at) {
+        return with(progress.with(status, Optional.of(at)));
     }
 
     Step ranEarlier() {
-        return with(progress.with(Passage.RAN, Optional.empty()));
+        return with(progress.with(Status.PROMOTED, Optional.empty()));
     }
 
     Step pendingAgain() {
-        return with(progress.with(Passage.PENDING, Optional.empty()));
+        return with(progress.with(Status.PENDING, Optional.empty()));
     }
 
     Step replaced() {
@@ -136,6 +136,17 @@ public record Step(
     }
 
     private Step with(Progress next) {
-        return new Step(number, source, seenAt, own, trials, needs, next);
+        return new Step(number, source, seenAt, own, soaks, waitsFor, next);
+    }
+
+    /** What it changes for an upstream fleet. */
+    FleetChange change(String upstream) {
+        return soak(upstream).map(Soak::change).orElse(FleetChange.NONE);
+    }
+
+    /** Whether it changes the fleet and this upstream fleet through the same edit. */
+    boolean isSharedWith(String upstream) {
+        return !own.isEmpty()
+                && soak(upstream).filter(each -> !each.notes().isSeparate()).isPresent();
     }
 }

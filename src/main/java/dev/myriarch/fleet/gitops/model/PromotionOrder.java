@@ -21,43 +21,74 @@ public final class PromotionOrder {
 
     /**
      * @param stage from 1
-     * @param after the earlier fleets that the change affects too
      * @param soak present if the fleet declares {@code after}
-     * @param withoutAgents those of {@code after} that cannot prove the change
+     * @param withoutAgents those of {@link #after} that cannot prove the change
      */
     public record Step(
             int stage,
             String fleet,
-            List<String> after,
+            Wait waits,
             Optional<Duration> soak,
             List<String> withoutAgents) {
         public Step {
-            after = List.copyOf(after);
             withoutAgents = List.copyOf(withoutAgents);
+        }
+
+        public List<String> after() {
+            return waits.after();
         }
     }
 
     /**
-     * By stage and name; empty if no changed fleet declares {@code after}.
+     * @param after the earlier fleets in which the change has to soak
+     * @param behind the latest revision that already waits
+     * @param held why waiting alone would not promote it
+     */
+    public record Wait(List<String> after, Optional<String> behind, Optional<String> held) {
+        public static final Wait NONE = new Wait(List.of(), Optional.empty(), Optional.empty());
+
+        public Wait {
+            after = List.copyOf(after);
+        }
+    }
+
+    /**
+     * From the repository alone, which does not show what has soaked or waits.
      *
      * @param changed the fleets in which an agent changes
      * @param isEmpty whether a fleet has no agent to compare; its declarations decide then
      */
     public static List<Step> of(
             Snapshot before, Snapshot next, Set<String> changed, Predicate<String> isEmpty) {
+        Predicate<String> isAffected =
+                name ->
+                        changed.contains(name)
+                                || (isEmpty.test(name) && isRedeclared(name, before, next));
+        return of(
+                next,
+                changed,
+                fleet ->
+                        new Wait(
+                                fleet.upstreams().stream().filter(isAffected).toList(),
+                                Optional.empty(),
+                                Optional.empty()),
+                isEmpty);
+    }
+
+    /** By stage and name; empty if no changed fleet declares {@code after}. */
+    public static List<Step> of(
+            Snapshot next,
+            Set<String> changed,
+            Function<Fleet, Wait> waitOf,
+            Predicate<String> isEmpty) {
         List<Fleet> fleets =
                 next.fleets().stream().filter(fleet -> changed.contains(fleet.name())).toList();
         if (fleets.stream().allMatch(fleet -> fleet.updates().after().isEmpty())) {
             return List.of();
         }
-        Predicate<String> isAffected =
-                name ->
-                        changed.contains(name)
-                                || (isEmpty.test(name) && isRedeclared(name, before, next));
+        Map<String, Wait> byFleet = fleets.stream().collect(Collectors.toMap(Fleet::name, waitOf));
         Map<String, List<String>> waits = new HashMap<>();
-        for (Fleet fleet : fleets) {
-            waits.put(fleet.name(), fleet.upstreams().stream().filter(isAffected).toList());
-        }
+        byFleet.forEach((name, wait) -> waits.put(name, wait.after()));
         Map<String, Integer> stages = stages(waits);
         return stages.keySet().stream()
                 .map(name -> {
@@ -65,7 +96,7 @@ public final class PromotionOrder {
                     return new Step(
                             stages.getOrDefault(name, 1),
                             name,
-                            after,
+                            byFleet.getOrDefault(name, Wait.NONE),
                             next.fleet(name)
                                     .filter(fleets::contains)
                                     .flatMap(fleet -> fleet.updates().after())

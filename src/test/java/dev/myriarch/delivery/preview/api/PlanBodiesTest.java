@@ -13,7 +13,6 @@ import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.AgentMoves;
-import dev.myriarch.fleet.gitops.sync.FleetLosses;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -27,8 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanBodiesTest {
     @Test
@@ -67,8 +64,7 @@ class PlanBodiesTest {
                         new PlanBodies(
                                         _ -> Optional.empty(),
                                         TestRedactor.create(),
-                                        (_, _) -> false,
-                                        _ -> Optional.empty())
+                                        (_, _) -> false)
                                 .plan("r", Optional.empty(), ofSample, Optional.of(preview))
                                 .issues())
                 .extracting(GitOpsIssueDto::message)
@@ -77,29 +73,31 @@ class PlanBodiesTest {
                         "no agent matches this entry: host.name is gone");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"live", "renamed"})
-    void aStageNamesItsSoakAndWhatAlreadyWaits(String waitingIn) {
+    @Test
+    void aStageNamesItsSoakAndWhatAlreadyWaits() {
         Preview preview =
                 new Preview(
                         Optional.empty(),
-                        List.of("Fleet/renamed"),
+                        List.of(),
                         1,
                         List.of(),
-                        new AgentMoves(
-                                List.of(
-                                        new FleetLosses.Departures(
-                                                "renamed", 1, 0, Map.of("live", 1L))),
-                                List.of()),
+                        new AgentMoves(List.of(), List.of()),
                         List.of(),
                         Map.of(),
                         List.of(
                                 new PromotionOrder.Step(
-                                        1, "test", List.of(), Optional.empty(), List.of()),
+                                        1,
+                                        "test",
+                                        PromotionOrder.Wait.NONE,
+                                        Optional.empty(),
+                                        List.of()),
                                 new PromotionOrder.Step(
                                         2,
                                         "live",
-                                        List.of("test"),
+                                        new PromotionOrder.Wait(
+                                                List.of("test"),
+                                                Optional.of("r1"),
+                                                Optional.empty()),
                                         Optional.of(Duration.ofHours(2)),
                                         List.of("test"))),
                         List.of(),
@@ -108,11 +106,7 @@ class PlanBodiesTest {
                         List.of(),
                         List.of());
         PlanBodies bodies =
-                new PlanBodies(
-                        _ -> Optional.empty(),
-                        TestRedactor.create(),
-                        (_, _) -> false,
-                        fleet -> Optional.of("r1").filter(_ -> fleet.equals(waitingIn)));
+                new PlanBodies(_ -> Optional.empty(), TestRedactor.create(), (_, _) -> false);
 
         assertThat(
                         Json.write(
@@ -161,11 +155,7 @@ class PlanBodiesTest {
                                 .result(),
                         List.of(),
                         List.of());
-        return new PlanBodies(
-                        _ -> Optional.of(now),
-                        TestRedactor.create(),
-                        (_, _) -> false,
-                        _ -> Optional.empty())
+        return new PlanBodies(_ -> Optional.of(now), TestRedactor.create(), (_, _) -> false)
                 .plan("r", Optional.empty(), List.of(), Optional.of(preview))
                 .fleets()
                 .getFirst()

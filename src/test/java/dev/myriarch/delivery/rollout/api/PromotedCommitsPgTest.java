@@ -86,7 +86,8 @@ final class PromotedCommitsPgTest {
                         stored.observedAt(),
                         stored.brought(),
                         false,
-                        Hotfixes.NONE);
+                        Hotfixes.NONE,
+                        stored.stages());
         assertThat(database.promotionStore().write(Optional.of(stored), unevaluated, List.of()))
                 .isTrue();
         assertThat(results()).as("not evaluated").containsExactly("1 pending", "1 completed");

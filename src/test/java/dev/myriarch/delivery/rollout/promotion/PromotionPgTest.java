@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.myriarch.delivery.revert.FleetRestarts;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.HostMatcher;
 import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.testing.AgentReports;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -761,5 +763,73 @@ final class PromotionPgTest {
 
         assertThat(lab.database.rollout().annotations().at("authorEmail"))
                 .isEqualTo(Value.of("first@example.com\nsecond@example.com"));
+    }
+
+    @Test
+    void thePreviousReleaseFindsOnlyItsOwnFieldsAndItsWritesRenewTheStages() {
+        lab.start();
+        lab.rejected = "broken";
+        String change = lab.commit("broken");
+        Promotion stored = lab.promotion("production");
+        assertThat(stored.stages()).isEqualTo(stored.explained().stages());
+        assertThat(
+                        lab.database
+                                .database()
+                                .list(
+                                        """
+                                        SELECT jsonb_object_keys(part) AS name
+                                        FROM fleet_promotions, jsonb_path_query(state, 'strict $.**') part WHERE jsonb_typeof(part) = 'object'
+                                        """,
+                                        _ -> {},
+                                        row -> row.text("name")))
+                .isSubsetOf(
+                        """
+                        fleets soak steps conditions observedAt brought evaluated staging health stop stoppedAt detail
+                        number source revision declaredAs distribution seenAt own hashes versions needs passage
+                        replaced promotedAt trials change state soaked startedLate cutShort
+                        """
+                                .split("\\s+", -1));
+
+        lab.database
+                .database()
+                .update(
+                        """
+                        UPDATE fleet_promotions
+                        SET state = jsonb_set(state, '{steps,1,skip}', '{"by": "user:1", "reason": "r", "at": "2026-01-01T00:00:00Z"}')
+                        """,
+                        _ -> {});
+        assertThat(lab.stage(change)).isEqualTo("waiting");
+        lab.settle();
+        assertThat(lab.stage(change)).isEqualTo("promoted");
+    }
+
+    @Test
+    void aWaitingRevertPrintsTheHotfixCommandOnlyIfThatWouldBeAccepted() {
+        lab.fleets.put("production", AFTER.replace("3m", "0s"));
+        lab.start();
+        lab.fleets.put("production", AFTER.replace("3m", "0s") + OWN);
+        lab.commit();
+        lab.commit("b");
+        lab.extensions = ", pprof/4: {}";
+        lab.commit();
+        lab.fleets.put("production", AFTER + OWN);
+        lab.commit();
+        lab.other = "x";
+        lab.commit();
+        String conflicting = lab.commit("a");
+        lab.fleets.put("production", AFTER);
+        String alone = lab.commit();
+
+        assertThat(lab.offered(2)).isEqualTo("b a mine");
+        assertThat(
+                        new PendingPromotionEvents(
+                                        new KeyValueStorePg(
+                                                lab.database.database(), lab.database.clock()),
+                                        lab.database.clock())
+                                .list())
+                .extracting(each -> each.event().text())
+                .anyMatch(text -> text.contains("--revision " + conflicting))
+                .anyMatch(text -> text.contains("--only " + alone))
+                .noneMatch(text -> text.contains("--only " + conflicting));
     }
 }

@@ -43,7 +43,7 @@ final class PromotionRulesTest {
         Upstream.Stop stop = Upstream.Stop.NONE;
         Map<Program, String> versions = Map.of();
         Health health = Health.CLEAN;
-        List<Upstream.Regression> unresolved = List.of();
+
         List<Upstream.Evidence> evidence = List.of();
 
         /** Empty while production completes each promotion at once. */
@@ -52,13 +52,15 @@ final class PromotionRulesTest {
         void commit(FleetChange own, FleetChange staging) {
             promotion =
                     CommitRules.add(
-                            promotion,
-                            new CommitRules.Commit(
-                                    source(++head),
-                                    own,
-                                    Map.of("staging", staging),
-                                    Optional.empty()),
-                            now);
+                                    promotion,
+                                    new CommitRules.Commit(
+                                            source(++head),
+                                            own,
+                                            Map.of("staging", staging),
+                                            Set.of(),
+                                            Optional.empty()),
+                                    now)
+                            .explained();
         }
 
         /** A shared change that completes in staging at once. */
@@ -85,7 +87,7 @@ final class PromotionRulesTest {
                             versions,
                             Set.of(),
                             unjudged,
-                            unresolved,
+                            List.of(),
                             evidence,
                             List.of());
             Optional<String> own = good.or(promotion::revision);
@@ -105,8 +107,8 @@ final class PromotionRulesTest {
     }
 
     private static FleetChange change(String path, Object from, Object to) {
-        return FleetChange.of(
-                Set.of(Setting.of(path, from.toString(), to.toString())), Set.of(), Map.of());
+        Set<Setting> settings = Set.of(Setting.of(path, from.toString(), to.toString()));
+        return FleetChange.of(settings, settings, Map.of());
     }
 
     @Test
@@ -230,7 +232,7 @@ final class PromotionRulesTest {
     void aFixOfAnySettingOfALargeCommitReplacesIt() {
         Set<Setting> settings = new HashSet<>();
         IntStream.range(0, 300).forEach(each -> settings.add(Setting.of("s" + each, "0", "1")));
-        FleetChange large = FleetChange.of(settings, Set.of(), Map.of());
+        FleetChange large = FleetChange.of(settings, settings, Map.of());
         for (int fixed = 0; fixed < 20; fixed++) {
             Run each = new Run();
             each.commit(large, large);
@@ -272,19 +274,25 @@ final class PromotionRulesTest {
     }
 
     @Test
-    void anUnresolvedRegressionHoldsEverySuspectUntilItIsEdited() {
+    void aFailureThatTheLastReleaseStoredWithoutAMarkStaysHeldAfterAnEdit() {
         run.shared("x", 0, 1);
-        run.minutes(2);
-        run.shared("y", 0, 1);
-        run.unresolved = List.of(new Upstream.Regression("2", run.now));
-        run.minutes(2);
-        run.shared("y", 1, 0);
-        assertThat(run.minutes(60)).isZero();
-        assertThat(run.stage(3).state()).isEqualTo(Stage.State.HELD);
-
+        Step step = run.promotion.steps().getLast();
+        run.promotion =
+                run.promotion.with(
+                        List.of(
+                                run.promotion.steps().getFirst(),
+                                step.with(
+                                        "staging",
+                                        step.soak("staging")
+                                                .orElseThrow()
+                                                .with(Soak.State.FAILED))));
         run.shared("x", 1, 2);
-        assertThat(run.minutes(SOAK)).isZero();
-        assertThat(run.minutes(1)).isEqualTo(4);
+        run.promotion = MarkRules.apply(run.promotion, "staging", List.of(), Optional.of("2"));
+
+        assertThat(run.minutes(60)).isZero();
+        assertThat(run.stage(2).sentence())
+                .isEqualTo("blocked by revision 1, which failed in fleet staging");
+        assertThat(run.stage(2).offers(Stage.Remedy.Kind.ACCEPT)).isFalse();
     }
 
     @Test
@@ -308,7 +316,7 @@ final class PromotionRulesTest {
         });
         return FleetChange.of(
                 settings,
-                Set.of(),
+                settings,
                 to.getOrDefault(VERSION, 0).equals(from.get(VERSION))
                         ? Map.of()
                         : Map.of(Program.COLLECTOR, "" + to.getOrDefault(VERSION, 0)));
@@ -422,18 +430,6 @@ final class PromotionRulesTest {
     }
 
     @Test
-    void aRevertDoesNotQueueBehindAHeldChangeAndRecentOnesFollowAgain() {
-        promoteEach("w", "x", "y");
-        run.commit(change("z", 0, 1), change("z", 0, 1));
-        run.commit(change("x", 1, 0), change("x", 1, 0));
-        assertThat(run.minutes(1)).isEqualTo(1);
-        assertThat(run.minutes(60)).isEqualTo(1);
-
-        run.shared("z", 1, 0);
-        assertThat(run.minutes(1)).isEqualTo(6);
-    }
-
-    @Test
     void aRevertDoesNotDowngradeAVersionThatWasPromotedSince() {
         promoteEach("x");
         run.commit(version(1, 2), FleetChange.NONE);
@@ -445,21 +441,20 @@ final class PromotionRulesTest {
     }
 
     @Test
-    void aRevertTakesBackNoOldChangeAndSaysHowToApplyIt() {
+    void aRevertTakesBackNoOtherChangeAndSaysHowToApplyIt() {
         promoteEach("w", "x", "endpoint");
-        run.now = run.now.plus(RevertRules.RECENT);
         run.commit(change("z", 0, 1), change("z", 0, 1));
         Promotion before = run.promotion;
         run.commit(change("x", 1, 0), change("x", 1, 0));
 
         assertThat(run.minutes(1)).isEqualTo(3);
         assertThat(run.stage(5).message(FleetScope.EVERYTHING))
-                .contains("the revert is not in effect", "myrctl fleet promote production");
+                .contains("blocked by revision 4", "the revert is not in effect");
         assertThat(PromotionEvent.between(before, run.promotion))
                 .singleElement()
                 .extracting(PromotionEvent::text)
                 .asString()
-                .contains("revision 5", "myrctl fleet promote production");
+                .contains("revision 5", "myrctl fleet promote production --only 5");
         assertThat(PromotionEvent.between(run.promotion, run.decide())).isEmpty();
 
         run.shared("z", 1, 0);
@@ -475,7 +470,7 @@ final class PromotionRulesTest {
                 CommitRules.alsoRunning(
                         run.promotion,
                         new CommitRules.Commit(
-                                upgraded, change("x", 0, 1), Map.of(), Optional.empty()),
+                                upgraded, change("x", 0, 1), Map.of(), Set.of(), Optional.empty()),
                         run.now);
         run.shared("z", 0, 1);
         run.shared("x", 1, 0);
@@ -486,7 +481,6 @@ final class PromotionRulesTest {
     @Test
     void revertsOfAllChangesSinceARevisionDoNotWaitInAnyOrder() {
         promoteEach("w", "x", "y");
-        run.now = run.now.plus(RevertRules.RECENT);
         run.commit(change("z", 0, 1), change("z", 0, 1));
         run.commit(change("x", 1, 0), change("x", 1, 0));
         run.commit(change("y", 1, 0), change("y", 1, 0));
@@ -495,21 +489,8 @@ final class PromotionRulesTest {
     }
 
     @Test
-    void aWithdrawnPromotionDoesNotBringBackARecentChangeThatWasReverted() {
-        promoteEach("bad", "x", "c");
-        run.shared("bad", 1, 0);
-        assertThat(run.minutes(1)).isEqualTo(4);
-
-        run.good = Optional.of("2");
-        run.completed = 2;
-        run.stop = Upstream.Stop.PINNED;
-        assertThat(run.minutes(1)).isZero();
-    }
-
-    @Test
     void aWithdrawnPromotionDoesNotTakeBackTheChangesSinceARevertedCommit() {
         promoteEach("w", "x", "endpoint");
-        run.now = run.now.plus(RevertRules.RECENT);
         run.shared("z", 0, 1);
         run.shared("x", 1, 0);
         assertThat(run.minutes(SOAK + 1)).isEqualTo(5);
@@ -634,7 +615,7 @@ final class PromotionRulesTest {
                     }
                 }
                 for (Step step : each.promotion.steps()) {
-                    if (step.progress().passage().compareTo(Step.Passage.PROVEN) >= 0) {
+                    if (step.progress().status().compareTo(Step.Status.ELIGIBLE) >= 0) {
                         proven.addAll(production.get((int) step.number()).values());
                     }
                 }

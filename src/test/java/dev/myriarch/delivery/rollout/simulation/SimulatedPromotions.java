@@ -5,6 +5,7 @@ import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.hotfix.HotfixSources;
+import dev.myriarch.delivery.rollout.promotion.HotfixCheck;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.PromotionReconciler;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
@@ -82,6 +83,7 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
                                 fleet -> world.store().rollouts(fleet).reversed(),
                                 (_, _, _) -> false,
                                 this),
+                        new HotfixCheck(world.revisions().cache().store(), List::of, world::now),
                         new PromotionReconciler.Effects(
                                 () -> Optional.of(active()),
                                 ids -> {

@@ -1,0 +1,1 @@
+ALTER TABLE fleet_promotions DROP COLUMN details;

@@ -1,0 +1,135 @@
+package dev.myriarch.delivery.rollout.promotion;
+
+import static dev.myriarch.delivery.rollout.promotion.RenderedPromotion.SOAK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.promotion.Stage.Remedy;
+import dev.myriarch.fleet.assignment.Mark;
+import dev.myriarch.platform.domain.FleetScope;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What reaches production after a failure in staging. */
+final class FailedChangePromotionTest {
+    private static final int LONG = 3 * SOAK;
+
+    private final RenderedPromotion run = new RenderedPromotion(2, 3);
+
+    @Test
+    void anEditOfTheFailedCommitIsNoFixUntilTheMarkEnds() {
+        run.list.add("filter");
+        run.commit(run.shared, "plain", "longer");
+        run.fail();
+        run.list.addFirst("resourcedetection");
+        run.commit(run.shared, "plain", "shorter");
+
+        assertThat(run.minutes(LONG)).isZero();
+        assertThat(run.stage(2).sentence())
+                .isEqualTo("blocked by revision 1, which failed in fleet staging");
+
+        run.clear(Mark.How.ACCEPTED);
+        assertThat(run.minutes(LONG)).isEqualTo(2);
+    }
+
+    @Test
+    void aFixThroughAnotherSettingShipsTogetherWithTheFailedChange() {
+        run.commit(run.shared, "plain", "uncompressed");
+        run.fail();
+        run.commit(run.shared, "other", "smaller");
+        run.clear(Mark.How.PASSED);
+
+        assertThat(run.minutes(SOAK)).isZero();
+        assertThat(run.stage(1).goesWith()).contains("2");
+        assertThat(run.minutes(1)).isEqualTo(2);
+        assertThat(run.stage(1).state()).isEqualTo(Stage.State.PROMOTED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "other"})
+    void aFixOfStagingAloneHoldsTheChangeUntilProductionHasItToo(String fixed) {
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.commit(run.staging, fixed, "fix");
+        run.clear(Mark.How.PASSED);
+
+        assertThat(run.minutes(LONG)).isZero();
+        assertThat(run.stage(1).state()).isEqualTo(Stage.State.HELD);
+
+        run.commit(run.production, fixed, "fix");
+        assertThat(run.minutes(0)).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "perHost"})
+    void aFixForOneProductionHostDoesNotReleaseTheValueToTheOthers(String parameter) {
+        run.commit(run.shared, parameter, "bad");
+        run.fail();
+        run.oneHost.put(parameter, "fix");
+        run.commit(run.staging, parameter, "fix");
+        run.clear(Mark.How.PASSED);
+
+        assertThat(run.minutes(LONG)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "other"})
+    void aSeparateEditOfProductionInTheSameSyncFollowsWhenStagingHasRecovered(String own) {
+        run.production.put(own, "larger");
+        run.commit(run.staging, "plain", "bad");
+        run.fail();
+        assertThat(run.minutes(LONG)).isZero();
+
+        run.staging.clear();
+        run.commit();
+        run.clear(Mark.How.RESTORED);
+        assertThat(run.minutes(LONG)).isEqualTo(2);
+    }
+
+    @Test
+    void aChangeBehindAFailedOneNamesItAndOffersItsUndoFirst() {
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.commit(run.production, "other", "urgent");
+
+        assertThat(run.stage(2).details(FleetScope.EVERYTHING))
+                .containsExactly("all logs are dropped");
+        assertThat(run.stage(2).remedies())
+                .containsExactly(
+                        new Remedy(Remedy.Kind.UNDO, "production", "1"),
+                        new Remedy(Remedy.Kind.ACCEPT, "staging", "1"),
+                        new Remedy(Remedy.Kind.HOTFIX, "production", "2"),
+                        new Remedy(Remedy.Kind.PROMOTE, "production", "2"));
+
+        run.shared.clear();
+        run.commit();
+        assertThat(run.minutes(0)).isEqualTo(3);
+        assertThat(run.stage(1).state()).isEqualTo(Stage.State.REPLACED);
+        assertThat(run.stage(2).state()).isEqualTo(Stage.State.PROMOTED);
+    }
+
+    @Test
+    void theRevertOfAFixThatAnOperatorPromotedWaits() {
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.commit(run.shared, "plain", "fix");
+        run.promotion = run.promoted("2");
+        run.commit(run.shared, "plain", "bad");
+
+        assertThat(run.minutes(LONG)).isEqualTo(2);
+    }
+
+    @Test
+    void perHostValuesOfAThousandHostsNeitherHideACopyNorGrowTheStoredChange() {
+        RenderedPromotion large = new RenderedPromotion(2, 1_000);
+        large.commit(large.staging, "plain", "bad");
+        large.staging.clear();
+        large.commit();
+        large.minutes(LONG);
+        RenderedPromotion.PARAMETERS.forEach(name -> large.production.put(name, "new"));
+        large.commit(large.oneHost, "plain", "bad");
+
+        assertThat(large.minutes(LONG)).isEqualTo(2);
+        assertThat(large.promotion.steps().getLast().own().settings()).hasSizeLessThan(50);
+    }
+}
