@@ -88,11 +88,28 @@ public record ExporterFeeds(Map<ComponentSignal, Feed> byExporter) {
     public static ExporterFeeds of(Value config, Value offered) {
         Value service = config.at("service");
         if (service.at("pipelines").entriesOrEmpty().size() > MAX_PIPELINES
+                || !hasPipelinesOf(config, offered)
                 || service.at("telemetry").at("metrics").at("views").elementsOrEmpty().stream()
                         .anyMatch(ExporterFeeds::hidesOutput)) {
             return NONE;
         }
         return new ExporterFeeds(new FeedReader(config, offered).feeds());
+    }
+
+    /** Otherwise the effective configuration may be that of the process before. */
+    private static boolean hasPipelinesOf(Value config, Value offered) {
+        Value running = config.at("service").at("pipelines");
+        return offered.at("service").at("pipelines").entriesOrEmpty().entrySet().stream()
+                .allMatch(pipeline ->
+                        Stream.of("receivers", "processors", "exporters")
+                                .allMatch(list ->
+                                        running.at(pipeline.getKey())
+                                                .at(list)
+                                                .textsOrEmpty()
+                                                .equals(
+                                                        pipeline.getValue()
+                                                                .at(list)
+                                                                .textsOrEmpty())));
     }
 
     /** Whether a view may drop or rename what an exporter accounts for its items with. */

@@ -24,6 +24,7 @@ final class MetricsRequest {
     private static final Otlp.AggregationTemporality CUMULATIVE =
             Otlp.AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE;
     private static final double BATCH_SECONDS = 5;
+    private static final int ITEM_BYTES = 200;
     private static final long MIB = 1 << 20;
 
     private final TelemetryReport report;
@@ -187,8 +188,7 @@ final class MetricsRequest {
         }
         Map<String, String> queue =
                 Map.of("exporter", stage.id(), "data_type", stage.signal().text);
-        long waiting =
-                Math.min(exporter.queue(), (long) Math.ceil(traffic.queued() / BATCH_SECONDS));
+        long waiting = Math.min(exporter.queue(), queued(exporter));
         add(scope, "exporter_queue_capacity", Type.GAUGE, queue, exporter.queue());
         add(scope, "exporter_queue_size", Type.GAUGE, queue, waiting);
         Map<String, String> attributes = new HashMap<>(Map.of("exporter", stage.id()));
@@ -222,6 +222,21 @@ final class MetricsRequest {
         if (failed > 0) {
             add(scope, "exporter_send_failed_" + items, Type.COUNTER, attributes, failed);
         }
+    }
+
+    /** In the unit of the queue: the server counts what a queue cannot hold as lost. */
+    private long queued(Exporter exporter) {
+        long items = count(exporter.stage().in(), traffic.queued());
+        double reports =
+                (double) Duration.between(traffic.start(), traffic.at()).toMillis()
+                        / (double) report.plan().interval().toMillis();
+        // A request has no more items than a report, also when the load is at its lowest.
+        double request = Math.min(BATCH_SECONDS, traffic.accepted() / Math.max(1, reports) / 2);
+        return switch (exporter.sizer()) {
+            case "items" -> items;
+            case "bytes" -> items * ITEM_BYTES;
+            default -> request == 0 ? 0 : (long) Math.ceil(traffic.queued() / request);
+        };
     }
 
     private static long count(double rate, double seconds) {

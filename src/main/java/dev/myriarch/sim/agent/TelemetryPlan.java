@@ -58,7 +58,12 @@ record TelemetryPlan(
      * @param endpoint empty for an exporter without a backend, which cannot fail
      * @param authorization its Authorization header as it is written, with unresolved variables
      */
-    record Exporter(Stage stage, String endpoint, Optional<String> authorization, int queue) {}
+    record Exporter(
+            Stage stage,
+            String endpoint,
+            Optional<String> authorization,
+            int queue,
+            String sizer) {}
 
     /**
      * Empty unless the configuration has a reader for the server.
@@ -107,7 +112,8 @@ record TelemetryPlan(
                         .filter(header -> header.getKey().equalsIgnoreCase("Authorization"))
                         .map(header -> text(header.getValue()))
                         .findFirst(),
-                (int) number(settings.at("sending_queue").at("queue_size"), DEFAULT_QUEUE));
+                (int) number(settings.at("sending_queue").at("queue_size"), DEFAULT_QUEUE),
+                text(settings.at("sending_queue").at("sizer")));
     }
 
     private static String text(Value value) {

@@ -3,11 +3,16 @@ package dev.myriarch.fleet.dataflow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.StoredText;
 import dev.myriarch.lib.redaction.ConfigText;
 import dev.myriarch.testing.TestRedactor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -61,6 +66,34 @@ class ExporterFeedsTest {
                                 "pipelines: {logs: {receivers: [otlp], exporters: [otlp]}}, telemetry: {metrics: {views: [{selector: {%s}, stream: {%s}}]}}"
                                         .formatted(selector, stream)))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void anEffectiveConfigurationThatLacksTheAppliedChangeIsNotUsed() {
+        Value earlier = ConfigText.parse(CountingCollector.CONFIG).orElseThrow();
+        Value applied =
+                ConfigText.parse(
+                                CountingCollector.CONFIG.replace(
+                                        "[resource]", "[resource, filter]"))
+                        .orElseThrow();
+        assertThat(ExporterFeeds.of(earlier, applied)).isEqualTo(ExporterFeeds.NONE);
+    }
+
+    @Test
+    void theViewsForBytesKeepTheCheckOn() throws IOException {
+        Value rendered =
+                ConfigText.parse(
+                                Files.readString(
+                                        Path.of(
+                                                "src/test/resources/golden/blueprint/self-telemetry/bytes.yaml")))
+                        .orElseThrow();
+        String telemetry = StoredText.json(rendered.at("service").at("telemetry"));
+        assertThat(telemetry).contains("otelcol_exporter_send_failed_*");
+        assertThat(
+                        counters(
+                                "pipelines: {logs: {receivers: [otlp], exporters: [otlp]}}, telemetry: "
+                                        + telemetry))
+                .isEqualTo("otlp");
     }
 
     /** Effective configurations are stored redacted. */

@@ -30,7 +30,7 @@ final class OutageExcuses {
             outages = loader.get();
         }
         Outage outage = outages.get(seen.target().agent());
-        if (outage == null || hasHealthyPeers(seen, symptom, control)) {
+        if (outage == null || hasUnchangedPeers(seen, symptom, control)) {
             return symptom;
         }
         boolean isAtExporter =
@@ -54,7 +54,7 @@ final class OutageExcuses {
     }
 
     /** Unchanged agents of the same fleet are the better control group, and have not excused it. */
-    private static boolean hasHealthyPeers(
+    private static boolean hasUnchangedPeers(
             Observation seen, Symptom symptom, ControlGroup control) {
         return control.mean(
                         symptom.chart().orElseThrow().metric(),

@@ -40,7 +40,7 @@ final class ExporterFeedsPg {
         }
         Set<String> loaded = new HashSet<>();
         return running -> {
-            String hash = running.effective();
+            String hash = running.effective() + running.offered();
             if (!byHash.containsKey(hash) && loaded.size() < MAX_LOADS && loaded.add(hash)) {
                 byHash.put(
                         hash, distinct.computeIfAbsent(load(jdbc, running), Function.identity()));

@@ -61,6 +61,21 @@ final class OutagePgTest {
         assertThat(alerting()).containsExactly("f", "other");
     }
 
+    @Test
+    void theEndOfAnOutageRaisesNothingWhileOneFleetIsAReportBehind() {
+        changeAndFail("own");
+        for (int report = 0; report < 7; report++) {
+            fleet.ownRates.put(2, report == 0 ? Rates.draining(8) : Rates.HEALTHY);
+            if (report > 0) {
+                fleet.ownRates.put(1, report == 1 ? Rates.draining(9) : Rates.HEALTHY);
+            }
+            run(1);
+            assertThat(regressions()).isEmpty();
+            assertThat(alerting()).isEmpty();
+        }
+        assertThat(outages()).isEmpty();
+    }
+
     private void changeAndFail(String otherBlueprint) {
         fleet.objects =
                 repository ->
