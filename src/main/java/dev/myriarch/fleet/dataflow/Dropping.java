@@ -10,9 +10,6 @@ import java.util.Locale;
  * @param isSilent the exporter does not report its loss; see {@link ExportBalance}
  */
 public record Dropping(Instant since, ComponentSignal source, Reason reason, boolean isSilent) {
-    public Dropping(Instant since, ComponentSignal source, Reason reason) {
-        this(since, source, reason, false);
-    }
 
     /** Causes come before their effects: a stalled queue leads to refused data. */
     public enum Reason {

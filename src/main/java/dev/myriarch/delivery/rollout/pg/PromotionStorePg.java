@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.PromotionEvent;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.fleet.agent.pg.HostPackageSql;
+import dev.myriarch.fleet.dataflow.pg.OutageStorePg;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.lib.db.Database;
@@ -42,15 +43,17 @@ public final class PromotionStorePg implements PromotionStore {
             """
             SELECT count(*) AS online, count(*) FILTER (WHERE in_sync) AS in_sync, count(*) FILTER (WHERE working) AS working,
               count(*) FILTER (WHERE working AND reporting) AS reporting, count(*) FILTER (WHERE unhealthy) AS unhealthy,
-              count(*) FILTER (WHERE dropping) AS dropping, COALESCE(string_agg(DISTINCT version, ' '), '') AS versions
+              count(*) FILTER (WHERE dropping AND NOT delayed) AS dropping, count(*) FILTER (WHERE dropping AND delayed) AS delayed,
+              COALESCE(string_agg(DISTINCT version, ' '), '') AS versions
             FROM (SELECT a.config_sync = 'in_sync' AS in_sync, CASE a.kind WHEN 'collector' THEN ltrim(a.version, 'v') END AS version,
                 a.healthy AND a.remote_config_hash = a.desired_config_hash AND a.remote_config_status = 'applied' AS working,
                 a.kind <> 'collector' OR (SELECT expires_at > ? FROM agent_flows WHERE agent_id = a.id) AS reporting,
                 a.config_sync = 'failed' OR a.assignment_error <> ''
                   OR (SELECT health = 'unhealthy' FROM agent_listing WHERE agent_id = a.id) AS unhealthy,
-                (SELECT true FROM agent_dropping WHERE agent_id = a.id) AS dropping
+                (SELECT true FROM agent_dropping WHERE agent_id = a.id) AS dropping, a.id IN (%s) AS delayed
               FROM agents a WHERE a.fleet_name = ? AND a.online AND (a.kind = 'collector' OR a.assigned_config_hash IS NOT NULL)) member
-            """;
+            """
+                    .formatted(OutageStorePg.DELAYED_AGENTS);
 
     private static final String IS_RUN =
             """
@@ -184,7 +187,7 @@ public final class PromotionStorePg implements PromotionStore {
     public Agents agents(String fleet, Instant now) {
         return database.one(
                         AGENTS,
-                        parameters -> parameters.instant(now).text(fleet),
+                        parameters -> parameters.instant(now).instant(now).instant(now).text(fleet),
                         row ->
                                 new Agents(
                                         row.integer("online"),
@@ -193,6 +196,7 @@ public final class PromotionStorePg implements PromotionStore {
                                         row.integer("reporting"),
                                         row.integer("unhealthy"),
                                         row.integer("dropping"),
+                                        row.integer("delayed"),
                                         List.of(row.text("versions").split(" "))))
                 .orElseThrow();
     }

@@ -75,6 +75,8 @@ public interface PromotionStore {
      * @param working healthy with the configuration that they were offered
      * @param reporting working, with current self-telemetry; a Bridge has none and always counts
      * @param unhealthy also those that rejected their configuration, or have none that renders
+     * @param delayed their destination is down, or they have only just begun to queue; they are not
+     *     among {@code dropping}
      * @param versions the distinct versions of the collectors
      */
     record Agents(
@@ -84,6 +86,7 @@ public interface PromotionStore {
             int reporting,
             int unhealthy,
             int dropping,
+            int delayed,
             List<String> versions) {
         public Agents {
             versions = List.copyOf(versions);

@@ -132,6 +132,11 @@ record UpstreamHealth(
                     ? Condition.of(Health.NO_EVIDENCE, "its agents have just disconnected")
                     : Condition.of(Health.NO_AGENTS, "");
         }
+        if (agents.delayed() > 0) {
+            return Condition.of(
+                    Health.NO_EVIDENCE,
+                    "the destination is unavailable for " + Plural.of(agents.delayed(), "agent"));
+        }
         if (agents.working() == 0 || agents.unhealthy() > 0) {
             return Condition.of(
                     Health.NO_EVIDENCE, "its agents are not yet healthy with their configuration");

@@ -7,6 +7,7 @@ import dev.myriarch.delivery.notify.pg.DroppingFleetsPg;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
+import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.lib.db.Database;
@@ -43,6 +44,10 @@ final class OutagePgTest {
                 .containsExactly(
                         "2 agents cannot deliver to good.backend.test:443; data is queued, nothing is lost so far");
         assertThat(alerting()).isEmpty();
+
+        PromotionStore.Agents soaking = fleet.database.promotionStore().agents("f", now());
+        assertThat(soaking.delayed()).as("pauses a soak").isOne();
+        assertThat(soaking.dropping()).as("would fail it").isZero();
 
         fleet.ownRates.put(2, Rates.HEALTHY);
         run(2);

@@ -104,7 +104,9 @@ class OutageRuleTest {
                         "f",
                         FlowReports.cumulative(0, 1, 0, 5).counts(),
                         Map.of(EXPORTER.component(), new ComponentError(AGENT, at(0), error)),
-                        Optional.of(new Dropping(at(0), EXPORTER, Dropping.Reason.EXPORT_FAILED)),
+                        Optional.of(
+                                new Dropping(
+                                        at(0), EXPORTER, Dropping.Reason.EXPORT_FAILED, false)),
                         Optional.empty());
         ConfiguredEndpoints endpoints =
                 ConfiguredEndpoints.literal(

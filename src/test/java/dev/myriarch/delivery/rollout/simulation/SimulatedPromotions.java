@@ -241,6 +241,7 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
                 working,
                 failed,
                 0,
+                0,
                 List.of());
     }
 

@@ -152,7 +152,8 @@ class AgentStandingsPgTest {
                         new ComponentSignal(
                                 new ComponentRef(FlowComponentKind.EXPORTER, "otlp/gateway"),
                                 FlowSignal.LOGS),
-                        reason);
+                        reason,
+                        false);
         List<AgentId> agents = List.of(healthy(1), healthy(2));
         healthy(3);
         agents.forEach(agent -> DroppingAgents.start(DATABASE.database(), agent, reason));

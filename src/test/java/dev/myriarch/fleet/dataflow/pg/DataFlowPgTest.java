@@ -212,7 +212,9 @@ class DataFlowPgTest {
         assertThat(changes)
                 .map(DroppingChange::after)
                 .containsExactly(
-                        Optional.of(new Dropping(at(90), EXPORTER, Dropping.Reason.EXPORT_FAILED)));
+                        Optional.of(
+                                new Dropping(
+                                        at(90), EXPORTER, Dropping.Reason.EXPORT_FAILED, false)));
     }
 
     @Test
@@ -252,7 +254,7 @@ class DataFlowPgTest {
         List<AgentId> agent = agents("a", 1);
         assertThat(report(agent, 30, 0, 300)).isEmpty();
         Optional<Dropping> dropping =
-                Optional.of(new Dropping(at(60), EXPORTER, Dropping.Reason.EXPORT_FAILED));
+                Optional.of(new Dropping(at(60), EXPORTER, Dropping.Reason.EXPORT_FAILED, false));
         assertThat(report(agent, 60, 0, 600))
                 .containsExactly(new DroppingChange(agent.getFirst(), Optional.empty(), dropping));
         assertThat(report(agent, 90, 0, 900)).isEmpty();
