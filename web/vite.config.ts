@@ -10,6 +10,17 @@ export default defineConfig({
     assetsInlineLimit: 0,
     sourcemap: false,
     license: { fileName: 'third-party-licenses.txt' },
+    rolldownOptions: {
+      output: {
+        // By default, each small module that pages share is a file: a request each, poorly compressed.
+        codeSplitting: {
+          groups: [
+            { name: 'index', tags: ['$initial'] },
+            { name: 'shared', test: /[\\/]src[\\/]shared[\\/](api|lib|ui)[\\/]/, minShareCount: 4 },
+          ],
+        },
+      },
+    },
   },
   server: {
     fs: { allow: ['.', '../docs/operate'] }, // for the runbooks
