@@ -4223,6 +4223,13 @@ components:
           type: object
           description: By fleet, the latest revision that is held because of a fleet in its `rollout.after`
           additionalProperties: {type: string}
+        revisionStatuses:
+          type: object
+          description: By fleet, what it runs and what it lacks
+          additionalProperties: {$ref: "#/components/schemas/RevisionStatus"}
+        flow:
+          description: Data flow and outages; only while `troubles` has agents that drop or queue data
+          $ref: "#/components/schemas/FlowOverview"
         regressions:
           type: array
           description: Completed rollouts with an open regression

@@ -21,6 +21,8 @@ import dev.myriarch.platform.cluster.AdmissionDelays;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.FlowOverviewDto;
 import dev.myriarch.platform.gen.Operation;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,6 +111,10 @@ public final class DataFlowCapability implements Capability {
         Instant now = core.clock().instant();
         changed(summary.clearSilentAgents(now));
         summary.refresh(now);
+    }
+
+    FlowOverviewDto overview(FleetScope scope) {
+        return handlers.overview(scope, List.of());
     }
 
     @Override

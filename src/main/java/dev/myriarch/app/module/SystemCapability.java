@@ -40,6 +40,7 @@ public final class SystemCapability implements Capability {
     public record Sources(
             AgentsCapability agents,
             FleetsCapability fleets,
+            DataFlowCapability dataFlow,
             RolloutCapability rollouts,
             GitopsCapability gitops,
             ReleasesCapability releases,
@@ -96,6 +97,8 @@ public final class SystemCapability implements Capability {
                                 sources.rollouts()::regressed,
                                 sources.rollouts()::heldRevisions,
                                 sources.rollouts()::heldPromotions,
+                                shared(sources.rollouts().history()::ofFleets),
+                                shared(sources.dataFlow()::overview),
                                 sources.gitops().overview()::status),
                         core.clock());
         filters = new SavedFilterHandlers(new SavedFilterStorePg(core.database()), core.clock());

@@ -204,6 +204,7 @@ public final class Server {
                                 new SystemCapability.Sources(
                                         agents,
                                         fleets,
+                                        dataFlow,
                                         rollouts,
                                         gitops,
                                         releases,

@@ -27,6 +27,7 @@ import dev.myriarch.platform.gen.AgentLogListDto;
 import dev.myriarch.platform.gen.DestinationOutageDto;
 import dev.myriarch.platform.gen.FleetFlowDto;
 import dev.myriarch.platform.gen.FlowAgentDto;
+import dev.myriarch.platform.gen.FlowOverviewDto;
 import dev.myriarch.platform.gen.FlowPointDto;
 import dev.myriarch.platform.gen.FlowSeriesDto;
 import dev.myriarch.platform.gen.Operation;
@@ -90,17 +91,17 @@ public final class FlowHandlers {
     private ApiResponse overview(ApiRequest request) {
         FleetScope scope = VisibleAgents.fleets(request);
         List<String> named = request.required(Query.class).texts("agent");
-        return ApiResponse.json(
-                FlowBodies.overview(
-                                store.fleets().stream()
-                                        .filter(fleet ->
-                                                scope.sees(fleet.fleet()) && isRecent(fleet))
-                                        .toList(),
-                                named.isEmpty()
-                                        ? Optional.empty()
-                                        : Optional.of(rates(named, scope)),
-                                outages(scope::sees))
-                        .toValue());
+        return ApiResponse.json(overview(scope, named).toValue());
+    }
+
+    /** The data flow of the visible fleets, and of the agents whose IDs are {@code named}. */
+    public FlowOverviewDto overview(FleetScope scope, List<String> named) {
+        return FlowBodies.overview(
+                store.fleets().stream()
+                        .filter(fleet -> scope.sees(fleet.fleet()) && isRecent(fleet))
+                        .toList(),
+                named.isEmpty() ? Optional.empty() : Optional.of(rates(named, scope)),
+                outages(scope::sees));
     }
 
     private List<FlowAgentDto> rates(List<String> agents, FleetScope scope) {

@@ -13,6 +13,7 @@ import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.OutdatedSummaryDto;
 import dev.myriarch.platform.gen.OverviewStatsDto;
 import dev.myriarch.platform.gen.RolloutSummaryDto;
+import dev.myriarch.platform.gen.SharedTroubleDto;
 import dev.myriarch.platform.gen.SystemInfoDto;
 import dev.myriarch.platform.gen.VersionCountDto;
 import java.time.Instant;
@@ -35,6 +36,7 @@ final class OverviewBodies {
         List<FacetCountDto> exempt = overview.exemptVersions().apply(scope);
         List<VersionCountDto> versions =
                 collectors.versions().stream().map(each -> version(each, exempt, newest)).toList();
+        List<SharedTroubleDto> troubles = overview.troubles().apply(scope);
         return new OverviewStatsDto(
                 now,
                 counts(all),
@@ -46,10 +48,14 @@ final class OverviewBodies {
                 seen(overview.rollouts().apply(scope), scope),
                 Optional.of(overview.heldRevisions().apply(scope)),
                 Optional.of(overview.heldPromotions().apply(scope)).filter(held -> !held.isEmpty()),
+                Optional.of(overview.revisionStatuses().apply(scope)),
+                troubles.stream().anyMatch(SharedTroubleDto::droppingData)
+                        ? Optional.of(overview.flow().apply(scope))
+                        : Optional.empty(),
                 Optional.of(seen(overview.regressions().apply(scope), scope)),
                 gitops(gitops),
                 collectors,
-                overview.troubles().apply(scope),
+                troubles,
                 gitops,
                 server,
                 newest.flatMap(overview.release()),

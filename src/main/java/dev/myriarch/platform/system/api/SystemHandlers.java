@@ -11,11 +11,13 @@ import dev.myriarch.platform.gen.DatabaseInfoDto;
 import dev.myriarch.platform.gen.ExpiringTokenDto;
 import dev.myriarch.platform.gen.FacetCountDto;
 import dev.myriarch.platform.gen.FleetCountsDto;
+import dev.myriarch.platform.gen.FlowOverviewDto;
 import dev.myriarch.platform.gen.GitOpsSyncStatusDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.ReadOnlyDto;
 import dev.myriarch.platform.gen.ReleaseSummaryDto;
 import dev.myriarch.platform.gen.ReplicaDto;
+import dev.myriarch.platform.gen.RevisionStatusDto;
 import dev.myriarch.platform.gen.RolloutSummaryDto;
 import dev.myriarch.platform.gen.SharedTroubleDto;
 import dev.myriarch.platform.gen.SystemInfoDto;
@@ -137,5 +139,7 @@ public final class SystemHandlers {
             Function<FleetScope, List<RolloutSummaryDto>> regressions,
             Function<FleetScope, Map<String, String>> heldRevisions,
             Function<FleetScope, Map<String, String>> heldPromotions,
+            Function<FleetScope, Map<String, RevisionStatusDto>> revisionStatuses,
+            Function<FleetScope, FlowOverviewDto> flow,
             Function<FleetScope, GitOpsSyncStatusDto> gitops) {}
 }

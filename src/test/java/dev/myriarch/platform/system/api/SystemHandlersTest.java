@@ -14,12 +14,15 @@ import dev.myriarch.platform.domain.Role;
 import dev.myriarch.platform.gen.AgentCountsDto;
 import dev.myriarch.platform.gen.AgentFacetsDto;
 import dev.myriarch.platform.gen.FacetCountDto;
+import dev.myriarch.platform.gen.FlowOverviewDto;
 import dev.myriarch.platform.gen.GitOpsBriefDto;
 import dev.myriarch.platform.gen.GitOpsSyncStatusDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.OutdatedSummaryDto;
 import dev.myriarch.platform.gen.OverviewStatsDto;
 import dev.myriarch.platform.gen.ReadOnlyDto;
+import dev.myriarch.platform.gen.RevisionStatusDto;
+import dev.myriarch.platform.gen.SharedTroubleDto;
 import dev.myriarch.platform.gen.VersionCountDto;
 import dev.myriarch.platform.system.DatabaseVersion;
 import dev.myriarch.platform.system.Replicas;
@@ -39,7 +42,19 @@ import org.junit.jupiter.api.Test;
 final class SystemHandlersTest {
     private static final Instant NOW = Instant.parse("2026-01-31T12:00:00Z");
 
+    private static final RevisionStatusDto BEHIND =
+            new RevisionStatusDto(
+                    "behind", "waiting", false, false, 2, Optional.empty(), Optional.empty());
+    private static final FlowOverviewDto FLOW =
+            FlowOverviewDto.read(
+                    Json.read(
+"""
+{"agentsReporting": 3, "agentsDropping": 1, "agentsQueued": 1, "fleets": [],
+ "totals": {"signals": [], "queueSize": 0, "queueCapacity": 0, "memoryBytes": 0, "cpuCores": 0}}
+"""));
+
     private List<FacetCountDto> exempt = List.of();
+    private List<SharedTroubleDto> troubles = List.of();
 
     @Test
     void theOpampEndpointFollowsThePublicUrl() {
@@ -84,8 +99,21 @@ final class SystemHandlersTest {
                         new VersionCountDto("0.149.0", 1, true));
         assertThat(stats.outdated())
                 .isEqualTo(new OutdatedSummaryDto(Optional.of("0.150.0"), 1, 25.0));
+        assertThat(stats.revisionStatuses()).contains(Map.of("edge", BEHIND));
+        assertThat(stats.flow()).isEmpty();
         assertThat(stats.unassigned()).isEqualTo(1);
         assertThat(stats.gitops()).isEqualTo(new GitOpsBriefDto("never", Optional.empty(), 0));
+    }
+
+    @Test
+    void theOverviewHasTheDataFlowWhileAgentsCannotDeliver() throws IOException {
+        troubles =
+                List.of(
+                        new SharedTroubleDto(
+                                "unhealthy", true, "", 1, List.of(), List.of(), Optional.empty()));
+
+        assertThat(OverviewStatsDto.read(Json.read(answer(Operation.GET_OVERVIEW_STATS))).flow())
+                .contains(FLOW);
     }
 
     @Test
@@ -146,7 +174,7 @@ final class SystemHandlersTest {
                                                         new FacetCountDto("0.150.0", 3),
                                                         new FacetCountDto("0.149.0", 1))),
                                 _ -> exempt,
-                                _ -> List.of(),
+                                _ -> troubles,
                                 () -> SemanticVersion.parse("0.150.0"),
                                 _ -> Optional.empty(),
                                 List::of,
@@ -156,6 +184,8 @@ final class SystemHandlersTest {
                                 _ -> List.of(),
                                 _ -> Map.of(),
                                 _ -> Map.of(),
+                                _ -> Map.of("edge", BEHIND),
+                                _ -> FLOW,
                                 _ ->
                                         new GitOpsSyncStatusDto(
                                                 "never",
