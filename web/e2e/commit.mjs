@@ -15,7 +15,9 @@ const panel = (name) => page.getByRole('region', { name, exact: true });
 /** @param {string} path */
 async function historyOf(path) {
   await page.goto(`${settings.baseUrl}${path}`);
-  const commits = panel('Git history').getByRole('listitem').getByRole('link');
+  const commits = page
+    .getByRole('region', { name: /^(Git history|History of .*)$/ })
+    .locator('a[data-row]');
   await commits.first().waitFor();
   return commits.allTextContents();
 }
@@ -49,8 +51,17 @@ await examine(page, 'commit-fleets');
 assert.deepEqual(await historyOf('/blueprints/linux-host'), [SUBJECT, 'Initial fleet']);
 await panel('YAML').getByText('extends:').waitFor();
 await examine(page, 'commit-blueprint');
-assert.deepEqual(await historyOf('/fleets/linux-hosts'), [SUBJECT, 'Initial fleet']);
-assert.deepEqual(await historyOf('/fleets/windows-hosts'), [SUBJECT, INVENTORY, 'Initial fleet']);
+assert.deepEqual(await historyOf('/commits?object=Fleet/linux-hosts'), [SUBJECT, 'Initial fleet']);
+assert.deepEqual(await historyOf('/commits?object=Fleet/windows-hosts'), [
+  SUBJECT,
+  INVENTORY,
+  'Initial fleet',
+]);
+await page.goto(`${settings.baseUrl}/fleets/windows-hosts`);
+await panel('Change history').getByText(SUBJECT).first().waitFor();
+await panel('Revision')
+  .getByText(/behind, because/)
+  .waitFor();
 await panel('Configuration')
   .getByRole('row', { name: /gatewayEndpoint .* the fleet/ })
   .waitFor();
@@ -62,7 +73,8 @@ await onFirstScreen(
 await examineAll('commit-fleet');
 
 await panel('Agents').getByRole('link', { name: /-WIN-/ }).first().click();
-await panel('Configuration').getByText(SUBJECT).waitFor();
+await page.getByRole('navigation', { name: 'Agent views' }).waitFor();
+await page.getByText(/^Runs .* behind, because/).waitFor();
 await examine(page, 'commit-agent');
 await page.getByRole('link', { name: /^Components/ }).click();
 await panel('Receivers')

@@ -20,15 +20,27 @@ await page.getByLabel('Username').fill(settings.username);
 await page.getByLabel('Password').fill(settings.password);
 await page.getByRole('button', { name: 'Sign in', exact: true }).click();
 await region('web-production').getByText('Held', { exact: true }).waitFor();
+await region('web-production').getByRole('button', { name: 'Skip the wait…' }).waitFor();
 await examineAll('stages-commit');
 
 await region('web-production').getByRole('link', { name: 'web-production' }).click();
-await region('Promotion').getByText('web-staging').waitFor();
+await region('Revision')
+  .getByText(/behind, because .*web-staging/)
+  .waitFor();
 await examineAll('stages-fleet');
 
-await page.getByRole('button', { name: 'Skip the wait…' }).click();
-await page.getByRole('dialog').getByText('web-staging').waitFor();
+await region('Revision').getByRole('button', { name: 'Skip the wait…' }).click();
+await page.getByRole('dialog').getByText('web-staging').first().waitFor();
 await examine(page, 'stages-skip');
+
+await page.goto(`${settings.baseUrl}/status`);
+await page
+  .getByRole('row', { name: /^web-production .* behind/ })
+  .getByRole('button')
+  .first()
+  .click();
+await page.getByRole('dialog').getByText('web-staging').first().waitFor();
+await examine(page, 'stages-status');
 
 await browser.close();
 assert.deepEqual(problems, []);

@@ -130,6 +130,7 @@ async function pagesOf(page) {
     ['agents', '/agents'],
     ['agents-map', '/agents?view=map'],
     ['fleets', '/fleets'],
+    ['status', '/status'],
     ['blueprints', '/blueprints'],
     ['blueprint', '/blueprints/linux-host'],
     ['catalogue', '/catalogue'],

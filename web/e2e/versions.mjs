@@ -12,7 +12,7 @@ const dialog = page.getByRole('dialog');
 const button = (name) => page.getByRole('button', { name, exact: true });
 
 /** @param {string | RegExp} text */
-const shows = (text) => page.getByText(text).first().waitFor();
+const shows = (text) => page.getByText(text).filter({ visible: true }).first().waitFor();
 
 /** @param {string} path */
 const open = (path) => page.goto(`${settings.baseUrl}${path}`);

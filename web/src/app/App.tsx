@@ -17,6 +17,7 @@ const AgentsPage = lazyPage(() => import('../features/agents/AgentsPage'));
 const AgentPage = lazyPage(() => import('../features/agent/AgentPage'));
 const FleetsPage = lazyPage(() => import('../features/fleets/FleetsPage'));
 const FleetPage = lazyPage(() => import('../features/fleets/FleetPage'));
+const StatusPage = lazyPage(() => import('../features/fleets/StatusPage'));
 const VolumePage = lazyPage(() => import('../features/volume/VolumePage'));
 const BlueprintsPage = lazyPage(() => import('../features/blueprints/BlueprintsPage'));
 const CataloguePage = lazyPage(() => import('../features/catalogue/CataloguePage'));
@@ -64,6 +65,7 @@ export function App() {
               <Route path="/agents/:id" element={<AgentPage />} />
               <Route path="/fleets" element={<FleetsPage />} />
               <Route path="/fleets/:name" element={<FleetPage />} />
+              <Route path="/status" element={<StatusPage />} />
               <Route path="/volume" element={<VolumePage />} />
               <Route path="/blueprints" element={<BlueprintsPage />} />
               <Route path="/blueprints/:name" element={<BlueprintPage />} />

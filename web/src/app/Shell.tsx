@@ -93,7 +93,7 @@ function Rail() {
   const gitFailed = stats.data?.gitops.state === 'error';
   const { rail } = usePages();
   const isHere = (page: Page) =>
-    isWithin(pathname, page.to) || (page.also !== undefined && isWithin(pathname, page.also));
+    [page.to, ...(page.also ?? [])].some((path) => isWithin(pathname, path));
   return (
     <nav className={styles.rail} aria-label="Main">
       <div className={styles.brand}>

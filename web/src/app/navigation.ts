@@ -10,8 +10,8 @@ export type Page = {
   icon: IconName;
   /** Follows `g` on the keyboard. */
   key: string;
-  /** Another page that belongs there. */
-  also?: string;
+  /** Other pages that belong there. */
+  also?: readonly string[];
   /** Whether a phone has it in the tab bar; the other pages are in the account menu there. */
   tab?: boolean;
   permission?: string;
@@ -22,15 +22,22 @@ export type Page = {
 /** Pages of the main navigation. */
 export const PAGES: readonly Page[] = [
   { to: '/', label: 'Overview', icon: 'overview', key: 'o', tab: true },
-  { to: '/agents', label: 'Agents', icon: 'agents', key: 'a', also: '/install', tab: true },
-  { to: '/fleets', label: 'Fleets', icon: 'fleets', key: 'f', also: '/connections', tab: true },
+  { to: '/agents', label: 'Agents', icon: 'agents', key: 'a', also: ['/install'], tab: true },
+  {
+    to: '/fleets',
+    label: 'Fleets',
+    icon: 'fleets',
+    key: 'f',
+    also: ['/connections', '/status'],
+    tab: true,
+  },
   { to: '/volume', label: 'Volume', icon: 'send', key: 'v' },
-  { to: '/blueprints', label: 'Blueprints', icon: 'file', key: 'b', also: '/catalogue' },
-  { to: '/policies', label: 'Policies', icon: 'checkCircle', key: 'p', also: '/windows' },
+  { to: '/blueprints', label: 'Blueprints', icon: 'file', key: 'b', also: ['/catalogue'] },
+  { to: '/policies', label: 'Policies', icon: 'checkCircle', key: 'p', also: ['/windows'] },
   { to: '/commits', label: 'Commits', icon: 'commit', key: 'c', tab: true, divider: true },
   { to: '/rollouts', label: 'Rollouts', icon: 'rollouts', key: 'r', tab: true },
   { to: '/gitops', label: 'GitOps', icon: 'git', key: 'g', tab: true },
-  { to: '/releases', label: 'Releases', icon: 'releases', key: 'l', also: '/artifacts' },
+  { to: '/releases', label: 'Releases', icon: 'releases', key: 'l', also: ['/artifacts'] },
   {
     to: '/audit',
     label: 'Audit log',

@@ -14,6 +14,13 @@ import { fakeConnectionPlan, fakeConnections } from './connections.mjs';
 import { ago, COMPONENTS, freshState, fullState, sha256 } from './data.mjs';
 import { explanationOf } from './explanation.mjs';
 import { flowOf } from './flow.mjs';
+import {
+  fakeFailures,
+  fleetHistory,
+  historyOf,
+  historyOverview,
+  promotionPlan,
+} from './history.mjs';
 import { fakeHostSecrets, fakeRestartPlan } from './hostSecrets.mjs';
 import { fakeBundles, fakeCommands, fakeHelmCommand } from './install.mjs';
 import { fakePeople, fakeTokens, peopleSessions } from './people.mjs';
@@ -274,6 +281,7 @@ function fleetSummary(state, fleet) {
       versions: [],
       activeRollouts: [],
       behindLatest: false,
+      revisionStatus: historyOf(fleet.name).revisionStatus,
       versionTarget: {
         source: version ? 'git' : 'none',
         selectionEnabled: false,
@@ -336,12 +344,21 @@ function stats(state) {
       (a, b) => URGENCY.indexOf(a.state) - URGENCY.indexOf(b.state),
     ),
     gitopsStatus: state.gitops,
+    revisionStatuses: Object.fromEntries(
+      state.fleets.map(({ name }) => [name, historyOf(name).revisionStatus]),
+    ),
   };
 }
 
 /** @param {Options} options */
 export function createFakeApi(options = {}) {
   const state = options.scenario === 'fresh' ? freshState() : fullState();
+  for (const {
+    detail: { summary },
+  } of state.agents.values()) {
+    if (summary.fleetName && summary.syncState === 'in_sync')
+      summary.revisionStatus = historyOf(summary.fleetName).revisionStatus;
+  }
   const rollouts = options.scenario === 'fresh' ? [] : fakeRollouts();
   const people = fakePeople();
   const artifacts = options.scenario === 'fresh' ? [] : fakeArtifacts();
@@ -504,11 +521,16 @@ export function createFakeApi(options = {}) {
           expiringTokens: [{ id: 'deploy', name: 'deploy', expiresAt: ago(-3 * 86_400_000) }],
           activeRollouts: listRollouts(rollouts, new URLSearchParams('active=true')).items,
         };
+      case 'GET fleet-history':
+        return historyOverview(state.fleets.map(({ name }) => name));
       case 'GET fleets': {
         const all = state.fleets.map((fleet) => fleetSummary(state, fleet));
         if (!second) return { items: all };
         const found = all.find(({ fleet }) => fleet.name === second) ?? missing('fleet', second);
         if (third === 'promotion') return { fleet: second, after: [], soak: '0s', waiting: [] };
+        if (third === 'history') return fleetHistory(second, query.get('revision'));
+        if (third === 'promotion-plan') return promotionPlan(query);
+        if (third === 'failures') return { items: fakeFailures() };
         if (third === 'restart-plan') return fakeRestartPlan();
         if (third === 'helm-command') return fakeHelmCommand(second);
         return third === 'version-options'
@@ -518,6 +540,7 @@ export function createFakeApi(options = {}) {
       case 'POST fleets': {
         const found =
           state.fleets.find((fleet) => fleet.name === second) ?? missing('fleet', second);
+        if (third === 'accept' || fourth === 'promote') return { message: 'done' };
         const { target } = versionOptions(found);
         return fourth === 'select-version'
           ? { target, planned: false, message: 'saved; the rollout will start once it is planned' }

@@ -40,7 +40,8 @@ export function keysOf(message: LiveMessage): readonly QueryKey[] {
     }
     case 'fleet.updated': {
       const name = fieldOf(message, 'name');
-      const shared = [fleetKeys.all, commitKeys.all, systemKeys.stats]; // a commit's stages
+      // A commit's stages and an agent's revision status come from the fleet's history.
+      const shared = [fleetKeys.all, commitKeys.all, agentKeys.lists, systemKeys.stats];
       return name ? [fleetKeys.versions(name), ...shared] : shared;
     }
     case 'gitops.synced':

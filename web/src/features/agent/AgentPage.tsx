@@ -3,6 +3,7 @@ import { Suspense } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import { asApiError } from '../../shared/api/problem';
 import { agentQuery } from '../../shared/api/queries/agents';
+import { agentFlowQuery } from '../../shared/api/queries/flow';
 import type { AgentDetail } from '../../shared/api/types';
 import { kindLabel } from '../../shared/lib/agentKinds';
 import { HealthStatus, SyncStatus } from '../../shared/ui/AgentStatus';
@@ -63,6 +64,10 @@ function Agent({ agent }: { agent: AgentDetail }) {
   const [search] = useSearchParams();
   const tab: Tab = TABS.find((each) => each === search.get('tab')) ?? 'summary';
   const base = `/agents/${summary.id}`;
+  const flow = useQuery({
+    ...agentFlowQuery(summary.id),
+    enabled: summary.healthState === 'dropping_data',
+  }).data;
   const components = useComponents(agent);
   const count = Object.values(components.data?.components ?? {}).reduce(
     (sum, types) => sum + typesOf(types).length,
@@ -74,7 +79,7 @@ function Agent({ agent }: { agent: AgentDetail }) {
         title={summary.hostname || summary.id}
         marks={
           <>
-            <HealthStatus agent={summary} variant="pill" />
+            <HealthStatus agent={summary} queued={flow?.dropping?.queued} variant="pill" />
             <SyncStatus agent={summary} variant="pill" />
             {summary.status === 'offline' && (
               <span className={styles.before}>
@@ -109,7 +114,7 @@ function Agent({ agent }: { agent: AgentDetail }) {
         }
         actions={<AgentActions agent={agent} />}
       />
-      <CauseLine agent={agent} />
+      <CauseLine agent={agent} dropping={flow?.dropping} />
       {agent.agent.temporaryChangeId && (
         <TemporaryChangeLine
           agent={summary.id}

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fullState } from '../../../test-support/fake-api/data.mjs';
-import type { AgentDetail, AgentEvent } from '../../shared/api/types';
+import { historyOf, PRODUCTION, STAGING } from '../../../test-support/fake-api/history.mjs';
+import type { AgentDetail } from '../../shared/api/types';
 import { causeOf } from './CauseLine';
 
 function agent(host: string): AgentDetail {
@@ -17,17 +18,21 @@ describe('the cause line', () => {
     ['edge-ham-012', 'attention', /^Running configuration differs/],
     ['lab-ber-001', 'failed', /^No configuration: fleets edge and gateways both match/],
     ['k8s-node-fra-002', 'progressing', /^Applying configuration 607f7dc1/],
-    ['edge-ber-001', 'ok', /^Up to date with Git/],
+    ['edge-ber-001', 'unknown', /^Runs its desired configuration/],
   ])('of %s is %s', (host, tone, text) => {
     const cause = causeOf(agent(host));
     expect(cause.tone).toBe(tone);
     expect(cause.text).toMatch(text);
   });
 
-  it('does not call an agent of a pinned fleet up to date with Git', () => {
-    const pinned = agent('edge-ber-001');
-    pinned.revisionChoice = { source: 'pinned', revision: 'r1', message: 'fleet edge is pinned' };
-    expect(causeOf(pinned).text).toMatch(/^Fleet edge is pinned/);
+  it.each([
+    ['edge', 'ok', /^Runs a1b2c3d; up to date/],
+    [PRODUCTION, 'attention', /2 commits behind, because/],
+    [STAGING, 'failed', /^Runs 9f8e7d6; exports/],
+  ])('of an agent that is in sync with %s is %s', (fleet, tone, text) => {
+    const synced = agent('edge-ber-001');
+    synced.summary.revisionStatus = historyOf(fleet).revisionStatus;
+    expect(causeOf(synced)).toMatchObject({ tone, text: expect.stringMatching(text) });
   });
 
   it('puts a failed configuration before being offline, and that before bad health', () => {
@@ -39,23 +44,13 @@ describe('the cause line', () => {
     expect(causeOf(sick).tone).toBe('offline');
   });
 
-  it('says why a new agent does not get the active revision, until Git changes', () => {
-    const time = '2026-05-01T12:00:00Z';
-    const message = 'the agent gets the last good revision r1';
-    const waiting = agent('edge-ber-001');
+  it('says why a new agent has no configuration, and not that it is unhealthy without one', () => {
+    const waiting = agent('win-ber-009');
     waiting.configSync = 'drift';
-    waiting.agent.assignment.assignedAt = time;
-    const event: AgentEvent = {
-      id: 1,
-      agentId: waiting.summary.id,
-      type: 'config_withheld',
-      severity: 'warning',
-      time,
-      message,
-    };
-    expect(causeOf(waiting, [event]).text).toMatch(/last good revision r1/);
-    waiting.agent.assignment.assignedAt = '2026-05-02T12:00:00Z';
-    expect(causeOf(waiting, [event]).text).toMatch(/waiting to roll out/);
+    waiting.summary.revisionStatus = historyOf(PRODUCTION).revisionStatus;
+    expect(causeOf(waiting).text).toMatch(/^Unhealthy/);
+    delete waiting.agent.assignment.desiredConfigHash;
+    expect(causeOf(waiting).text).toMatch(/behind, because/);
   });
 
   it('says that nothing is managed when that is all there is to say', () => {

@@ -1,7 +1,8 @@
-import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
-import { agentEventsQuery } from '../../shared/api/queries/agents';
-import type { AgentDetail, AgentEvent } from '../../shared/api/types';
+import type { AgentDetail, FlowDropping } from '../../shared/api/types';
+import { Revision } from '../../shared/history/Commits';
+import { ReasonDetails } from '../../shared/history/ReasonDetails';
+import { revisionWord } from '../../shared/lib/history';
 import { targetStatus } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
 import type { Tone } from '../../shared/lib/status';
@@ -13,10 +14,12 @@ import styles from './CauseLine.module.css';
 type Cause = { tone: Tone; text: string; since?: string | undefined; next?: string };
 
 /** What to know first about the agent, since when, and what comes next. */
-export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
+export function causeOf(agent: AgentDetail, dropping?: FlowDropping): Cause {
   const { summary, configSync, proof } = agent;
   const { assignment, remoteConfig, connection, health } = agent.agent;
   const text = (fallback: string) => sentence(summary.cause ?? fallback);
+  const status = summary.revisionStatus;
+  const revision = status && { tone: revisionWord(status).tone, text: sentence(status.text) };
   const advice = agent.advice && { next: agent.advice.text };
   if (configSync === 'failed') {
     return {
@@ -61,24 +64,23 @@ export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
     };
   }
   if (summary.healthState === 'dropping_data') {
+    if (dropping?.queued)
+      return {
+        tone: 'attention',
+        text: dropping.message,
+        since: dropping.since,
+        next: 'The collector sends the queued data when its destination accepts it again.',
+      };
     return {
       tone: 'failed',
       text: text('Dropping data'),
-      next: "The collector is running, but its own metrics show data loss. Its logs have the component's error.",
+      next: dropping?.silentLoss
+        ? 'More items enter the exporter than it reports as sent, failed or queued.'
+        : "The collector is running, but its own metrics show data loss. Its logs have the component's error.",
     };
   }
-  const withheld = events.find(
-    (event) => event.type === 'config_withheld' && event.time === assignment.assignedAt,
-  );
   // A collector without any configuration may be unhealthy for that reason.
-  if (
-    withheld &&
-    !summary.rolloutStopped &&
-    configSync === 'drift' &&
-    (summary.health !== 'unhealthy' || !assignment.desiredConfigHash)
-  ) {
-    return { tone: 'waiting', text: sentence(withheld.message), since: withheld.time };
-  }
+  if (revision && configSync === 'drift' && !assignment.desiredConfigHash) return revision;
   if (summary.healthState === 'unhealthy') {
     return {
       tone: 'failed',
@@ -104,11 +106,8 @@ export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
     };
   }
   if (configSync === 'drift') {
-    return {
-      tone: summary.rolloutStopped ? 'attention' : 'waiting',
-      text: text('A new configuration is waiting to roll out'),
-      since: assignment.assignedAt,
-    };
+    if (revision && !status.well) return { ...revision, since: assignment.assignedAt };
+    return { tone: 'waiting', text: text('A new configuration is waiting to roll out') };
   }
   if (configSync === 'pending') {
     return {
@@ -118,17 +117,10 @@ export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
     };
   }
   if (summary.healthState === 'starting') return { tone: 'progressing', text: text('Starting') };
-  if (summary.cause) return { tone: 'attention', text: sentence(summary.cause) };
-  if (configSync === 'in_sync') {
-    return {
-      tone: 'ok',
-      text:
-        agent.revisionChoice?.source === 'pinned'
-          ? sentence(agent.revisionChoice.message)
-          : 'Up to date with Git',
-      since: remoteConfig.updatedAt,
-    };
-  }
+  if (summary.cause && !status?.text.includes(summary.cause))
+    return { tone: 'attention', text: sentence(summary.cause) };
+  if (revision) return { ...revision, since: remoteConfig.updatedAt };
+  if (configSync === 'in_sync') return { tone: 'unknown', text: 'Runs its desired configuration' };
   if (summary.kind === 'read_only_collector') {
     return {
       tone: 'unknown',
@@ -139,24 +131,36 @@ export function causeOf(agent: AgentDetail, events: AgentEvent[] = []): Cause {
   return { tone: 'unknown', text: 'Connected, but not managed in Git' };
 }
 
-export function CauseLine({ agent }: { agent: AgentDetail }) {
-  const events = useQuery({
-    ...agentEventsQuery(agent.summary.id),
-    enabled: agent.configSync === 'drift',
-  });
-  const cause = causeOf(agent, events.data?.items);
+export function CauseLine({
+  agent,
+  dropping,
+}: {
+  agent: AgentDetail;
+  dropping: FlowDropping | undefined;
+}) {
+  const cause = causeOf(agent, dropping);
+  const status = agent.summary.revisionStatus;
   return (
     <div className={styles.line} data-tone={cause.tone}>
       <Icon name={toneIcon(cause.tone)} size={17} className={styles.icon} />
       <div className={styles.body}>
         <p className={styles.text}>{cause.text}</p>
         {cause.next && <p className={styles.next}>{cause.next}</p>}
+        {status && sentence(status.text) !== cause.text && (
+          <p className={styles.next}>{sentence(status.text)}</p>
+        )}
+        {status?.running?.subject && (
+          <p className={styles.next}>
+            Running: <Revision title={status.running} />
+          </p>
+        )}
         {agent.activeRolloutTargets.map(({ rolloutId, wave, status }) => (
           <p key={rolloutId} className={styles.next}>
             {targetStatus(status).word} in wave {wave + 1} of{' '}
             <Link to={`/rollouts/${rolloutId}`}>a rollout</Link>
           </p>
         ))}
+        {status?.reason && <ReasonDetails reason={status.reason} />}
       </div>
       {cause.since && (
         <span className={styles.since}>

@@ -1,13 +1,9 @@
-import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import { commitListQuery } from '../../shared/api/queries/commits';
-import { fleetQuery } from '../../shared/api/queries/fleets';
 import type { AgentDetail } from '../../shared/api/types';
 import { assertNever } from '../../shared/lib/assertNever';
 import { sentence } from '../../shared/lib/sentence';
 import type { Tone } from '../../shared/lib/status';
-import { CommitLink } from '../../shared/ui/CommitLink';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Fact, Facts } from '../../shared/ui/Facts';
 import { Hash } from '../../shared/ui/Hash';
@@ -63,31 +59,11 @@ function Rendered({ assignment }: { assignment: Assignment }) {
       {error ? (
         <LongText text={error} />
       ) : assignedConfigHash ? (
-        <Origin fleet={fleetName} />
+        `for fleet ${fleetName}`
       ) : (
         'nothing'
       )}
     </Step>
-  );
-}
-
-/** The latest commit that changed what the fleet renders, unless a revert has pinned it. */
-function Origin({ fleet }: { fleet: string }) {
-  const commit = useQuery(commitListQuery({ object: `Fleet/${fleet}`, limit: 1 })).data?.items[0];
-  const detail = useQuery(fleetQuery(fleet)).data;
-  const pin = detail?.status.pin;
-  if (pin)
-    return (
-      <>
-        from commit <CommitLink sha={pin.revision} />, to which the fleet is pinned
-      </>
-    );
-  if (!commit || !detail) return 'from Git';
-  return (
-    <>
-      from commit <CommitLink sha={commit.sha} />
-      {commit.subject && `: ${commit.subject}`}
-    </>
   );
 }
 
@@ -102,8 +78,11 @@ function Desired({ agent }: { agent: AgentDetail }) {
       </Step>
     );
   return (
-    <Step tone={current ? 'ok' : 'waiting'} name="Desired">
-      {why ?? (current ? 'in sync' : 'an earlier configuration')}
+    <Step
+      tone={current && agent.summary.revisionStatus?.upToDate !== false ? 'ok' : 'waiting'}
+      name="Desired"
+    >
+      {why ?? (current ? 'as rendered' : 'an earlier configuration')}
     </Step>
   );
 }
@@ -198,23 +177,25 @@ function Reported({
 }
 
 /** What nobody reported is unknown, whatever the agent says of the configuration it was offered. */
-function effectiveTone({ agent, proof, configSync }: AgentDetail): Tone {
+function effectiveTone({ agent, proof, configSync, summary }: AgentDetail): Tone {
   if (!agent.effectiveConfigHash) {
     return 'unknown';
   }
   if (proof.result === 'differs') {
     return 'attention';
   }
-  return configSync === 'in_sync' ? 'ok' : 'unknown';
+  return configSync === 'in_sync' && summary.revisionStatus?.well ? 'ok' : 'unknown';
 }
 
-function effectiveText({ agent, proof, configSync }: AgentDetail): string {
+function effectiveText({ agent, proof, configSync, summary }: AgentDetail): string {
   if (!agent.effectiveConfigHash) {
     return 'not reported';
   }
   switch (proof.result) {
     case 'verified':
-      return configSync === 'in_sync' ? 'in sync' : 'matches the desired configuration';
+      return configSync === 'in_sync' && summary.revisionStatus?.upToDate
+        ? 'in sync'
+        : 'matches the desired configuration';
     case 'left_out':
       return 'reported values match the desired configuration';
     case 'differs':

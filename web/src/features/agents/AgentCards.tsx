@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { Link } from 'react-router';
 import { Rates } from '../../shared/flow/Rates';
-import { sentence } from '../../shared/lib/sentence';
+import { agentNotes } from '../../shared/lib/history';
 import { SyncStatus } from '../../shared/ui/AgentStatus';
 import { Time } from '../../shared/ui/Time';
 import styles from './AgentCards.module.css';
@@ -58,15 +58,25 @@ export function AgentCards({ agents, selection, sort, onSort }: AgentListProps) 
                 <Time at={agent.lastSeenAt} />
               </span>
             </div>
-            {agent.cause && <p className={styles.cause}>{sentence(agent.cause)}</p>}
+            {agentNotes(agent).map((note) => (
+              <p key={note} className={styles.cause}>
+                {note}
+              </p>
+            ))}
             <div className={styles.marks}>
-              <HealthMark agent={agent} />
+              <HealthMark agent={agent} queued={rates?.get(agent.id)?.dropping?.queued} />
               <SyncStatus agent={agent} variant="quiet" />
               <UpdaterMark agent={agent} />
-              {rates?.has(agent.id) && <Rates totals={rates.get(agent.id)} />}
+              {rates?.has(agent.id) && <Rates totals={rates.get(agent.id)?.totals} />}
             </div>
             <p className={styles.where}>
-              {[agent.fleetName || 'no fleet', agent.version || 'version not reported'].join(' · ')}
+              {[
+                agent.fleetName || 'no fleet',
+                agent.version || 'version not reported',
+                agent.revisionStatus?.running?.label,
+              ]
+                .filter(Boolean)
+                .join(' · ')}
             </p>
           </li>
         ))}

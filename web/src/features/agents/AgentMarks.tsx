@@ -5,10 +5,16 @@ import { Icon } from '../../shared/ui/Icon';
 import styles from './AgentMarks.module.css';
 
 /** The agent's health; of an offline one also its last report. */
-export function HealthMark({ agent }: { agent: AgentSummary }) {
+export function HealthMark({
+  agent,
+  queued,
+}: {
+  agent: AgentSummary;
+  queued: boolean | undefined;
+}) {
   return (
     <span className={styles.mark}>
-      <HealthStatus agent={agent} variant="quiet" />
+      <HealthStatus agent={agent} queued={queued} variant="quiet" />
       {agent.status === 'offline' && agent.healthy !== undefined && (
         <span className={styles.before}>was {agent.healthy ? 'healthy' : 'unhealthy'}</span>
       )}

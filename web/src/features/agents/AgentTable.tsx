@@ -3,7 +3,7 @@ import { Link } from 'react-router';
 import type { AgentSummary } from '../../shared/api/types';
 import { Rates } from '../../shared/flow/Rates';
 import { agentsLink } from '../../shared/lib/facets';
-import { sentence } from '../../shared/lib/sentence';
+import { agentNotes } from '../../shared/lib/history';
 import { SyncStatus } from '../../shared/ui/AgentStatus';
 import { SortHeader } from '../../shared/ui/SortHeader';
 import { Time } from '../../shared/ui/Time';
@@ -53,7 +53,8 @@ export function AgentTable({ agents, selection, sort, onSort }: AgentListProps) 
             key={agent.id}
             agent={agent}
             selection={selection}
-            rates={rates && <Rates totals={rates.get(agent.id)} />}
+            queued={rates?.get(agent.id)?.dropping?.queued}
+            rates={rates && <Rates totals={rates.get(agent.id)?.totals} />}
           />
         ))}
       </table>
@@ -66,11 +67,14 @@ function AgentRows({
   agent,
   selection,
   rates,
+  queued,
 }: {
   agent: AgentSummary;
   selection: Selection;
   rates: ReactNode;
+  queued: boolean | undefined;
 }) {
+  const running = agent.revisionStatus?.running;
   return (
     <tbody className={styles.agent}>
       <tr>
@@ -93,10 +97,18 @@ function AgentRows({
           )}
         </th>
         <td>
-          <HealthMark agent={agent} />
+          <HealthMark agent={agent} queued={queued} />
         </td>
         <td>
           <SyncStatus agent={agent} variant="quiet" />
+          {agent.revisionStatus?.well && running && (
+            <>
+              {' '}
+              <code className={styles.running} title={`Runs ${running.label} ${running.subject}`}>
+                {running.label}
+              </code>
+            </>
+          )}
         </td>
         <td className={styles.over}>
           {agent.fleetName ? (
@@ -121,14 +133,14 @@ function AgentRows({
         </td>
         <td>{rates}</td>
       </tr>
-      {agent.cause && (
-        <tr className={styles.why}>
+      {agentNotes(agent).map((note) => (
+        <tr key={note} className={styles.why}>
           <td />
-          <td colSpan={COLUMNS.length + 1} title={agent.cause}>
-            <span>{sentence(agent.cause)}</span>
+          <td colSpan={COLUMNS.length + 1} title={note}>
+            <span>{note}</span>
           </td>
         </tr>
-      )}
+      ))}
     </tbody>
   );
 }

@@ -19,6 +19,9 @@ import { type AgentFilter, chosenValues, toggleValue } from './filter';
 /** Values of one dimension that are shown before "show all". */
 const SHOWN = 6;
 
+/** Not green, because the count includes the agents of fleets that are behind Git. */
+const IN_SYNC = { tone: 'unknown', word: 'In sync with fleet', icon: 'commit' } as const;
+
 export function FacetList({
   query,
   filter,
@@ -85,7 +88,7 @@ function FacetGroup({
     <fieldset className={styles.group} ref={group}>
       <legend>{DIMENSION_LABELS[dimension]}</legend>
       {shown.map(({ value, count }) => {
-        const status = facetStatus(dimension, value);
+        const status = value === 'in_sync' ? IN_SYNC : facetStatus(dimension, value);
         return (
           <label key={value} className={styles.value} htmlFor={`${id}${value}`}>
             <input
@@ -95,7 +98,11 @@ function FacetGroup({
               checked={chosen.includes(value)}
               onChange={() => onChange(toggleValue(filter, dimension, value))}
             />
-            <span className={styles.label} title={valueLabel(dimension, value)}>
+            <span
+              className={styles.label}
+              data-whole={dimension === 'fleet' || undefined}
+              title={valueLabel(dimension, value)}
+            >
               {status ? (
                 <Status status={status} variant="quiet" />
               ) : (

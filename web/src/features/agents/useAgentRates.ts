@@ -1,6 +1,6 @@
 import { useQueries } from '@tanstack/react-query';
 import { flowOverviewQuery } from '../../shared/api/queries/flow';
-import type { AgentSummary, FlowTotals } from '../../shared/api/types';
+import type { AgentSummary, FlowAgent } from '../../shared/api/types';
 
 /** Keeps the URL well below the 8 kB that proxies allow. */
 const BATCH = 50;
@@ -8,7 +8,7 @@ const BATCH = 50;
 /** The rates of the agents that are reporting, by ID; undefined until every batch has loaded. */
 export function useAgentRates(
   agents: readonly AgentSummary[],
-): ReadonlyMap<string, FlowTotals> | undefined {
+): ReadonlyMap<string, FlowAgent> | undefined {
   const ids = agents.map(({ id }) => id).sort();
   const batches = useQueries({
     queries: Array.from({ length: Math.ceil(ids.length / BATCH) }, (_, index) =>
@@ -17,6 +17,6 @@ export function useAgentRates(
   });
   if (!batches.every((batch) => batch.isSuccess)) return undefined;
   return new Map(
-    batches.flatMap(({ data }) => data?.agents ?? []).map((each) => [each.agentId, each.totals]),
+    batches.flatMap(({ data }) => data?.agents ?? []).map((each) => [each.agentId, each]),
   );
 }

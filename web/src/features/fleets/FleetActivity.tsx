@@ -3,8 +3,10 @@ import { Link } from 'react-router';
 import { flowOverviewQuery } from '../../shared/api/queries/flow';
 import { liveRolloutsQuery } from '../../shared/api/queries/rollouts';
 import { statsQuery } from '../../shared/api/queries/system';
+import type { FleetCounts } from '../../shared/api/types';
 import { Rates } from '../../shared/flow/Rates';
 import { listedStatus } from '../../shared/lib/rollouts';
+import { HealthBar } from '../../shared/ui/FleetBars';
 import { Status } from '../../shared/ui/Status';
 import styles from './FleetsPage.module.css';
 
@@ -12,6 +14,13 @@ import styles from './FleetsPage.module.css';
 export function FleetRates({ fleet }: { fleet: string }) {
   const { data, isSuccess } = useQuery(flowOverviewQuery());
   return isSuccess && <Rates totals={data.fleets.find((each) => each.fleet === fleet)?.totals} />;
+}
+
+export function FleetHealth({ counts }: { counts: FleetCounts }) {
+  const flow = useQuery(flowOverviewQuery()).data?.fleets.find(
+    ({ fleet }) => fleet === counts.fleet,
+  );
+  return <HealthBar counts={counts} queued={flow?.agentsQueued} />;
 }
 
 /** A fleet's live rollouts and open regressions in the list. */

@@ -3,7 +3,7 @@ import { useId } from 'react';
 import { useSearchParams } from 'react-router';
 import { agentListQuery } from '../../shared/api/queries/agents';
 import { renderingQuery } from '../../shared/api/queries/blueprints';
-import type { Fleet } from '../../shared/api/types';
+import type { Fleet, RevisionStatus } from '../../shared/api/types';
 import { IssueList } from '../../shared/ui/IssueList';
 import labelled from '../../shared/ui/labelled.module.css';
 import { Panel } from '../../shared/ui/Panel';
@@ -18,12 +18,10 @@ const CHOICES = 50;
 /** What the active revision renders for one agent of the fleet, with the parameter values. */
 export function FleetConfig({
   fleet,
-  pinned,
-  waiting,
+  revision,
 }: {
   fleet: Fleet;
-  pinned: boolean;
-  waiting: boolean;
+  revision: RevisionStatus | undefined;
 }) {
   const id = useId();
   const [search, setSearch] = useSearchParams();
@@ -39,13 +37,7 @@ export function FleetConfig({
   return (
     <Panel
       title="Configuration"
-      note={
-        pinned
-          ? 'as Git has it; the agents get the pinned revision instead'
-          : agent
-            ? 'as the active revision renders it'
-            : 'for a new host without attributes'
-      }
+      note={agent ? 'as the active revision renders it' : 'for a new host without attributes'}
       className={styles.wide}
       flush
     >
@@ -67,14 +59,10 @@ export function FleetConfig({
           </select>
         </div>
       )}
-      {pinned && (
+      {revision && !revision.upToDate && (
         <p className={styles.inset}>
-          The fleet is pinned to an earlier revision, so its agents don't get this configuration.
-        </p>
-      )}
-      {waiting && !pinned && (
-        <p className={styles.inset}>
-          This configuration is awaiting promotion, so the agents don't get it yet.
+          This is the configuration in Git. The fleet is not up to date, so its agents may run
+          another one.
         </p>
       )}
       <QueryState query={rendering} what="the configuration" skeleton={<Skeleton lines={9} />}>

@@ -2,14 +2,15 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useParams } from 'react-router';
 import { asApiError } from '../../shared/api/problem';
 import { fleetQuery, promotionQuery } from '../../shared/api/queries/fleets';
+import { fleetFlowQuery } from '../../shared/api/queries/flow';
 import { gitopsStatusQuery } from '../../shared/api/queries/gitops';
 import type { FleetDetail } from '../../shared/api/types';
 import { FleetPipelines } from '../../shared/flow/PagePipelines';
 import { Throughput } from '../../shared/flow/Throughput';
+import { revisionWord } from '../../shared/lib/history';
 import { listText } from '../../shared/lib/numbers';
 import { duration } from '../../shared/lib/policy';
 import { Breadcrumb } from '../../shared/ui/Breadcrumb';
-import { CommitsPanel } from '../../shared/ui/CommitList';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Fact, Facts } from '../../shared/ui/Facts';
 import { FileLink } from '../../shared/ui/FileLink';
@@ -27,15 +28,18 @@ import { FleetConfig } from './FleetConfig';
 import styles from './FleetPage.module.css';
 import { FleetSummary } from './FleetSummary';
 import { fleetHealth } from './fleetStatus';
+import { HistoryPanel } from './HistoryPanel';
 import { HostSecretsPanel } from './HostSecretsPanel';
 import { HostsPanel } from './HostsPanel';
-import { PromotionBanner } from './PromotionBanner';
 import { RestartButton } from './RestartButton';
+import { RevisionBanner } from './RevisionBanner';
 import { VersionPanel } from './VersionPanel';
 
 export default function FleetPage() {
   const { name = '' } = useParams();
   const fleet = useQuery(fleetQuery(name));
+  const revision = fleet.data?.status.revisionStatus;
+  const flow = useQuery({ ...fleetFlowQuery(name), enabled: fleet.isSuccess }).data;
   const gone = fleet.isError && asApiError(fleet.error).status === 404;
   return (
     <>
@@ -43,7 +47,15 @@ export default function FleetPage() {
       <PageHeader
         title={name}
         marks={
-          fleet.data && <Status status={fleetHealth(fleet.data.status.agents)} variant="pill" />
+          <>
+            {fleet.data && (
+              <Status
+                status={fleetHealth(fleet.data.status.agents, flow?.agentsQueued)}
+                variant="pill"
+              />
+            )}
+            {revision && <Status status={revisionWord(revision)} variant="pill" />}
+          </>
         }
         note={
           fleet.data?.fleet.description ||
@@ -59,8 +71,8 @@ export default function FleetPage() {
           )
         }
       />
+      {revision && <RevisionBanner status={revision} />}
       <PinBanner fleet={name} />
-      {fleet.data && <PromotionBanner fleet={name} />}
       {gone ? (
         <EmptyState
           icon="search"
@@ -89,9 +101,10 @@ function FleetView({ detail }: { detail: FleetDetail }) {
   );
   return (
     <div className={styles.grid}>
-      <FleetSummary fleet={fleet.name} agents={agents} />
+      <FleetSummary fleet={fleet.name} agents={agents} revision={status.revisionStatus} />
       {hasErrors && issues}
       <FleetPipelines fleet={fleet.name} />
+      <HistoryPanel key={`history ${fleet.name}`} fleet={fleet.name} />
       <Throughput fleet={fleet.name} />
       {!hasErrors && issues}
       <div className={styles.column}>
@@ -161,12 +174,8 @@ function FleetView({ detail }: { detail: FleetDetail }) {
         </Panel>
       </div>
       <HostsPanel key={fleet.name} fleet={fleet.name} />
-      <FleetConfig
-        fleet={fleet}
-        pinned={status.pin !== undefined}
-        waiting={Boolean(promotion?.waiting.length)}
-      />
-      <CommitsPanel object={`Fleet/${fleet.name}`} className={styles.wide} />
+      <FleetConfig fleet={fleet} revision={status.revisionStatus} />
+
       <History about={{ fleet: [fleet.name] }} className={styles.wide} />
     </div>
   );

@@ -3,8 +3,9 @@ import { Link } from 'react-router';
 import { agentListQuery } from '../../shared/api/queries/agents';
 import { fleetFlowQuery } from '../../shared/api/queries/flow';
 import { rolloutListQuery } from '../../shared/api/queries/rollouts';
-import type { FleetCounts, FleetFlow } from '../../shared/api/types';
+import type { FleetCounts, FleetFlow, RevisionStatus } from '../../shared/api/types';
 import { itemsOf, rateText } from '../../shared/flow/text';
+import { firstToFill } from '../../shared/flow/trouble';
 import { agentsLink } from '../../shared/lib/facets';
 import { countText, plural } from '../../shared/lib/numbers';
 import { sentence } from '../../shared/lib/sentence';
@@ -23,7 +24,15 @@ import { flowStatus } from './fleetStatus';
 const NAMED = 3;
 
 /** The top of a fleet's page: is it healthy, does data flow, is a change under way. */
-export function FleetSummary({ fleet, agents }: { fleet: string; agents: FleetCounts }) {
+export function FleetSummary({
+  fleet,
+  agents,
+  revision,
+}: {
+  fleet: string;
+  agents: FleetCounts;
+  revision: RevisionStatus | undefined;
+}) {
   const flow = useQuery(fleetFlowQuery(fleet));
   return (
     <div className={styles.summary}>
@@ -39,14 +48,14 @@ export function FleetSummary({ fleet, agents }: { fleet: string; agents: FleetCo
             <div className={styles.bars}>
               <div>
                 <h3>Health</h3>
-                <HealthBar counts={agents} />
+                <HealthBar counts={agents} queued={flow.data?.agentsQueued} />
               </div>
               <div>
                 <h3>Sync</h3>
-                <SyncBar counts={agents} />
+                <SyncBar counts={agents} revision={revision} />
               </div>
             </div>
-            <Unsettled fleet={fleet} />
+            <Unsettled fleet={fleet} well={revision?.well ?? false} />
           </>
         )}
       </Panel>
@@ -62,11 +71,16 @@ export function FleetSummary({ fleet, agents }: { fleet: string; agents: FleetCo
 
 function Flow({ flow, agents }: { flow: FleetFlow; agents: number }) {
   const { agentsReporting, totals } = flow;
+  const soonestFull = firstToFill(flow.topAgents.flatMap(({ dropping }) => dropping ?? []));
   return (
     <div className={styles.flow}>
       <strong>
         <Status status={flowStatus(flow)} />
       </strong>
+      {flow.outages?.map(({ destination, message }) => (
+        <p key={destination}>{sentence(message)}</p>
+      ))}
+      {!flow.outages?.length && soonestFull && <p>{soonestFull.message}</p>}
       {totals.signals.length > 0 && (
         <table aria-label="Current rates">
           <thead>
@@ -114,7 +128,7 @@ function Rollouts({ fleet }: { fleet: string }) {
       <QueryState query={live} what="the rollouts" skeleton={<Skeleton lines={3} />}>
         {({ items }) => (
           <>
-            {items.length === 0 && <p className={styles.idle}>No change is under way</p>}
+            {items.length === 0 && <p className={styles.idle}>No rollout is under way</p>}
             <RolloutList
               rollouts={items.length > 0 ? items : (past.data?.items ?? [])}
               ofOneFleet
@@ -127,7 +141,7 @@ function Rollouts({ fleet }: { fleet: string }) {
 }
 
 /** The agents of the fleet that are not as they should be, the worst first. */
-function Unsettled({ fleet }: { fleet: string }) {
+function Unsettled({ fleet, well }: { fleet: string; well: boolean }) {
   const agents = useQuery(
     agentListQuery({
       fleet: [fleet],
@@ -140,9 +154,11 @@ function Unsettled({ fleet }: { fleet: string }) {
     <QueryState query={agents} what="the agents" skeleton={<Skeleton lines={3} />}>
       {({ items, total }) =>
         items.length === 0 ? (
-          <p className={styles.converged}>
-            <Icon name="checkCircle" /> Every agent is healthy and in sync.
-          </p>
+          well && (
+            <p className={styles.converged}>
+              <Icon name="checkCircle" /> Every agent is healthy and in sync.
+            </p>
+          )
         ) : (
           <ul className={styles.agents}>
             {items.map((agent) => (

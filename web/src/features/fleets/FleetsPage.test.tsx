@@ -71,14 +71,14 @@ describe('one fleet', () => {
     await (await panel('Rollouts')).findByRole('link', { name: 'Rotate the gateway key' });
     const titles = screen.getAllByRole('heading', { level: 2 }).map((each) => each.textContent);
     expect(titles.slice(0, 3)).toEqual(['Agents', 'Data flow', 'Rollouts']);
-    expect(screen.queryByText('No change is under way')).toBeNull();
+    expect(screen.queryByText('No rollout is under way')).toBeNull();
   });
 
   it('says so when no change is under way', async () => {
     const api = await startApi();
     api.override('/rollouts', { status: 200, body: { items: [], total: 0 } });
     renderPage(<FleetPage />, '/fleets/edge', '/fleets/:name');
-    await screen.findByText('No change is under way');
+    await screen.findByText('No rollout is under way');
   });
 
   it('is not known', async () => {

@@ -4,11 +4,12 @@ import { fleetListQuery } from '../../shared/api/queries/fleets';
 import { statsQuery } from '../../shared/api/queries/system';
 import type { FleetSummary } from '../../shared/api/types';
 import { agentsLink } from '../../shared/lib/facets';
+import { shortRevision } from '../../shared/lib/gitops';
 import { countText, listText, plural } from '../../shared/lib/numbers';
 import { sentence } from '../../shared/lib/sentence';
 import { stateStatus } from '../../shared/lib/status';
 import { PHONE, useMediaQuery } from '../../shared/lib/useMediaQuery';
-import { HealthBar, SyncBar } from '../../shared/ui/FleetBars';
+import { SyncBar } from '../../shared/ui/FleetBars';
 import { Icon } from '../../shared/ui/Icon';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
@@ -16,9 +17,11 @@ import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { ScrollArea } from '../../shared/ui/ScrollArea';
 import { toneIcon } from '../../shared/ui/Status';
 import table from '../../shared/ui/table.module.css';
-import { FleetRates, FleetRollouts } from './FleetActivity';
+import { FleetHealth, FleetRates, FleetRollouts } from './FleetActivity';
 import { FleetCards } from './FleetCards';
+import { FleetRevision } from './FleetRevision';
 import styles from './FleetsPage.module.css';
+import { FleetTabs } from './FleetTabs';
 import { NoFleets } from './NoFleets';
 import { Overlaps } from './Overlaps';
 
@@ -33,7 +36,7 @@ export default function FleetsPage() {
         note={count === undefined ? ' ' : plural(count, 'fleet')}
         actions={<Link to="/connections">Host connections</Link>}
       />
-
+      <FleetTabs current="list" />
       <Troubles />
       <QueryState query={fleets} what="the fleets" skeleton={<Skeleton lines={6} />}>
         {({ items }) => {
@@ -86,8 +89,8 @@ function FleetTable({ fleets }: { fleets: readonly FleetSummary[] }) {
       <table className={`${table.table} ${table.top}`}>
         <thead>
           <tr>
-            <th scope="col">Fleet</th>
-            <th scope="col">Selector</th>
+            <th scope="col">Fleet and selector</th>
+            <th scope="col">Revision</th>
             <th scope="col" className={table.number}>
               Agents
             </th>
@@ -106,7 +109,7 @@ function FleetTable({ fleets }: { fleets: readonly FleetSummary[] }) {
           </tr>
         </thead>
         <tbody>
-          {fleets.map(({ fleet, status: { agents, pin } }) => (
+          {fleets.map(({ fleet, status: { agents, pin, revisionStatus } }) => (
             <tr key={fleet.name} className={styles.row}>
               <th scope="row">
                 <Link
@@ -116,16 +119,19 @@ function FleetTable({ fleets }: { fleets: readonly FleetSummary[] }) {
                 >
                   {fleet.name}
                 </Link>
-                {pin && <div>pinned to {pin.revision.slice(0, 7)}</div>}
+                {pin && <div>pinned to {shortRevision(pin.revision)}</div>}
                 <Overlaps fleet={fleet.name} />
                 {(fleet.description || fleet.displayName) && (
                   <span className={styles.description}>
                     {fleet.description || fleet.displayName}
                   </span>
                 )}
+                <div className={styles.selector}>
+                  <Conditions selector={fleet.conditions} />
+                </div>
               </th>
-              <td className={styles.selector}>
-                <Conditions selector={fleet.conditions} />
+              <td>
+                <FleetRevision status={revisionStatus} />
               </td>
               <td className={table.number}>
                 <Link to={agentsLink({ fleet: fleet.name })} className={styles.over}>
@@ -135,14 +141,16 @@ function FleetTable({ fleets }: { fleets: readonly FleetSummary[] }) {
               <td>
                 <div className={styles.sync}>
                   {agents.total > 0 ? (
-                    <HealthBar counts={agents} />
+                    <FleetHealth counts={agents} />
                   ) : (
                     <span className={styles.muted}>no agents</span>
                   )}
                 </div>
               </td>
               <td>
-                <div className={styles.sync}>{agents.total > 0 && <SyncBar counts={agents} />}</div>
+                <div className={styles.sync}>
+                  {agents.total > 0 && <SyncBar counts={agents} revision={revisionStatus} />}
+                </div>
                 <FleetRollouts fleet={fleet.name} />
               </td>
               <td>

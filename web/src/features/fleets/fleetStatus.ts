@@ -1,20 +1,21 @@
 import type { FleetCounts, FleetFlow } from '../../shared/api/types';
 import { countText, plural } from '../../shared/lib/numbers';
-import { HEALTH_STATES, healthStateStatus, type StatusWord } from '../../shared/lib/status';
+import { HEALTH_STATES, healthStateStatus, QUEUED, type StatusWord } from '../../shared/lib/status';
 
 type Health = Parameters<typeof healthStateStatus>[0];
 
 /** The worst health that any agent of the fleet has, with its count. */
-export function fleetHealth({
-  total,
-  healthStates,
-}: Pick<FleetCounts, 'total' | 'healthStates'>): StatusWord {
+export function fleetHealth(
+  { total, healthStates }: Pick<FleetCounts, 'total' | 'healthStates'>,
+  queued = 0,
+): StatusWord {
   const worst = HEALTH_STATES.map((state) =>
     healthStates.find(({ value, count }) => value === state && count > 0),
   ).find(Boolean);
   if (!worst) return { tone: 'unknown', word: 'No agents' };
-  const { tone, word } = healthStateStatus(worst.value as Health);
-  const agents = `${countText(worst.count)} of ${plural(total, 'agent')}`;
+  const left = worst.count - (worst.value === 'dropping_data' ? queued : 0);
+  const { tone, word } = left > 0 ? healthStateStatus(worst.value as Health) : QUEUED;
+  const agents = `${countText(left > 0 ? left : worst.count)} of ${plural(total, 'agent')}`;
   return { tone, word: `${agents} ${word.toLowerCase()}` };
 }
 
@@ -22,13 +23,19 @@ export function fleetHealth({
 export function flowStatus({
   agentsReporting,
   agentsDropping,
+  agentsQueued = 0,
   totals: { signals },
-}: Pick<FleetFlow, 'agentsReporting' | 'agentsDropping' | 'totals'>): StatusWord {
+}: Pick<FleetFlow, 'agentsReporting' | 'agentsDropping' | 'agentsQueued' | 'totals'>): StatusWord {
   if (agentsReporting === 0) return { tone: 'unknown', word: 'No agent reports its rates' };
-  if (agentsDropping > 0)
-    return { tone: 'failed', word: `${plural(agentsDropping, 'agent')} dropping data` };
+  if (agentsDropping > agentsQueued)
+    return {
+      tone: 'failed',
+      word: `${plural(agentsDropping - agentsQueued, 'agent')} dropping data`,
+    };
   if (signals.some((each) => each.refused + each.failed > 0))
     return { tone: 'attention', word: 'Some data is being lost' };
+  if (agentsQueued > 0)
+    return { ...QUEUED, word: `${plural(agentsQueued, 'agent')} queueing data` };
   if (signals.some((each) => each.sent > 0)) return { tone: 'ok', word: 'Data is flowing' };
   return signals.some((each) => each.received > 0)
     ? { tone: 'attention', word: 'Receiving, but sending nothing' }

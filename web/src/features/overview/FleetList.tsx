@@ -1,17 +1,19 @@
 import { Link } from 'react-router';
-import type { FleetCounts } from '../../shared/api/types';
+import type { FleetCounts, RevisionStatus } from '../../shared/api/types';
 import { agentsLink } from '../../shared/lib/facets';
 import { plural } from '../../shared/lib/numbers';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { HealthBar, SyncBar } from '../../shared/ui/FleetBars';
 import styles from './FleetList.module.css';
 
+type Fleet = FleetCounts & { revision: RevisionStatus | undefined; queued: number | undefined };
+
 /** The fleets in which something is not as it should be come first. */
 function unsettled(fleet: FleetCounts): number {
   return fleet.states.reduce((sum, { value, count }) => sum + (value === 'ok' ? 0 : count), 0);
 }
 
-export function FleetList({ fleets }: { fleets: readonly FleetCounts[] }) {
+export function FleetList({ fleets }: { fleets: readonly Fleet[] }) {
   if (fleets.every((fleet) => fleet.fleet === '')) {
     return (
       <EmptyState icon="fleets" title="No fleets yet">
@@ -38,11 +40,11 @@ export function FleetList({ fleets }: { fleets: readonly FleetCounts[] }) {
           </div>
           <div className={styles.bar}>
             <span aria-hidden="true">Health</span>
-            <HealthBar counts={fleet} />
+            <HealthBar counts={fleet} queued={fleet.queued} />
           </div>
           <div className={styles.bar}>
             <span aria-hidden="true">Sync</span>
-            <SyncBar counts={fleet} />
+            <SyncBar counts={fleet} revision={fleet.revision} />
           </div>
         </li>
       ))}

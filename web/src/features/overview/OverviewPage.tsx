@@ -5,6 +5,7 @@ import type { Stats } from '../../shared/api/types';
 import { Throughput } from '../../shared/flow/Throughput';
 import { agentsLink } from '../../shared/lib/facets';
 import { plural } from '../../shared/lib/numbers';
+import { healthSegments, syncSegments } from '../../shared/lib/segments';
 import { GitStrip } from '../../shared/ui/GitStrip';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
@@ -64,6 +65,13 @@ function Sentence({ stats }: { stats: Stats }) {
 }
 
 function Dashboard({ stats }: { stats: Stats }) {
+  const revisions = new Map(Object.entries(stats.revisionStatuses ?? {}));
+  const queued = new Map(stats.flow?.fleets.map((each) => [each.fleet, each.agentsQueued]));
+  const fleets = stats.fleets.map((each) => ({
+    ...each,
+    revision: revisions.get(each.fleet),
+    queued: queued.get(each.fleet),
+  }));
   return (
     <div className={styles.grid}>
       <div className={styles.wide}>
@@ -73,13 +81,16 @@ function Dashboard({ stats }: { stats: Stats }) {
         <NeedsYou stats={stats} />
         <RolloutsPanel rollouts={stats.activeRollouts} />
         <Throughput />
-        <Panel title="Fleets">
-          <FleetList fleets={stats.fleets} />
+        <Panel title="Fleets" actions={<Link to="/status">Status by commit</Link>}>
+          <FleetList fleets={fleets} />
         </Panel>
       </div>
       <div className={styles.column}>
-        <StatusPanel facets={stats.facets} dimension="healthState" />
-        <StatusPanel facets={stats.facets} dimension="syncState" />
+        <StatusPanel
+          title="Health"
+          segments={healthSegments(stats.facets.healthStates, stats.flow?.agentsQueued)}
+        />
+        <StatusPanel title="Sync" segments={syncSegments(stats.facets.syncStates, fleets)} />
         <VersionPanel versions={stats.versions} facets={stats.facets} />
         <ServerPanel info={stats.server} />
       </div>

@@ -1,22 +1,13 @@
 import { Link } from 'react-router';
-import type { AgentFacets } from '../../shared/api/types';
-import { DIMENSION_LABELS, segmentsOf, valuesOf } from '../../shared/lib/facets';
 import { countText, percentText } from '../../shared/lib/numbers';
 import { Donut } from '../../shared/ui/Donut';
 import { Panel } from '../../shared/ui/Panel';
+import type { Segment } from '../../shared/ui/SplitBar';
 import { Status } from '../../shared/ui/Status';
 import styles from './StatusPanel.module.css';
 
 /** All collectors by health, or by sync. */
-export function StatusPanel({
-  facets,
-  dimension,
-}: {
-  facets: AgentFacets;
-  dimension: 'healthState' | 'syncState';
-}) {
-  const title = DIMENSION_LABELS[dimension];
-  const segments = segmentsOf(dimension, valuesOf(facets, dimension));
+export function StatusPanel({ title, segments }: { title: string; segments: Segment[] }) {
   const total = segments.reduce((sum, segment) => sum + segment.count, 0);
   return (
     <Panel title={title}>

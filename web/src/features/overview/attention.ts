@@ -1,4 +1,9 @@
-import type { GitopsStatus, RolloutSummary, Stats } from '../../shared/api/types';
+import type {
+  DestinationOutage,
+  GitopsStatus,
+  RolloutSummary,
+  Stats,
+} from '../../shared/api/types';
 import { agentsLink, countOf } from '../../shared/lib/facets';
 import {
   awaitsMoveApproval,
@@ -77,11 +82,12 @@ function pinItem([fleet, revision]: [string, string]): Item {
   };
 }
 
-function promotionItem([fleet, revision]: [string, string]): Item {
+function promotionItem([fleet, revision]: [string, string], why: string | undefined): Item {
   return {
     id: `promotion ${fleet}`,
     tone: 'attention',
     text: `Revision ${revision.slice(0, 7)} is held before fleet ${fleet}`,
+    details: why && sentence(why),
     to: `/fleets/${encodeURIComponent(fleet)}`,
     link: 'Open fleet',
   };
@@ -145,6 +151,52 @@ function troubleItem(trouble: Trouble): Item {
   };
 }
 
+function outageItem({
+  destination,
+  fleets,
+  agents,
+  agentsQueued,
+  message,
+  cause,
+}: DestinationOutage): Item {
+  const where = fleets.length > 5 ? plural(fleets.length, 'fleet') : listText(fleets);
+  return {
+    id: `outage ${destination}`,
+    tone: agentsQueued < agents ? 'failed' : 'attention',
+    text: `Destination ${destination} is down for ${where}`,
+    details: sentence(message) + (cause ? ` (${cause})` : ''),
+    runbook: 'dropping-data',
+    to: agentsLink({ healthState: 'dropping_data' }),
+    link: 'Show agents',
+  };
+}
+
+/** Agents that cannot deliver get no items of their own if outages account for all of them. */
+function troubleItems({ troubles, flow }: Pick<Stats, 'troubles' | 'flow'>): Item[] {
+  const outages = flow?.outages ?? [];
+  const stalled = troubles.reduce((sum, each) => sum + (each.droppingData ? each.count : 0), 0);
+  const explained =
+    stalled <= outages.reduce((sum, { agents }) => sum + agents, 0) &&
+    flow?.fleets.every(
+      ({ fleet, agentsDropping }) =>
+        agentsDropping === 0 || outages.some(({ fleets }) => fleets.includes(fleet)),
+    );
+  const allQueued = stalled <= (flow?.agentsQueued ?? 0);
+  // An outage in which nothing is lost never stands for an agent that loses data.
+  const covered =
+    explained && (allQueued || outages.some((each) => each.agentsQueued < each.agents));
+  return troubles
+    .filter(({ droppingData }) => !(droppingData && covered))
+    .map((trouble) => ({
+      ...troubleItem(trouble),
+      ...(trouble.droppingData &&
+        allQueued && {
+          tone: 'attention',
+          text: `${plural(trouble.count, 'agent is', 'agents are')} queueing data`,
+        }),
+    }));
+}
+
 /** What somebody has to look at, most urgent first. */
 export function itemsOf(
   stats: Pick<
@@ -156,15 +208,20 @@ export function itemsOf(
     | 'heldRevisions'
     | 'heldPromotions'
     | 'gitopsStatus'
+    | 'flow'
+    | 'revisionStatuses'
   >,
 ): Item[] {
   const offline = countOf(stats.facets, 'state', 'offline');
   return [
+    ...(stats.flow?.outages ?? []).map(outageItem),
     ...rolloutItems([...(stats.regressions ?? []), ...stats.activeRollouts]),
     ...gitopsItem(stats.gitopsStatus),
     ...Object.entries(stats.heldRevisions ?? {}).map(pinItem),
-    ...Object.entries(stats.heldPromotions ?? {}).map(promotionItem),
-    ...stats.troubles.map(troubleItem),
+    ...Object.entries(stats.heldPromotions ?? {}).map((held) =>
+      promotionItem(held, stats.revisionStatuses?.[held[0]]?.text),
+    ),
+    ...troubleItems(stats),
     ...(offline > 0
       ? [
           {

@@ -4,13 +4,20 @@ import { Link, useParams } from 'react-router';
 import { useRefusal } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import { commitQuery } from '../../shared/api/queries/commits';
+import { fleetHistoryQuery } from '../../shared/api/queries/fleets';
 import type { CommitDetail } from '../../shared/api/types';
+import { Commits } from '../../shared/history/Commits';
+import { ReasonActions } from '../../shared/history/Reason';
 import { commitName } from '../../shared/lib/gitops';
 import { plural } from '../../shared/lib/numbers';
+import { listedStatus } from '../../shared/lib/rollouts';
+import { sentence } from '../../shared/lib/sentence';
+import { stageStatus } from '../../shared/lib/stages';
 import { AgentMoves } from '../../shared/ui/AgentMoves';
 import { Breadcrumb } from '../../shared/ui/Breadcrumb';
 import { Button } from '../../shared/ui/Button';
-import { commitStatus } from '../../shared/ui/CommitList';
+import { CommitLink } from '../../shared/ui/CommitLink';
+import { commitStatus, resultStatus } from '../../shared/ui/CommitList';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Hash } from '../../shared/ui/Hash';
 import { IssueList } from '../../shared/ui/IssueList';
@@ -71,7 +78,17 @@ function View({ detail }: { detail: CommitDetail }) {
     <>
       <PageHeader
         title={commitName(commit)}
-        marks={<Status status={commitStatus(commit)} variant="pill" />}
+        marks={
+          <>
+            <Status status={commitStatus(commit)} variant="pill" />
+            {commit.rolloutResults
+              ?.map(resultStatus)
+              .filter(({ tone }) => tone !== 'ok')
+              .map((status) => (
+                <Status key={status.word} status={status} variant="pill" />
+              ))}
+          </>
+        }
         note={
           <>
             <Hash value={commit.lastChange ?? commit.sha} what="commit hash" />
@@ -97,6 +114,12 @@ function View({ detail }: { detail: CommitDetail }) {
       />
       <div className={styles.stack}>
         {body && <p className={styles.message}>{body}</p>}
+        <Blocked commit={commit} />
+        {commit.commits && commit.commits.length > 1 && (
+          <Panel title="Commits" note="synced together">
+            <Commits commits={commit.commits} />
+          </Panel>
+        )}
         <AgentMoves commit={commit} />
         {fresh.length > 0 && (
           <Panel
@@ -106,7 +129,7 @@ function View({ detail }: { detail: CommitDetail }) {
             <IssueList issues={fresh} revision={commit.sha} />
           </Panel>
         )}
-        {detail.stages && <StagesPanel stages={detail.stages} />}
+        {detail.stages && <StagesPanel sha={commit.sha} stages={detail.stages} />}
         {applied && (
           <div className={styles.review}>
             <Panel title="Changes" note={commit.changedObjects.join(', ') || 'no objects changed'}>
@@ -134,6 +157,31 @@ function View({ detail }: { detail: CommitDetail }) {
   );
 }
 
+/** Whose file keeps a commit from the fleets, or which later revision brought it to them. */
+function Blocked({ commit: { shippedWith, blockedBy } }: Pick<CommitDetail, 'commit'>) {
+  if (shippedWith)
+    return (
+      <p>
+        The server did not apply this revision by itself. Its commits shipped with{' '}
+        <CommitLink sha={shippedWith} />.
+      </p>
+    );
+  return (
+    blockedBy && (
+      <Panel title="Blocked">
+        <p>{sentence(blockedBy.text)}</p>
+        {blockedBy.files.length > 1 &&
+          blockedBy.files.map(({ file, boundary }) => (
+            <p key={file}>
+              <code>{file}</code>
+              {boundary && ` in boundary ${boundary}`}
+            </p>
+          ))}
+      </Panel>
+    )
+  );
+}
+
 function Rollouts({ commit, rollouts, withoutRollout, stages = [] }: CommitDetail) {
   const without = commit.fleets.filter(
     (fleet) => ![...rollouts, ...stages].some((each) => each.fleetName === fleet),
@@ -146,9 +194,19 @@ function Rollouts({ commit, rollouts, withoutRollout, stages = [] }: CommitDetai
             <RolloutList
               rollouts={rollouts}
               titled={false}
+              explained={stages
+                .filter(({ state }) => stageStatus(state).tone === 'failed')
+                .map(({ rolloutId }) => rolloutId)}
               details={(rollout) =>
-                !rollout.finishedAt &&
-                rollouts.indexOf(rollout) < MAX_RESULTS && <CanaryResult id={rollout.id} />
+                rollouts.indexOf(rollout) < MAX_RESULTS && (
+                  <>
+                    {!rollout.finishedAt && <CanaryResult id={rollout.id} />}
+                    {listedStatus(rollout).tone === 'failed' &&
+                      !stages.some(({ fleetName }) => fleetName === rollout.fleetName) && (
+                        <Undo fleet={rollout.fleetName} sha={commit.sha} />
+                      )}
+                  </>
+                )
               }
             />
           ) : (
@@ -172,4 +230,9 @@ function Rollouts({ commit, rollouts, withoutRollout, stages = [] }: CommitDetai
       )}
     </>
   );
+}
+
+function Undo({ fleet, sha }: { fleet: string; sha: string }) {
+  const reason = useQuery(fleetHistoryQuery(fleet, sha)).data?.lookup?.reason;
+  return reason && <ReasonActions reason={reason} />;
 }

@@ -5,6 +5,7 @@ import { asApiError } from '../../shared/api/problem';
 import { evidenceUrl, rolloutQuery } from '../../shared/api/queries/rollouts';
 import type { Rollout } from '../../shared/api/types';
 import { RolloutPipelines } from '../../shared/flow/PagePipelines';
+import { Commits } from '../../shared/history/Commits';
 import { EXECUTORS } from '../../shared/lib/executors';
 import { packageVersion } from '../../shared/lib/hostPackages';
 import { plural } from '../../shared/lib/numbers';
@@ -66,7 +67,7 @@ export default function RolloutPage() {
 function View({ rollout }: { rollout: Rollout }) {
   const [search] = useSearchParams();
   const wave = search.get('wave');
-  const { counts, causedBy } = rollout;
+  const { counts, causedBy, commits = [] } = rollout;
   const warnings = splitIssues(rollout.warnings ?? []);
   // A finding that leads the page is stated there only; the panels that repeat it start closed.
   const hasVerdict = leadingFinding(rollout) !== undefined;
@@ -107,6 +108,7 @@ function View({ rollout }: { rollout: Rollout }) {
               <span>
                 commit <CommitLink sha={causedBy.sha} />
                 {causedBy.author && ` by ${causedBy.author}`}
+                {commits.length > 1 && `, and ${plural(commits.length - 1, 'earlier commit')}`}
               </span>
             )}
             <span>
@@ -141,6 +143,11 @@ function View({ rollout }: { rollout: Rollout }) {
         {warnings.fresh.length > 0 && (
           <Panel title="New warnings" note="in this change">
             <IssueList issues={warnings.fresh} revision={rollout.gitCommit} />
+          </Panel>
+        )}
+        {commits.length > 1 && (
+          <Panel title="Commits" note="those that change this fleet">
+            <Commits commits={commits} />
           </Panel>
         )}
         <Panel title="Changes" note="identical changes are grouped">

@@ -1,17 +1,38 @@
+import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
+import { fleetHistoryQuery } from '../../shared/api/queries/fleets';
 import type { CommitStage } from '../../shared/api/types';
+import { Reason } from '../../shared/history/Reason';
 import { listText } from '../../shared/lib/numbers';
 import { sentence } from '../../shared/lib/sentence';
 import { stageStatus } from '../../shared/lib/stages';
 import { Countdown } from '../../shared/ui/Countdown';
 import { Panel } from '../../shared/ui/Panel';
-import { SkipSoakButton } from '../../shared/ui/SkipSoakButton';
+
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import styles from './StagesPanel.module.css';
 
+/** Fleets whose history is loaded, a request each. The others have their actions on their own pages. */
+const MAX_REASONS = 12;
+
+/** The states in which an operator may have to act. */
+const OPEN: readonly CommitStage['state'][] = [
+  'waiting_promotion',
+  'held',
+  'regression',
+  'failed',
+  'paused',
+  'aborted',
+  'rolled_back',
+  'reverted',
+];
+
 /** Where a commit is on its way through the fleets that wait for each other. */
-export function StagesPanel({ stages }: { stages: readonly CommitStage[] }) {
+export function StagesPanel({ sha, stages }: { sha: string; stages: readonly CommitStage[] }) {
+  const open = stages
+    .filter(({ visible, state }) => visible && OPEN.includes(state))
+    .slice(0, MAX_REASONS);
   const numbers = [...new Set(stages.map((each) => each.stage))];
   return (
     <Panel title="Stages" note="a fleet starts after a clean soak in the fleets before it">
@@ -22,7 +43,7 @@ export function StagesPanel({ stages }: { stages: readonly CommitStage[] }) {
             {stages
               .filter((each) => each.stage === number)
               .map((each) => (
-                <Fleet key={each.fleetName} {...each} />
+                <Fleet key={each.fleetName} stage={each} sha={sha} open={open.includes(each)} />
               ))}
           </li>
         ))}
@@ -31,8 +52,10 @@ export function StagesPanel({ stages }: { stages: readonly CommitStage[] }) {
   );
 }
 
-function Fleet(stage: CommitStage) {
+function Fleet({ stage, sha, open }: { stage: CommitStage; sha: string; open: boolean }) {
   const { fleetName, state, text, until, rolloutId, promotion, after } = stage;
+  const history = useQuery({ ...fleetHistoryQuery(fleetName, sha), enabled: open });
+  const reason = open ? history.data?.lookup?.reason : undefined;
   const waits = state === 'waiting_promotion' || state === 'held';
   return (
     <section className={styles.fleet} aria-label={fleetName}>
@@ -46,7 +69,7 @@ function Fleet(stage: CommitStage) {
         </strong>
         <Status status={stageStatus(state)} />
       </div>
-      {text && <p>{sentence(text)}</p>}
+      {reason ? <Reason reason={reason} /> : text && <p>{sentence(text)}</p>}
       {promotion?.skippedBy && (
         <p>
           {promotion.skippedBy} skipped the wait: “{promotion.skipReason}”
@@ -55,7 +78,7 @@ function Fleet(stage: CommitStage) {
       <div className={styles.head}>
         <p className={styles.facts}>
           {after.length > 0 && <span>After {listText(after)}</span>}
-          {until && (
+          {until && !reason?.until && (
             <span>
               {waits ? 'Promotion' : 'Soak'}: <Countdown until={until} />
             </span>
@@ -65,9 +88,10 @@ function Fleet(stage: CommitStage) {
               Promoted <Time at={promotion.promotedAt} />
             </span>
           )}
-          {rolloutId && <Link to={`/rollouts/${rolloutId}`}>Open the rollout</Link>}
+          {rolloutId && !reason?.rolloutId && (
+            <Link to={`/rollouts/${rolloutId}`}>Open the rollout</Link>
+          )}
         </p>
-        {waits && promotion && <SkipSoakButton fleet={fleetName} stage={promotion} />}
       </div>
     </section>
   );

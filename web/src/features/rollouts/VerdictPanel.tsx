@@ -1,6 +1,9 @@
 import { Link } from 'react-router';
 import { useRefusal } from '../../shared/api/permissions';
 import type { Rollout } from '../../shared/api/types';
+import { AcceptButton } from '../../shared/history/AcceptButton';
+import { GitRevertAdvice } from '../../shared/history/GitRevertAdvice';
+import history from '../../shared/history/History.module.css';
 import { CommitLink } from '../../shared/ui/CommitLink';
 import { RevertButton } from '../../shared/ui/RevertDialog';
 import { RunbookLink } from '../../shared/ui/RunbookLink';
@@ -16,6 +19,8 @@ import {
   stillChangedText,
   verdictHeadline,
 } from './verdict';
+
+const STOPPED = ['paused', 'failed', 'aborted', 'rolling_back', 'rolled_back'];
 
 /** The top of the page: what broke, where and since when, or else the state; then what to do. */
 export function VerdictPanel({ rollout }: { rollout: Rollout }) {
@@ -45,11 +50,26 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
           )}
           {stillChanged && <p>{stillChangedText(stillChanged, rollout)}</p>}
           {droppedByRestarts && <p>{droppedText(droppedByRestarts)}</p>}
+          {rollout.gitRevert && (finding || STOPPED.includes(status)) && (
+            <details className={history.more}>
+              <summary>Undo it in Git</summary>
+              <div className={history.stack}>
+                <GitRevertAdvice revert={rollout.gitRevert} />
+              </div>
+            </details>
+          )}
         </>
       }
       chart={finding && chartOf(rollout, finding)}
     >
-      {isRegression ? <Undo rollout={rollout} /> : <Actions rollout={rollout} finding={finding} />}
+      {isRegression ? (
+        <>
+          <Undo rollout={rollout} />
+          <AcceptButton fleet={fleet} />
+        </>
+      ) : (
+        <Actions rollout={rollout} finding={finding} />
+      )}
       {(status === 'paused' || status === 'failed') && <RunbookLink name="release" />}
     </HeadlinePanel>
   );

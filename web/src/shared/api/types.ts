@@ -7,6 +7,16 @@ export type AgentSummary = Schemas['AgentSummary'];
 export type AgentCredential = Schemas['AgentCredential'];
 export type AgentDetail = Schemas['AgentDetail'];
 export type AgentPage = Schemas['AgentSummaryPage'];
+export type RevisionStatus = Schemas['RevisionStatus'];
+export type RevisionTitle = Schemas['RevisionTitle'];
+export type HistoryReason = Schemas['HistoryReason'];
+export type HistoryAction = Schemas['HistoryAction'];
+export type HistoryEntry = Schemas['HistoryEntry'];
+export type FleetHistoryOverview = Schemas['FleetHistoryOverview'];
+export type FleetHistoryRow = Schemas['FleetHistoryRow'];
+export type PromotionPlan = Schemas['PromotionPlan'];
+export type GitRevert = Schemas['GitRevert'];
+export type DestinationOutage = Schemas['DestinationOutage'];
 export type HostSecret = Schemas['HostSecret'];
 export type Workload = Schemas['Workload'];
 export type AgentHeatmap = Schemas['AgentHeatmap'];
@@ -33,6 +43,7 @@ export type FlowRange = NonNullable<
   NonNullable<paths['/flow/series']['get']['parameters']['query']>['range']
 >;
 export type FlowSeries = Schemas['FlowSeries'];
+export type FlowAgent = Schemas['FlowAgent'];
 export type FlowTotals = Schemas['FlowTotals'];
 export type AgentLogEntry = Schemas['AgentLogEntry'];
 export type Pipeline = Schemas['Pipeline'];

@@ -81,7 +81,8 @@ export function lanesOf(graph: PipelineGraph, flow: Flow | undefined, failures?:
     const rate = figures && passed(side, figures);
     let label = rate === undefined ? undefined : rateText(rate);
     if (side === 'exporters' && lost > 0) label = `${rateText(lost)} lost`;
-    const failing = node.trouble?.signals.includes(pipeline.signal) ?? false;
+    const failing =
+      node.trouble?.tone === 'failed' && node.trouble.signals.includes(pipeline.signal);
     return { node, member, rate, label, failing };
   };
 

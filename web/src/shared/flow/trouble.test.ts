@@ -69,3 +69,28 @@ it('marks nothing for a failure without a component, or for a cause that is no f
   ] as const;
   expect(failuresOf(agents, true).size).toBe(0);
 });
+
+it('calls data queued, with the time until the first queue is full, unless an agent loses some', () => {
+  const component = reported('exporter', 'otlp', 'logs', {});
+  const stalled = {
+    since: '',
+    componentKind: 'exporter',
+    componentId: 'otlp',
+    signal: 'logs',
+    reason: 'queue_stalled',
+    message: '',
+  } as const;
+  const queued = [300, 12.5].map((minutes) => ({
+    ...stalled,
+    queued: true,
+    fullAt: new Date(Date.now() + minutes * 60_000).toISOString(),
+  }));
+  const flow = { components: [component], dropping: queued, errorsSince: 0 };
+  expect(troubleOf(component, flow)).toMatchObject({
+    tone: 'attention',
+    text: 'queued, full in 12 min',
+  });
+  expect(
+    troubleOf(component, { ...flow, dropping: [...queued, { ...stalled, silentLoss: true }] }),
+  ).toMatchObject({ tone: 'failed', text: 'data is lost silently' });
+});

@@ -1,4 +1,5 @@
 import type { AgentSummary, FlowComponent, FlowDropping } from '../api/types';
+import { serverNow } from '../lib/clock';
 import { listText, percentText } from '../lib/numbers';
 
 /** What collectors report now, for one agent or summed over a fleet. */
@@ -34,6 +35,20 @@ function isDeprecation(message: string): boolean {
   return /\bdeprecated\b/i.test(message) && !/\b(fail|error|drop)/i.test(message);
 }
 
+/** Of the queues in which data waits, the one that is full first. */
+export function firstToFill(dropping: readonly FlowDropping[]): FlowDropping | undefined {
+  const time = ({ fullAt }: FlowDropping) =>
+    fullAt ? Date.parse(fullAt) : Number.MAX_SAFE_INTEGER;
+  return dropping.filter((each) => each.queued).sort((a, b) => time(a) - time(b))[0];
+}
+
+/** Rounded down, because it is a deadline. */
+function timeLeft(until: string): string {
+  const minutes = Math.floor((Date.parse(until) - serverNow()) / 60_000);
+  if (minutes < 120) return minutes < 1 ? 'under 1 min' : `${minutes} min`;
+  return minutes < 2_880 ? `${Math.floor(minutes / 60)} h` : `${Math.floor(minutes / 1_440)} d`;
+}
+
 export function troubleOf(component: FlowComponent, flow: Flow): Trouble | undefined {
   const { lastError, signals } = component;
   const recent =
@@ -48,15 +63,24 @@ export function troubleOf(component: FlowComponent, flow: Flow): Trouble | undef
     const passed = losing.reduce((sum, each) => sum + (exporter ? each.sent : each.accepted), 0);
     const names = losing.map((each) => each.signal);
     const what = names.length > 1 ? 'data' : listText(names);
-    const text = `${percentText(lost, lost + passed)} of ${what} ${exporter ? 'dropped' : 'refused'}`;
+    const silent = losing.some((each) => each.silentLoss);
+    const how = silent ? 'lost silently' : exporter ? 'dropped' : 'refused';
+    const text = `${percentText(lost, lost + passed)} of ${what} ${how}`;
     return { tone: 'failed', text, cause, signals: names };
   }
   const dropping = flow.dropping.filter(
     (each) => each.componentKind === component.kind && each.componentId === component.id,
   );
-  if (dropping[0]) {
-    const names = dropping.map((each) => each.signal);
-    return { tone: 'failed', text: REASONS[dropping[0].reason], cause, signals: names };
+  const affected = dropping.map((each) => each.signal);
+  const loss = dropping.find((each) => !each.queued);
+  if (loss) {
+    const text = loss.silentLoss ? 'data is lost silently' : REASONS[loss.reason];
+    return { tone: 'failed', text, cause, signals: affected };
+  }
+  const queued = firstToFill(dropping);
+  if (queued) {
+    const text = queued.fullAt ? `queued, full in ${timeLeft(queued.fullAt)}` : 'data is queued';
+    return { tone: 'attention', text, cause, signals: affected };
   }
   return recent ? { tone: 'attention', text: 'logged a problem', cause, signals: [] } : undefined;
 }

@@ -1,4 +1,5 @@
 import type { AuditEvent } from '../api/types';
+import { shortRevision } from './gitops';
 import { plural } from './numbers';
 import { sentence } from './sentence';
 
@@ -167,7 +168,7 @@ function deliveryOf(event: AuditEvent): string {
   const to = text(event, 'toRef');
   if (event.action !== 'rollout.create' || !to) return '';
   const kind = text(event, 'kind') || 'config';
-  const what = kind === 'config' ? `revision ${to.slice(0, 7)}` : `${kind} ${to}`;
+  const what = kind === 'config' ? `revision ${shortRevision(to)}` : `${kind} ${to}`;
   return `: ${what} for ${plural(Number(text(event, 'targets')), 'agent')}`;
 }
 

@@ -43,7 +43,22 @@ export function placedMessage({ file, line, message }: GitopsIssue): string {
   return file ? `${file}${line > 0 ? `:${line}` : ''}: ${message}` : message;
 }
 
+/** A hotfix's ID is a content hash, followed by the short hashes of its base and its fixes. */
+const HOTFIX = /^[0-9a-f]{40}(-[0-9a-z]{1,7}){2,}$/;
+
+/** The commits that a revision is made of: itself, or the sources of a hotfix. */
+export function sourcesOf(revision: string): string[] {
+  return HOTFIX.test(revision) ? revision.split('-').slice(1) : [revision];
+}
+
+/** `a1b2c3d`, or `a1b2c3d + 9f8e7d6` for a hotfix. */
+export function shortRevision(revision: string): string {
+  return sourcesOf(revision)
+    .map((sha) => sha.slice(0, 7))
+    .join(' + ');
+}
+
 /** The subject, or the hash if there is none: a directory has no commit messages. */
 export function commitName({ sha, subject }: { sha: string; subject: string }): string {
-  return subject || `Revision ${sha.slice(0, 7)}`;
+  return subject || `Revision ${shortRevision(sha)}`;
 }

@@ -8,7 +8,7 @@ import type {
 } from '../api/types';
 import type { Segment } from '../ui/SplitBar';
 import { assertNever } from './assertNever';
-import { commitName } from './gitops';
+import { commitName, shortRevision } from './gitops';
 import { HOST_PACKAGE_TITLES, packageVersion } from './hostPackages';
 import { plural } from './numbers';
 import { sentence } from './sentence';
@@ -354,7 +354,7 @@ export function rolloutTitle(rollout: RolloutSummary | Rollout): string {
   const { kind, toRef, causedBy, purpose, expedited } = rollout;
   if (purpose === 'restart') return 'Restart';
   if (purpose === 'revert')
-    return `${expedited ? 'Expedited revert' : 'Revert'} to ${toRef.slice(0, 7)}`;
+    return `${expedited ? 'Expedited revert' : 'Revert'} to ${shortRevision(toRef)}`;
   if (rollout.toDistribution) return `Move to ${rollout.toDistribution} ${toRef}`;
   if (rollout.hostPackage)
     return `${HOST_PACKAGE_TITLES[rollout.hostPackage]} ${packageVersion(toRef)}`;

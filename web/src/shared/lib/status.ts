@@ -12,7 +12,7 @@ export type Tone =
   | 'unknown';
 
 /** `icon` replaces the tone's, where two states of one chart share a tone. */
-export type StatusWord = { tone: Tone; word: string; icon?: 'arrowDown' };
+export type StatusWord = { tone: Tone; word: string; icon?: 'arrowDown' | 'commit' };
 
 /** How much an issue of the repository matters. */
 export const SEVERITIES: Record<GitopsIssue['severity'], StatusWord> = {
@@ -82,6 +82,9 @@ const HEALTH_WORDS: Record<AgentSummary['healthState'], StatusWord> = {
   unknown: { tone: 'unknown', word: 'Unknown' },
   healthy: { tone: 'ok', word: 'Healthy' },
 };
+
+/** For an agent that counts as `dropping_data`, but has lost nothing so far. */
+export const QUEUED: StatusWord = { tone: 'attention', word: 'Queueing data' };
 
 const SYNC_WORDS: Record<AgentSummary['syncState'], StatusWord> = {
   config_failed: stateStatus('config_failed'),
@@ -196,10 +199,11 @@ export function severityTone(severity: AgentEvent['severity']): Tone {
   }
 }
 
+/** An applied revision is not green: the server has read it, but no host may run it yet. */
 export function syncResultStatus(result: GitopsSync['result']): StatusWord {
   switch (result) {
     case 'applied':
-      return { tone: 'ok', word: 'Applied' };
+      return { tone: 'unknown', word: 'Applied', icon: 'commit' };
     case 'unchanged':
       return { tone: 'unknown', word: 'Unchanged' };
     case 'invalid':

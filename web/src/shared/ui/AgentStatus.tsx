@@ -1,15 +1,28 @@
 import type { AgentSummary } from '../api/types';
-import { healthStateStatus, syncStateStatus } from '../lib/status';
+import { revisionWord } from '../lib/history';
+import { healthStateStatus, QUEUED, syncStateStatus } from '../lib/status';
 import { Status } from './Status';
 
 type Props = { agent: AgentSummary; variant?: 'plain' | 'quiet' | 'pill' };
 
 /** Whether the collector works, regardless of its configuration. */
-export function HealthStatus({ agent, variant = 'plain' }: Props) {
-  return <Status status={healthStateStatus(agent.healthState)} variant={variant} />;
+export function HealthStatus({
+  agent: { healthState },
+  queued,
+  variant = 'plain',
+}: Props & { queued?: boolean | undefined }) {
+  const status =
+    queued && healthState === 'dropping_data' ? QUEUED : healthStateStatus(healthState);
+  return <Status status={status} variant={variant} />;
 }
 
 /** Whether the collector runs what Git declares, regardless of its health. */
 export function SyncStatus({ agent, variant = 'plain' }: Props) {
-  return <Status status={syncStateStatus(agent.syncState)} variant={variant} />;
+  const { syncState, revisionStatus } = agent;
+  // `in_sync` compares with the fleet's revision, which a pin or a promotion can keep behind Git.
+  const status =
+    syncState === 'in_sync' && revisionStatus && !revisionStatus.well
+      ? revisionWord(revisionStatus)
+      : syncStateStatus(syncState);
+  return <Status status={status} variant={variant} />;
 }

@@ -37,3 +37,30 @@ it.each([
   renderPage(<CommitList commits={[{ ...COMMIT, newWarnings }]} />, '/');
   expect(screen.getByText(text).closest<HTMLElement>('[data-tone]')?.dataset.tone).toBe(tone);
 });
+
+it.each<[Partial<CommitSummary>, string]>([
+  [{ active: true }, 'Active revision'],
+  [{ result: 'invalid', shippedWith: '9f8e7d6c' }, 'Shipped with 9f8e7d6'],
+  [
+    { result: 'invalid', blockedBy: { text: 'a file of payments is invalid', files: [] } },
+    'A file of payments is invalid',
+  ],
+  [
+    {
+      commits: [
+        {
+          sha: '9f8e7d6c',
+          subject: 'Filter noise',
+          author: 'Web',
+          revision: COMMIT.sha,
+          fleets: [],
+        },
+      ],
+    },
+    'Filter noise',
+  ],
+])('for %o says "%s", without green', (commit, text) => {
+  renderPage(<CommitList commits={[{ ...COMMIT, ...commit }]} />, '/');
+  screen.getByText(text);
+  expect(document.querySelector('[data-tone=ok]')).toBeNull();
+});

@@ -2,8 +2,10 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { commitListQuery } from '../api/queries/commits';
 import type { CommitSummary } from '../api/types';
-import { commitName } from '../lib/gitops';
+import { Commits } from '../history/Commits';
+import { commitName, shortRevision } from '../lib/gitops';
 import { plural } from '../lib/numbers';
+import { sentence } from '../lib/sentence';
 import { stageStatus } from '../lib/stages';
 import { type StatusWord, syncResultStatus } from '../lib/status';
 import styles from './CommitList.module.css';
@@ -26,6 +28,8 @@ export function CommitList({ commits }: { commits: readonly CommitSummary[] }) {
               {commitName(commit)}
             </Link>
             <p>{detailsOf(commit)}</p>
+            {commit.blockedBy && !commit.shippedWith && <p>{sentence(commit.blockedBy.text)}</p>}
+            <SyncedTogether commit={commit} listed={commits} />
           </div>
           <span className={styles.marks}>
             <Warnings commit={commit} />
@@ -47,6 +51,20 @@ export function CommitList({ commits }: { commits: readonly CommitSummary[] }) {
   );
 }
 
+/** The commits that arrived in the same sync and have no row of their own. */
+function SyncedTogether({
+  commit,
+  listed,
+}: {
+  commit: CommitSummary;
+  listed: readonly CommitSummary[];
+}) {
+  const others = (commit.commits ?? []).filter(
+    ({ sha }) => !listed.some((each) => sha === (each.lastChange ?? each.sha)),
+  );
+  return others.length > 0 && <Commits commits={others.slice(0, RECENT)} total={others.length} />;
+}
+
 /** Only new warnings get a colour. */
 function Warnings({ commit: { warnings, newWarnings = warnings } }: { commit: CommitSummary }) {
   if (newWarnings === 0) return warnings > 0 && <span>{plural(warnings, 'old warning')}</span>;
@@ -58,7 +76,7 @@ function Warnings({ commit: { warnings, newWarnings = warnings } }: { commit: Co
   );
 }
 
-function resultStatus({
+export function resultStatus({
   status,
   regression,
   rollouts,
@@ -83,8 +101,11 @@ function detailsOf({ sha, author, fleets, changedObjects }: CommitSummary): stri
     .join(' · ');
 }
 
-export function commitStatus({ active, result }: CommitSummary): StatusWord {
-  if (active) return { tone: 'ok', word: 'Active revision' };
+/** What the server did with the commit. Never green, because that says nothing about the hosts. */
+export function commitStatus({ active, result, shippedWith }: CommitSummary): StatusWord {
+  const applied = syncResultStatus('applied');
+  if (active) return { ...applied, word: 'Active revision' };
+  if (shippedWith) return { ...applied, word: `Shipped with ${shortRevision(shippedWith)}` };
   return result === 'invalid' ? { tone: 'failed', word: 'Rejected' } : syncResultStatus(result);
 }
 

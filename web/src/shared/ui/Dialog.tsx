@@ -33,7 +33,8 @@ export function Dialog({
         styles.dialog,
         wide === 'columns' ? styles.columns : wide && styles.wide,
       )}
-      onClose={onClose}
+      // React also delivers the event of a dialog inside this one.
+      onClose={(event) => event.target === dialog.current && onClose()}
       onClick={(event) => {
         if (event.target === dialog.current) onClose();
       }}

@@ -1,5 +1,5 @@
-import type { FleetCounts } from '../api/types';
-import { segmentsOf } from '../lib/facets';
+import type { FleetCounts, RevisionStatus } from '../api/types';
+import { healthSegments, syncSegments } from '../lib/segments';
 import { SplitBar } from './SplitBar';
 
 type Props = { counts: FleetCounts; legend?: boolean };
@@ -7,22 +7,30 @@ type Props = { counts: FleetCounts; legend?: boolean };
 const nameOf = (counts: FleetCounts) => counts.fleet || 'collectors without a fleet';
 
 /** A fleet's agents by health. The legend links to the filtered list. */
-export function HealthBar({ counts, legend = true }: Props) {
+export function HealthBar({
+  counts,
+  queued,
+  legend = true,
+}: Props & { queued: number | undefined }) {
   return (
     <SplitBar
       label={`Health of ${nameOf(counts)}`}
-      segments={segmentsOf('healthState', counts.healthStates, { fleet: counts.fleet })}
+      segments={healthSegments(counts.healthStates, queued, { fleet: counts.fleet })}
       legend={legend}
     />
   );
 }
 
 /** A fleet's agents by whether they run what Git declares. */
-export function SyncBar({ counts, legend = true }: Props) {
+export function SyncBar({
+  counts,
+  revision,
+  legend = true,
+}: Props & { revision: RevisionStatus | undefined }) {
   return (
     <SplitBar
       label={`Sync of ${nameOf(counts)}`}
-      segments={segmentsOf('syncState', counts.syncStates, { fleet: counts.fleet })}
+      segments={syncSegments(counts.syncStates, [{ ...counts, revision }], { fleet: counts.fleet })}
       legend={legend}
     />
   );

@@ -76,8 +76,8 @@ function AppliedRevision({ status }: { status: GitopsStatus }) {
     );
   }
   return (
-    <span className={styles.node} data-tone="ok">
-      <Icon name="checkCircle" size={15} />
+    <span className={styles.node} data-tone="unknown">
+      <Icon name="commit" size={15} />
       <span>Applied</span>
       <Hash value={status.appliedCommit.sha} what="applied revision" />
       <Commit commit={status.appliedCommit} />

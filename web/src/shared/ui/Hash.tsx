@@ -1,7 +1,7 @@
+import { shortRevision } from '../lib/gitops';
 import { CopyButton } from './CopyButton';
 import styles from './Hash.module.css';
 
-const HASH_LENGTH = 7;
 /** The shortest ID that `myrctl` accepts. */
 const ID_LENGTH = 8;
 
@@ -22,7 +22,7 @@ export function Hash({
 }) {
   return (
     <span className={styles.hash}>
-      <code title={value}>{end ? value.slice(-ID_LENGTH) : value.slice(0, HASH_LENGTH)}</code>
+      <code title={value}>{end ? value.slice(-ID_LENGTH) : shortRevision(value)}</code>
       {copy && <CopyButton text={value} label={`Copy ${what}`} />}
     </span>
   );

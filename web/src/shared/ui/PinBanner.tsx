@@ -1,13 +1,12 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { post } from '../api/client';
 import { useRefusal } from '../api/permissions';
-import { fleetKeys, fleetQuery } from '../api/queries/fleets';
+import { fleetQuery } from '../api/queries/fleets';
 import type { FleetPin } from '../api/types';
-import { announceNow } from '../lib/announce';
-import { sentence } from '../lib/sentence';
+import { GitRevertAdvice } from '../history/GitRevertAdvice';
+import { useFleetAction } from '../history/useFleetAction';
 import { Button } from './Button';
-import { CopyButton } from './CopyButton';
 import { FormDialog, ReasonField } from './FormDialog';
 import { Hash } from './Hash';
 import styles from './Revert.module.css';
@@ -31,16 +30,8 @@ export function PinBanner({ fleet }: { fleet: string }) {
           <Time at={pin.pinnedAt} />: “{pin.reason}”
         </p>
         <Held pin={pin} />
-        <p>
-          A commit that removes the change ends the pin.
-          {pin.gitCommand && ' To make Git agree, run this and push:'}
-        </p>
-        {pin.gitCommand && (
-          <p className={styles.command}>
-            <code>{pin.gitCommand}</code>
-            <CopyButton text={pin.gitCommand} label="Copy the command" />
-          </p>
-        )}
+        <p>A commit that removes the change ends the pin.</p>
+        {pin.gitRevert && <GitRevertAdvice revert={pin.gitRevert} />}
       </div>
       <Button refused={refused} onClick={() => setUnpinning(true)}>
         Unpin…
@@ -69,15 +60,10 @@ function Held({ pin: { heldRevision, remaining } }: { pin: FleetPin }) {
 
 function UnpinDialog({ name, onClose }: { name: string; onClose: () => void }) {
   const [reason, setReason] = useState('');
-  const client = useQueryClient();
-  const unpin = useMutation({
-    mutationFn: () => post('/fleets/{name}/actions/unpin', { reason }, { path: { name } }),
-    onSuccess: async ({ message }) => {
-      onClose();
-      announceNow(sentence(message));
-      await client.invalidateQueries({ queryKey: fleetKeys.all });
-    },
-  });
+  const unpin = useFleetAction(
+    () => post('/fleets/{name}/actions/unpin', { reason }, { path: { name } }),
+    onClose,
+  );
   return (
     <FormDialog
       title={`Unpin ${name}`}

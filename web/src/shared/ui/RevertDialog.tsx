@@ -5,13 +5,12 @@ import { post } from '../api/client';
 import { useCan, useRefusal } from '../api/permissions';
 import { fleetKeys, revertPlanQuery } from '../api/queries/fleets';
 import type { RevertPlan } from '../api/types';
+import { PlanChanges } from '../history/PlanChanges';
 import { announceNow } from '../lib/announce';
-import { groupChanges } from '../lib/changes';
-import { commitTitle } from '../lib/gitops';
+import { commitTitle, shortRevision } from '../lib/gitops';
 import { listText, plural } from '../lib/numbers';
 import { sentence } from '../lib/sentence';
 import { Button } from './Button';
-import { ConfigChange } from './ConfigChange';
 import { Dialog } from './Dialog';
 import { DialogForm, ReasonField } from './FormDialog';
 import labelled from './labelled.module.css';
@@ -23,10 +22,12 @@ export function RevertButton({
   fleet,
   to,
   primary = false,
+  label = 'Revert…',
 }: {
   fleet: string;
   to?: string | undefined;
   primary?: boolean;
+  label?: string;
 }) {
   const [open, setOpen] = useState(false);
   const refused = useRefusal('rollouts:operate', { allowed: true, fleet });
@@ -37,7 +38,7 @@ export function RevertButton({
         refused={refused}
         onClick={() => setOpen(true)}
       >
-        Revert…
+        {label}
       </Button>
       {open && <RevertDialog fleet={fleet} initial={to} onClose={() => setOpen(false)} />}
     </>
@@ -101,11 +102,11 @@ function RevisionField({
     <div className={labelled.field}>
       <label htmlFor={id}>Revision</label>
       <select id={id} value={value} onChange={(event) => onChange(event.target.value)}>
-        {!isListed && <option value={value}>{value.slice(0, 7)}</option>}
+        {!isListed && <option value={value}>{shortRevision(value)}</option>}
         {plan.revisions.map(({ commit, replacedBy }) => (
           <option key={commit.sha} value={commit.sha}>
-            {commit.sha.slice(0, 7)}, before{' '}
-            {replacedBy.message ? `“${commitTitle(replacedBy)}”` : replacedBy.sha.slice(0, 7)}
+            {shortRevision(commit.sha)}, before{' '}
+            {replacedBy.message ? `“${commitTitle(replacedBy)}”` : shortRevision(replacedBy.sha)}
           </option>
         ))}
       </select>
@@ -114,24 +115,9 @@ function RevisionField({
 }
 
 function Outcome({ fleet, plan }: { fleet: string; plan: RevertPlan }) {
-  const shown = plan.changes.reduce((sum, change) => sum + change.agents, 0);
   return (
     <div className={styles.outcome}>
-      {groupChanges(plan.changes.map((change) => ({ ...change, fleet }))).map((change, index) => (
-        <ConfigChange
-          key={`${change.fromRef} ${change.toRef}`}
-          change={change}
-          open={index === 0}
-        />
-      ))}
-      {plan.changed > shown && (
-        <p className={styles.note}>{plural(plan.changed - shown, 'more agent')} not shown</p>
-      )}
-      {plan.warnings.map((warning) => (
-        <p key={warning} className={styles.warning}>
-          {sentence(warning)}
-        </p>
-      ))}
+      <PlanChanges fleet={fleet} plan={plan} />
       <p className={styles.note}>
         {plan.changed > 0
           ? `The revert rolls out in the waves of the ${plan.policyName} policy.`

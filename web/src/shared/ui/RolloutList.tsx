@@ -2,7 +2,9 @@ import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import type { RolloutSummary } from '../api/types';
 import { classNames } from '../lib/classNames';
+import { shortRevision } from '../lib/gitops';
 import { HOST_PACKAGE_TITLES, packageVersion } from '../lib/hostPackages';
+import { listText, plural } from '../lib/numbers';
 import { headlineOf, listedStatus, rolloutTitle, targetSegments } from '../lib/rollouts';
 import { sentence } from '../lib/sentence';
 import { Countdown } from './Countdown';
@@ -18,7 +20,10 @@ export function RolloutList({
   details,
   titled = true,
   ofOneFleet = false,
+  explained = [],
 }: {
+  /** The IDs of rollouts whose state the page explains elsewhere. */
+  explained?: readonly (string | undefined)[];
   /** On a fleet's page, where the change names each rollout. */
   ofOneFleet?: boolean;
   /** Shown below a rollout's line. */
@@ -35,7 +40,12 @@ export function RolloutList({
           key={rollout.id}
           className={classNames(styles.line, actions !== undefined && styles.withActions)}
         >
-          <RolloutLine rollout={rollout} titled={titled} ofOneFleet={ofOneFleet} />
+          <RolloutLine
+            rollout={rollout}
+            titled={titled}
+            ofOneFleet={ofOneFleet}
+            brief={explained.includes(rollout.id)}
+          />
           {details && <div className={styles.details}>{details(rollout)}</div>}
           {actions && <div className={styles.actions}>{actions(rollout)}</div>}
         </li>
@@ -49,14 +59,16 @@ function RolloutLine({
   rollout,
   titled,
   ofOneFleet,
+  brief,
 }: {
+  brief: boolean;
   rollout: RolloutSummary;
   titled: boolean;
   ofOneFleet: boolean;
 }) {
   const headline = headlineOf(rollout);
   const status = listedStatus(rollout);
-  const { causedBy, kind, fromRef } = rollout;
+  const { causedBy, kind, fromRef, commits = [] } = rollout;
   const versionWord = rollout.toDistribution ? 'Move' : 'Version';
   return (
     <>
@@ -76,7 +88,9 @@ function RolloutLine({
         )}
         {titled && kind === 'config' && causedBy?.subject && (
           <span>
-            {causedBy.sha.slice(0, 7)} by {causedBy.author}
+            {shortRevision(causedBy.sha)}
+            {commits.length > 1 && ` and ${plural(commits.length - 1, 'earlier commit')}`} by{' '}
+            {listText([...new Set([causedBy, ...commits].map(({ author }) => author))])}
           </span>
         )}
       </div>
@@ -91,15 +105,21 @@ function RolloutLine({
         </span>
         <SplitBar
           label={`Agents in ${rollout.fleetName}`}
-          segments={targetSegments(rollout.counts)}
+          segments={targetSegments(rollout.counts).map((segment) =>
+            segment.tone === 'ok' && rollout.regression
+              ? { ...segment, tone: 'failed', word: 'Changed before the regression' }
+              : segment,
+          )}
           legend={false}
         />
       </div>
       <div className={styles.text}>
-        <p>
-          {sentence(headline.text.replace(`${status.word}: `, ''))}
-          {headline.error && `. Most common error: ${headline.error}`}
-        </p>
+        {!brief && (
+          <p>
+            {sentence(headline.text.replace(`${status.word}: `, ''))}
+            {headline.error && `. Most common error: ${headline.error}`}
+          </p>
+        )}
         <span>
           {headline.until ? <Countdown until={headline.until} /> : <Time at={headline.since} />}
         </span>

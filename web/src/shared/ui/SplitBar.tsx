@@ -7,6 +7,8 @@ import { toneIcon } from './Status';
 
 export type Segment = { tone: Tone; word: string; count: number; to?: string };
 
+const lowerFirst = (word: string) => word.charAt(0).toLowerCase() + word.slice(1);
+
 /** Shares of a whole as one bar. The legend has the numbers and is what screen readers get. */
 export function SplitBar({
   segments,
@@ -48,11 +50,11 @@ export function SplitBar({
               <Icon name={toneIcon(segment.tone)} size={13} />
               {segment.to ? (
                 <Link to={segment.to}>
-                  {countText(segment.count)} {segment.word.toLowerCase()}
+                  {countText(segment.count)} {lowerFirst(segment.word)}
                 </Link>
               ) : (
                 <span>
-                  {countText(segment.count)} {segment.word.toLowerCase()}
+                  {countText(segment.count)} {lowerFirst(segment.word)}
                 </span>
               )}
             </li>

@@ -81,6 +81,8 @@ export function agentQuery(id: string) {
   return queryOptions({
     queryKey: agentKeys.one(id),
     queryFn: ({ signal }) => get('/agents/{id}', { path: { id }, signal }),
+    // A commit that waits changes the agent's revision status, but causes no event for the agent.
+    refetchInterval: 10_000,
   });
 }
 

@@ -1,10 +1,12 @@
 import { queryOptions } from '@tanstack/react-query';
 import { get } from '../client';
+import { systemKeys } from './system';
 
 export const fleetKeys = {
   all: ['fleets'] as const,
   list: ['fleets', 'list'] as const,
   one: (name: string) => ['fleets', 'one', name] as const,
+
   /** Apart from the others, because the server counts all collectors of the fleet for it. */
   versions: (name: string) => ['fleet-versions', name] as const,
   allVersions: ['fleet-versions'] as const,
@@ -27,6 +29,48 @@ export function promotionQuery(name: string) {
   return queryOptions({
     queryKey: [...fleetKeys.all, 'promotion', name],
     queryFn: ({ signal }) => get('/fleets/{name}/promotion', { path: { name }, signal }),
+  });
+}
+
+/** Every fleet against the latest `limit` revisions. It is large, so it reloads at the pace of the overview. */
+export function historyOverviewQuery(limit: number) {
+  return queryOptions({
+    queryKey: [...systemKeys.stats, 'fleet-history', limit],
+    queryFn: ({ signal }) => get('/fleet-history', { query: { limit }, signal }),
+  });
+}
+
+/** The changes of one fleet. With a revision, the answer also says where that commit is. */
+export function fleetHistoryQuery(name: string, revision?: string) {
+  return queryOptions({
+    queryKey: [...fleetKeys.all, 'history', name, revision],
+    queryFn: ({ signal }) =>
+      get('/fleets/{name}/history', {
+        path: { name },
+        query: revision ? { revision } : {},
+        signal,
+      }),
+  });
+}
+
+/** What a promotion would carry. It is not refetched, so an operator confirms the plan that they read. */
+export function promotionPlanQuery(name: string, query: { revision: string } | { only: string }) {
+  return queryOptions({
+    queryKey: ['fleet-promotion-plan', name, query],
+    queryFn: ({ signal }) =>
+      get('/fleets/{name}/promotion-plan', { path: { name }, query, signal }),
+    gcTime: 0,
+    staleTime: Number.POSITIVE_INFINITY,
+  });
+}
+
+/** The open failures. They are not refetched, so an operator accepts only those that they read. */
+export function failuresQuery(name: string) {
+  return queryOptions({
+    queryKey: ['fleet-failures', name],
+    queryFn: ({ signal }) => get('/fleets/{name}/failures', { path: { name }, signal }),
+    gcTime: 0,
+    staleTime: Number.POSITIVE_INFINITY,
   });
 }
 

@@ -9,6 +9,8 @@ export const systemKeys = {
 export const statsQuery = queryOptions({
   queryKey: systemKeys.stats,
   queryFn: ({ signal }) => get('/stats/overview', { signal }),
+  // No event tells that a queue has filled up or that a destination is back.
+  refetchInterval: ({ state: { data } }) => (data?.flow ? 15_000 : false),
 });
 
 export const systemInfoQuery = queryOptions({

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { startApi } from '../../../test-support/api';
+import { get } from '../../shared/api/client';
+import type { Stats } from '../../shared/api/types';
+import { itemsOf } from './attention';
+
+const DOWN = 'Destination backend:4318 is down for edge and gateways';
+
+it.each([
+  ['is one item', 4, 4, [`attention ${DOWN}`]],
+  ['is a failure once data is lost', 4, 3, [`failed ${DOWN}`]],
+  [
+    'hides no agent with another fault',
+    5,
+    4,
+    [`attention ${DOWN}`, 'failed 5 agents are dropping data'],
+  ],
+])('an outage %s', async (_, count, agentsQueued, expected) => {
+  await startApi();
+  const outage = {
+    destination: 'backend:4318',
+    since: '2026-01-01T00:00:00Z',
+    fleets: ['edge', 'gateways'],
+    agents: 4,
+    agentsQueued,
+    message: 'data is queued',
+  };
+  const stats: Stats = {
+    ...(await get('/stats/overview')),
+    troubles: [
+      { state: 'unhealthy', droppingData: true, cause: '', count, fleets: [], agents: [] },
+    ],
+    flow: { ...(await get('/flow')), agentsQueued, outages: [outage] },
+  };
+  const items = itemsOf(stats).filter(({ runbook }) => runbook === 'dropping-data');
+  expect(items.map(({ tone, text }) => `${tone} ${text}`)).toEqual(expected);
+});
