@@ -39,6 +39,7 @@ import dev.myriarch.myrctl.server.TokenCommand;
 import dev.myriarch.myrctl.server.TopCommand;
 import dev.myriarch.myrctl.server.WaitCommand;
 import dev.myriarch.myrctl.server.WhoamiCommand;
+import dev.myriarch.myrctl.server.status.FleetStatusCommand;
 import dev.myriarch.myrctl.verify.AuditVerifyCommand;
 import dev.myriarch.myrctl.verify.VerifyCommand;
 import java.util.Arrays;
@@ -61,6 +62,7 @@ enum Subcommand {
     DIFF(Task.REVIEW, "Shows what changes between two directories or Git revisions"),
     PLAN(Task.REVIEW, "Previews what a change would do to a server's agents"),
     GRAPH(Task.REVIEW, "Shows how fleets, blueprints and policies are linked"),
+    STATUS(Task.INSPECT, "Shows what each fleet runs, which commits wait, and why"),
     GET(Task.INSPECT, "Lists agents, fleets, rollouts and more, or prints one"),
     DESCRIBE(Task.INSPECT, "Shows an agent, fleet, blueprint, rollout or commit in detail"),
     TOP(Task.INSPECT, "Shows the data flow, CPU and memory of fleets and agents"),
@@ -155,6 +157,7 @@ enum Subcommand {
             case LOGIN -> new LoginCommand(cli);
             case CONTEXT -> new ContextCommand(cli);
             case WHOAMI -> new WhoamiCommand(cli);
+            case STATUS -> new FleetStatusCommand(cli);
             case GET -> new GetCommand(cli);
             case DESCRIBE -> new DescribeCommand(cli);
             case TOP -> new TopCommand(cli);

@@ -99,7 +99,7 @@ class InspectCommandsScenarioTest {
                         titles ->
                                 assertThat(titles)
                                         .matches(
-                                                "HOST +FLEET +VERSION +STATUS +HEALTH +SYNC +ID +KIND"),
+                                                "HOST +FLEET +VERSION +STATUS +HEALTH +SYNC +ID +KIND +GIT"),
                         row ->
                                 assertThat(row)
                                         .matches(
@@ -108,7 +108,7 @@ class InspectCommandsScenarioTest {
                                                         + FLEET
                                                         + " .* online +healthy +in sync +"
                                                         + shortId
-                                                        + " +collector"));
+                                                        + " +collector( +runs .*)?"));
         fails(1, "no agent on host", "get", "agent", host.substring(0, host.length() - 1) + "*");
         fails(1, "no agent on host", "get", "agent", host.substring(1));
     }

@@ -195,4 +195,12 @@ public final class FleetReverts {
         throw new MyriarchException(
                 ErrorCode.CONFLICT, "the pin of fleet %s has changed meanwhile".formatted(fleet));
     }
+
+    /** Those that the fleet can be reverted to. */
+    public List<String> earlierRevisions(String fleet) {
+        FleetRevisions own = context.revisions().store().read().of(fleet);
+        return context.store().earlier(own.replacements()).stream()
+                .map(EarlierRevision::revision)
+                .toList();
+    }
 }

@@ -74,6 +74,10 @@ enum Tool {
             "What a branch would do to the current agents. Changes nothing, and can take"
                     + " minutes.",
             about("branch", "Name of the branch")),
+    FLEET_HISTORY(
+            Operation.GET_FLEET_HISTORY,
+            "What a fleet runs, which commits wait or were stopped, and why.",
+            about("name", "Name of the fleet")),
     ROLLOUTS(
             Operation.LIST_ROLLOUTS,
             "Lists rollouts, latest first, which of them wait for a person, and which were followed by a regression.",

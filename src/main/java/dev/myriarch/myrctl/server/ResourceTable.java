@@ -41,7 +41,8 @@ enum ResourceTable {
             column("KIND", "kind"),
             wide("OS", "osType"),
             csvOnly("ID", "id"),
-            wide("CAUSE", "cause")),
+            wide("CAUSE", "cause"),
+            tableOnly(Column.of("GIT", "revisionStatus.text"))),
     HOSTS(
             Operation.LIST_HOSTS,
             "hostname",
@@ -68,7 +69,8 @@ enum ResourceTable {
             column("BLUEPRINT", "fleet.blueprint"),
             tableOnly(Column.of("PINNED", "status.pin.revision", ShortId::ofHash)),
             wide("PRIORITY", "fleet.priority"),
-            wide("POLICY", "fleet.rollout.configPolicy")),
+            wide("POLICY", "fleet.rollout.configPolicy"),
+            tableOnly(Column.of("GIT", "status.revisionStatus.text"))),
     BLUEPRINTS(
             Operation.LIST_BLUEPRINTS,
             "name",

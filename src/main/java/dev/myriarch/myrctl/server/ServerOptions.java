@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
  * Which server a command talks to: the one of the environment, as in a pipeline, else that of a
  * context.
  */
-final class ServerOptions {
+public final class ServerOptions {
     static final String TOKEN = "MYRCTL_TOKEN";
     private static final String SERVER = "MYRCTL_SERVER";
     private static final String TOKEN_FILE = "MYRCTL_TOKEN_FILE";
@@ -36,7 +36,7 @@ final class ServerOptions {
                             + " MYRCTL_TOKEN_FILE, and optionally MYRCTL_CA_FILE.")
     private @Nullable String context;
 
-    RestClient connect(CliContext cli) {
+    public RestClient connect(CliContext cli) {
         return open(cli, access(cli));
     }
 

@@ -34,6 +34,7 @@ public final class AgentDescription {
                         "last seen %s", Durations.ago(out.text("summary.lastSeenAt"))));
         out.field("Health", Terms.healthOf(detail.at("summary")));
         out.field("Sync", Terms.syncOf(detail.at("summary")));
+        HistoryDescription.addStatus(out, detail.at("summary").at("revisionStatus"));
         out.field(
                 "Temporary change",
                 out.phrase("a tap or debug log is on the host (%s)", "agent.temporaryChangeId"));
@@ -41,7 +42,7 @@ public final class AgentDescription {
         out.field("Advice", out.text("advice.text"));
         out.field(
                 "Configuration",
-                hash(out, "in Git", "assigned"),
+                hash(out, "rendered", "assigned"),
                 hash(out, "desired", "desired"),
                 hash(out, "failed", "failed"));
         if (!out.text("revisionChoice.source").equals("active")) {

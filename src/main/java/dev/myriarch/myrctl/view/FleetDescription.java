@@ -19,6 +19,7 @@ public final class FleetDescription {
         out.field("Name", out.text("fleet.name"));
         out.field("Description", out.text("fleet.description"));
         out.source("fleet.source");
+        HistoryDescription.addStatus(out, detail.at("status").at("revisionStatus"));
         out.field(
                 "Pinned",
                 DescriptionBuilder.around("to %s", ShortId.ofHash(out.text("status.pin.revision"))),

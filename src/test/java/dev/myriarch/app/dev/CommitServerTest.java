@@ -167,7 +167,7 @@ final class CommitServerTest {
                             "BLOCKED BY", "fleets/fleets.yaml is invalid", "Blocked by:");
 
             fleet.edit("fleets/fleets.yaml", "blueprnt: windows", "blueprint: windows");
-            fleet.commit("Fix the typo");
+            String fix = fleet.commit("Fix the typo");
             fleet.awaitApprovals(1);
 
             for (ApiClient caller : List.of(fleet.api(), linux)) {
@@ -184,13 +184,42 @@ final class CommitServerTest {
                                 ApiClient.text(
                                         caller.get("/fleets/linux-hosts/revert-plan"),
                                         "revisions.0.replacedBy.message"))
-                        .isEqualTo("Scrape less often");
+                        .isEqualTo("Scrape less often (commit %s)", own.substring(0, 7));
             }
+            for (String command :
+                    List.of(
+                            "status",
+                            "status linux-hosts",
+                            "get fleets",
+                            "describe fleet linux-hosts",
+                            "get agents")) {
+                Await.until(
+                        command + " to show the waiting commit",
+                        Duration.ofMinutes(1),
+                        () -> myrctl(fleet, command).out().contains("1 commit behind, because"));
+            }
+            assertThat(myrctl(fleet, "status linux").exitCode()).isOne();
+            fleet.api().answer("/commits/" + own + "/actions/approve", "{}");
+            Await.until(
+                    "the rollout to end",
+                    Duration.ofMinutes(2),
+                    () ->
+                            linux.get("/rollouts?active=true")
+                                    .at("items")
+                                    .elementsOrEmpty()
+                                    .isEmpty());
             assertThat(myrctl(fleet, "fleet revert linux-hosts --reason=bad --yes").out())
                     .contains(
                             "make Git agree: git revert --no-edit " + own.substring(0, 12) + "\n",
                             "which affects linux-hosts\n",
                             "Scrape less often (Test)");
+            assertThat(
+                            ApiClient.text(
+                                    linux.get(
+                                            "/fleets/linux-hosts/revert-plan?to="
+                                                    + own.substring(0, 7)),
+                                    "to"))
+                    .isEqualTo(fix);
         }
     }
 

@@ -123,8 +123,13 @@ public final class FleetActionHandlers {
     }
 
     private RevertPlan plan(Found found, String to) {
+        String fleet = found.fleet().name();
+        String revision =
+                to.isBlank()
+                        ? ""
+                        : bodies.revisionNamed(fleet, to.strip(), reverts.earlierRevisions(fleet));
         return renderings.take(
-                isOver -> reverts.plan(found.active(), found.fleet(), to.strip(), isOver));
+                isOver -> reverts.plan(found.active(), found.fleet(), revision, isOver));
     }
 
     private ApiResponse revert(ApiRequest request) throws IOException {

@@ -14,6 +14,7 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.EarlierRevisionDto;
@@ -43,6 +44,8 @@ public record RevertBodies(
         Function<Set<String>, Map<String, String>> names,
         BiFunction<Commit, FleetScope, Commit> visible,
         CommitHistory history) {
+    private static final int MIN_COMMIT_DIGITS = 7;
+
     /** By fleet, for the fleets that the caller sees. */
     public Map<String, FleetPinDto> pins(List<Pin> pins, Snapshot active, FleetScope scope) {
         List<Pin> shown = pins.stream().filter(pin -> scope.sees(pin.fleet())).toList();
@@ -165,7 +168,13 @@ public record RevertBodies(
                         .filter(own -> own.hasTitle() && !own.sha().equals(commit.sha()))
                         .map(own ->
                                 new Commit(
-                                        commit.sha(), own.author(), own.subject(), commit.time()))
+                                        commit.sha(),
+                                        own.author(),
+                                        "%s (commit %s)"
+                                                .formatted(
+                                                        own.subject(),
+                                                        ShortRevision.compact(own.sha())),
+                                        commit.time()))
                         .orElseGet(() -> visible.apply(commit, scope));
         return new GitOpsCommitDto(shown.sha(), shown.author(), shown.message(), shown.time());
     }
@@ -191,5 +200,28 @@ public record RevertBodies(
                     "the policy's freezes also hold an expedited revert; override them on the rollout");
         }
         return warnings;
+    }
+
+    /**
+     * A fleet's status names its latest own commit, which need not be the last one of the sync.
+     *
+     * @return the one of these revisions that is named after the commit {@code name}; otherwise
+     *     {@code name}
+     */
+    String revisionNamed(String fleet, String name, List<String> revisions) {
+        if (name.length() < MIN_COMMIT_DIGITS
+                || revisions.stream().anyMatch(each -> each.startsWith(name))) {
+            return name;
+        }
+        CommitLog log = history.log(revisions);
+        List<String> named =
+                revisions.stream()
+                        .distinct()
+                        .filter(each ->
+                                log.between(fleet, "", each).stream()
+                                        .limit(1)
+                                        .anyMatch(own -> own.sha().startsWith(name)))
+                        .toList();
+        return named.size() == 1 ? named.getFirst() : name;
     }
 }

@@ -1,0 +1,144 @@
+package dev.myriarch.myrctl.view;
+
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code myrctl status}. It prints the server's states and reasons, and derives none. */
+public final class HistoryDescription {
+    private HistoryDescription() {}
+
+    /** A row for each fleet and a column for each revision, then the commits of these revisions. */
+    public static String ofAll(Value overview) {
+        List<Value> fleets = ResponseFields.list(overview, "fleets");
+        List<Column> columns = new ArrayList<>(List.of(Column.of("FLEET", "fleet")));
+        List<List<String>> legend = new ArrayList<>();
+        for (Value revision : ResponseFields.list(overview, "revisions")) {
+            String label = ResponseFields.text(revision, "label");
+            columns.add(
+                    new Column(
+                            label,
+                            fleet ->
+                                    entry(fleet, revision)
+                                            .map(HistoryDescription::state)
+                                            .orElse("-")));
+            fleets.stream()
+                    .flatMap(fleet -> entry(fleet, revision).stream())
+                    .flatMap(entry -> commits(entry).stream())
+                    .distinct()
+                    .forEach(line -> legend.add(List.of(label, line)));
+        }
+        columns.add(Column.of("STATUS", "revisionStatus.text"));
+        String table = TextTable.of(columns, fleets);
+        if (legend.isEmpty()) {
+            return table;
+        }
+        legend.addFirst(List.of("REVISION", "COMMIT"));
+        return table + "\n" + TextTable.of(legend);
+    }
+
+    private static Optional<Value> entry(Value fleet, Value revision) {
+        return ResponseFields.list(fleet, "items").stream()
+                .filter(each -> each.at("title").at("revision").equals(revision.at("revision")))
+                .findFirst();
+    }
+
+    /** The latest {@code limit} entries, and every older one that is not replaced. */
+    public static String ofFleet(Value history, int limit) {
+        DescriptionBuilder out = new DescriptionBuilder(history);
+        out.field("Fleet", out.text("fleet"));
+        Value status = history.at("revisionStatus");
+        addStatus(out, status);
+        List<Value> entries = out.list("items");
+        int omitted = 0;
+        for (int index = 0; index < entries.size(); index++) {
+            Value entry = entries.get(index);
+            if (index >= limit && state(entry).equals("replaced")) {
+                omitted++;
+                continue;
+            }
+            List<String> lines = new ArrayList<>(commits(entry));
+            lines.add("Reason: " + ResponseFields.text(entry, "reason.text"));
+            if (!entry.at("reason").equals(status.at("reason"))) {
+                lines.addAll(details(entry.at("reason")));
+                lines.addAll(actions(entry.at("reason")));
+            }
+            out.lines(
+                    OutputText.plain(
+                            "%s, %s, synced %s"
+                                    .formatted(
+                                            ResponseFields.text(entry, "title.label"),
+                                            state(entry),
+                                            Durations.ago(ResponseFields.text(entry, "syncedAt")))),
+                    lines);
+        }
+        out.field(
+                "Not shown",
+                omitted == 0
+                        ? ""
+                        : Plural.of(omitted, "replaced revision") + "; -o json lists all");
+        return out.toString();
+    }
+
+    /** Adds a {@code RevisionStatus}; nothing if the server sent none. */
+    static void addStatus(DescriptionBuilder out, Value status) {
+        out.field("Git", ResponseFields.text(status, "text"));
+        out.field(
+                "Running",
+                ResponseFields.text(status, "running.subject"),
+                DescriptionBuilder.around("by %s", ResponseFields.text(status, "running.author")));
+        out.lines("Details", details(status.at("reason")));
+        out.lines("Next", actions(status.at("reason")));
+    }
+
+    /** A revision that runs with a known problem has the code of its reason behind it. */
+    private static String state(Value entry) {
+        String state = Terms.words(ResponseFields.text(entry, "state"));
+        return (state.equals("running") && !entry.at("well").equals(Value.of(true)))
+                ? "running (%s)".formatted(Terms.words(ResponseFields.text(entry, "reason.code")))
+                : state;
+    }
+
+    /** Without the revisions of a directory, which have only a hash. */
+    private static List<String> commits(Value entry) {
+        List<Value> commits = ResponseFields.list(entry, "commits");
+        List<String> lines =
+                new ArrayList<>(
+                        CommitLines.of(
+                                commits.stream()
+                                        .filter(each ->
+                                                !ResponseFields.text(each, "author").isEmpty())
+                                        .toList()));
+        long others = ResponseFields.number(entry, "commitCount") - commits.size();
+        if (others > 0 && !lines.isEmpty()) {
+            lines.add("and " + Plural.of(others, "earlier commit"));
+        }
+        return lines;
+    }
+
+    private static List<String> details(Value reason) {
+        List<String> lines = new ArrayList<>(reason.at("details").textsOrEmpty());
+        lines.add(
+                DescriptionBuilder.around(
+                        "hosts: %s", String.join(", ", reason.at("hosts").textsOrEmpty())));
+        lines.add(
+                DescriptionBuilder.around(
+                        "time left: %s", Durations.until(ResponseFields.text(reason, "until"))));
+        lines.removeIf(String::isEmpty);
+        return lines;
+    }
+
+    private static List<String> actions(Value reason) {
+        List<String> lines = new ArrayList<>();
+        for (Value action : ResponseFields.list(reason, "actions")) {
+            lines.add("# " + ResponseFields.text(action, "text"));
+            lines.add(ResponseFields.text(action, "command"));
+        }
+        lines.removeIf(String::isEmpty);
+        return lines;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.myriarch.myrctl.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.json.Json;
+import org.junit.jupiter.api.Test;
+
+final class HistoryDescriptionTest {
+    private static final String REASON =
+            """
+            {"text": "it failed in staging", "details": ["logs were dropped"], "hosts": ["web-1"],
+             "actions": [{"text": "undo it in web", "command": "git revert --no-edit c3"}]}
+            """;
+
+    private static final String WEB =
+            """
+            {"fleet": "web", "revisionStatus": {"text": "runs c2; 1 commit behind", "reason": %1$s}, "items": [
+              {"title": {"revision": "r3", "label": "c3"}, "state": "waiting", "reason": %1$s, "commitCount": 1,
+               "commits": [{"sha": "c3", "subject": "Filter\\u001b[2J", "author": "Web"}]},
+              {"title": {"revision": "r2", "label": "c2"}, "state": "running", "well": false,
+               "reason": {"code": "regression", "actions": [{"text": "undo it", "command": "myrctl fleet revert web"}]}},
+              {"title": {"revision": "r1", "label": "c1"}, "state": "replaced"}]}
+            """
+                    .formatted(REASON);
+
+    @Test
+    void overviewHasEachFleetsStateAndAllCommitsOfARevision() {
+        String overview =
+                """
+                {"revisions": [{"revision": "r3", "label": "r3"}, {"revision": "r2", "label": "r2"}], "fleets": [%s,
+                  {"fleet": "db", "revisionStatus": {"text": "runs d3"}, "items": [{"title": {"revision": "r3"},
+                    "state": "running", "well": true, "commits": [{"sha": "d3", "subject": "Queue", "author": "Db"}]}]}]}
+                """
+                        .formatted(WEB);
+
+        assertThat(HistoryDescription.ofAll(Json.read(overview)))
+                .startsWith(
+                        """
+                        FLEET  r3       r2                    STATUS
+                        web    waiting  running (regression)  runs c2; 1 commit behind
+                        db     running  -                     runs d3
+                        """)
+                .contains("c3 Filter", "d3 Queue (Db)")
+                .doesNotContain("\033");
+    }
+
+    @Test
+    void fleetHasEachCommandOnceAndTheLimitHidesOnlyReplacedRevisions() {
+        assertThat(HistoryDescription.ofFleet(Json.read(WEB), 1))
+                .contains(
+                        "logs were dropped",
+                        "hosts: web-1",
+                        "myrctl fleet revert web",
+                        "1 replaced revision")
+                .containsOnlyOnce("  # undo it in web\n  git revert --no-edit c3\n")
+                .doesNotContain("c1", "\033");
+    }
+}
