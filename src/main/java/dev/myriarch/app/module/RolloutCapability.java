@@ -87,7 +87,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -130,12 +129,12 @@ public final class RolloutCapability implements Capability {
     private final RolloutGauges gauges;
     private volatile Runnable notices = () -> {};
 
-    /** What updaters download, from where besides this server, and the threads that run checks. */
+    /** What updaters download, from where besides this server, and how work is scheduled. */
     public record Launching(
             Preparation.Source artifacts,
             Relays relays,
             ComponentLists components,
-            ExecutorService checks) {}
+            Scheduling scheduling) {}
 
     public RolloutCapability(
             ServerSettings.Rollouts settings,
@@ -191,7 +190,7 @@ public final class RolloutCapability implements Capability {
                 lifecycle.add(
                         "questions of checks",
                         new CheckCalls(
-                                launching.checks(),
+                                launching.scheduling().checks(),
                                 new PrometheusCalls(
                                         options -> core.outbound().http(options)::send,
                                         secrets,
@@ -233,7 +232,10 @@ public final class RolloutCapability implements Capability {
                         core.clock(),
                         () -> around(true),
                         settings.timezone(),
-                        () -> UuidV7.create(core.clock().instant()),
+                        () ->
+                                UuidV7.create(
+                                        core.clock().instant(),
+                                        launching.scheduling().rolloutIds()),
                         new ExternalEffectDispatcher(calls, checks));
         CommitLookup lookup =
                 new CommitLookup(

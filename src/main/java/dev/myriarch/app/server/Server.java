@@ -29,21 +29,18 @@ import dev.myriarch.app.module.ReleasesCapability;
 import dev.myriarch.app.module.ReplicasCapability;
 import dev.myriarch.app.module.RetentionCapability;
 import dev.myriarch.app.module.RolloutCapability;
+import dev.myriarch.app.module.Scheduling;
 import dev.myriarch.app.module.SecretsCapability;
 import dev.myriarch.app.module.SiteRelays;
 import dev.myriarch.app.module.SystemCapability;
 import dev.myriarch.app.module.TemporaryChangesCapability;
-import dev.myriarch.app.observe.JobMetrics;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.delivery.hostpackage.ProgramSource;
 import dev.myriarch.lib.http.filter.ClientAddress;
 import dev.myriarch.platform.cluster.JobRunner;
-import dev.myriarch.platform.cluster.ThreadJobRunner;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /**
  * Starts the jobs and endpoints of one replica on top of {@link Core}, and says how each is
@@ -64,21 +61,18 @@ public final class Server {
 
     /** Starts everything on listeners that are bound, and lets people and agents in. */
     public void start(Listeners listeners) {
-        start(
-                listeners,
-                new ThreadJobRunner(core.leadership(), new JobMetrics(core.metrics())),
-                Executors.newVirtualThreadPerTaskExecutor());
+        start(listeners, Scheduling.onThreads(core));
     }
 
     /**
      * The same, where the caller schedules the jobs and the checks of rollouts. The lifecycle
      * closes both.
      */
-    public void start(Listeners listeners, JobRunner jobs, ExecutorService checks) {
+    public void start(Listeners listeners, Scheduling scheduling) {
         ClientAddress clients = clients(listeners);
         // Removed after the jobs ended, so that no heartbeat brings it back.
         lifecycle.add("registration", () -> core.stores().replicas().remove(settings.replica()));
-        lifecycle.add("jobs", jobs);
+        JobRunner jobs = lifecycle.add("jobs", scheduling.jobs());
         SecretsCapability secrets = new SecretsCapability(core, lifecycle);
         AuthCapability auth = new AuthCapability(settings, core, lifecycle);
         lifecycle.add("listeners", () -> listeners.stop(settings.timings().stopLimit()));
@@ -124,7 +118,7 @@ public final class Server {
                                 artifacts.source(),
                                 SiteRelays.of(settings.artifacts().relays(), core),
                                 artifacts.componentLists(),
-                                checks),
+                                scheduling),
                         lifecycle);
         rollouts.hostPackages().register(ProgramSource.supervisor(artifacts.source()));
         rollouts.hostPackages().register(ProgramSource.updater(artifacts.source()));
