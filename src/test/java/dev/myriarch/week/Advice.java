@@ -1,0 +1,39 @@
+package dev.myriarch.week;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An action that the product offers for a fleet.
+ *
+ * @param command empty if no single command does it
+ * @param fleets the names of the fleets that it claims to change
+ */
+record Advice(FleetId fleet, String kind, String text, String command, List<String> fleets) {
+    private static final Pattern WORD = Pattern.compile("'[^']*'|\"[^\"]*\"|\\S+");
+
+    /** As a shell splits the command, without the program. */
+    List<String> arguments() {
+        return WORD.matcher(command)
+                .results()
+                .skip(1)
+                .map(word -> word.group().replaceAll("^['\"]|['\"]$", ""))
+                .toList();
+    }
+
+    /** Empty if the command does not have the option. */
+    String option(String name) {
+        Matcher option = Pattern.compile(name + "[ =](\\S+)").matcher(command);
+        return option.find() ? option.group(1) : "";
+    }
+
+    boolean isGitRevert() {
+        return command.startsWith("git revert ");
+    }
+
+    /** The fleet on whose page it stands needs no mention. */
+    boolean announces(FleetId changed) {
+        return changed == fleet || fleets.stream().anyMatch(name -> FleetId.of(name) == changed);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.myriarch.week;
+
+import static dev.myriarch.myrctl.remote.ResponseFields.list;
+import static dev.myriarch.myrctl.remote.ResponseFields.number;
+import static dev.myriarch.myrctl.remote.ResponseFields.text;
+
+import dev.myriarch.lib.base.Value;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Invariant 3: a completed change leaves a fleet only if a commit or an operator asked for that.
+ */
+final class CompletedChangeInvariant {
+    private final World world;
+    private final Set<String> seenRollouts = new HashSet<>();
+
+    /** The revision of each fleet's latest completed rollout. */
+    private final Map<FleetId, String> completed = new EnumMap<>(FleetId.class);
+
+    /** What operators have asked each fleet to return to. */
+    private final Map<FleetId, List<Settings>> requested = new EnumMap<>(FleetId.class);
+
+    CompletedChangeInvariant(World world) {
+        this.world = world;
+    }
+
+    /** Reads which rollouts have completed. */
+    void observe() {
+        for (Value rollout :
+                list(world.leader().get("/rollouts?status=completed&limit=8"), "items")
+                        .reversed()) {
+            if (seenRollouts.add(text(rollout, "id")) && number(rollout, "counts.succeeded") > 0) {
+                FleetId fleet = FleetId.of(text(rollout, "fleetName"));
+                completed.put(fleet, text(rollout, "toRef"));
+                requested.remove(fleet);
+            }
+        }
+    }
+
+    void allowReturn(FleetId fleet, Settings target) {
+        requested.computeIfAbsent(fleet, _ -> new ArrayList<>()).add(target);
+    }
+
+    /**
+     * A host that was offline may lack the change for a while; one that has it, or is new, may not.
+     */
+    void check(World.Delivery delivery) {
+        Host host = delivery.host();
+        String revision = completed.get(host.fleet);
+        if (revision == null) {
+            return;
+        }
+        Settings kept = world.git.tree(revision).settings(host.fleet).on(host);
+        for (String key : kept.keysThatDifferFrom(delivery.offered())) {
+            boolean loses =
+                    delivery.before().equals(Settings.NONE)
+                            || delivery.before().get(key).equals(kept.get(key));
+            if (loses
+                    && askedFor(host.fleet, revision, key)
+                            .noneMatch(each -> each.get(key).equals(delivery.offered().get(key)))) {
+                throw new Violation(
+                        3,
+                        "completed change is lost",
+                        "%s received %s without %s=%s of revision %s"
+                                .formatted(
+                                        host.name(),
+                                        delivery.offered(),
+                                        key,
+                                        kept.get(key),
+                                        revision));
+            }
+        }
+    }
+
+    /** The commits after the one that the key's value comes from, and the operators' targets. */
+    private Stream<Settings> askedFor(FleetId fleet, String revision, String key) {
+        String value = world.git.tree(revision).settings(fleet).get(key);
+        List<GitBranch.Entry> sources = world.git.sources(revision);
+        int since =
+                sources.stream()
+                        .filter(each -> each.tree().settings(fleet).get(key).equals(value))
+                        .findFirst()
+                        .orElse(sources.getFirst())
+                        .index();
+        return Stream.concat(
+                world.git.applied().stream()
+                        .filter(each -> each.index() > since)
+                        .map(each -> each.tree().settings(fleet)),
+                requested.getOrDefault(fleet, List.of()).stream());
+    }
+}

@@ -1,0 +1,110 @@
+package dev.myriarch.week;
+
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+
+/** Writes the commits of both teams. An edit that changes no file makes no commit. */
+final class Developers {
+    private final GitBranch git;
+
+    Developers(GitBranch git) {
+        this.git = git;
+    }
+
+    /** Each edit is FILE.KEY=VALUE; an empty value removes the key. */
+    void edit(List<String> edits) {
+        Tree tree = git.head().tree();
+        for (String edit : edits) {
+            String[] parts = edit.split("[.=]", 3);
+            boolean isAfter = parts[1].equals("after") && !parts[2].isEmpty();
+            tree =
+                    tree.with(
+                            parts[0],
+                            parts[1],
+                            isAfter ? tree.name(FleetId.of(parts[0]).staging()) : parts[2]);
+        }
+        commit(tree, edits.getFirst().substring(0, 3), String.join(" ", edits));
+    }
+
+    /** Gives the fleet another name, or its first one again. */
+    void rename(FleetId fleet) {
+        Tree tree = git.head().tree();
+        String name = tree.name(fleet).equals(fleet.toString()) ? fleet + "-eu" : fleet.toString();
+        if (!fleet.isProduction() && tree.hasUpstream(fleet.production())) {
+            tree = tree.with(fleet.production().toString(), "after", name);
+        }
+        commit(tree.with(fleet.toString(), "name", name), fleet.team, "Rename to " + name);
+    }
+
+    /** Replaces the fleet's faulty values in the files that set them; false if it has none. */
+    boolean fix(FleetId fleet) {
+        Tree tree = git.head().tree();
+        List<String> faulty = tree.settings(fleet).faulty();
+        for (String file : List.of("all", fleet.team, fleet.toString())) {
+            for (Map.Entry<String, String> each : tree.values(file).entrySet()) {
+                if (faulty.contains(each.getValue())) {
+                    tree =
+                            tree.with(
+                                    file,
+                                    each.getKey(),
+                                    each.getValue().replaceFirst("-.*", "-fixed"));
+                }
+            }
+        }
+        commit(tree, fleet.team, "Fix " + fleet);
+        return !faulty.isEmpty();
+    }
+
+    /** Gives the fleet the settings that it had in an earlier tree; false if it has them. */
+    boolean restore(FleetId fleet, Tree earlier) {
+        Tree tree = git.head().tree();
+        List<String> keys = tree.settings(fleet).keysThatDifferFrom(earlier.settings(fleet));
+        for (String file : List.of("all", fleet.team, fleet.toString())) {
+            for (String key : keys) {
+                String value = earlier.values(file).getOrDefault(key, "");
+                if (!value.equals(tree.values(file).getOrDefault(key, ""))) {
+                    tree = tree.with(file, key, value);
+                }
+            }
+        }
+        commit(tree, fleet.team, "Undo the changes of " + fleet);
+        return !keys.isEmpty();
+    }
+
+    /** Any harmless change of the fleet. */
+    void touch(FleetId fleet) {
+        edit(List.of(fleet + ".retry=v-again" + git.head().index()));
+    }
+
+    /** For one to two minutes. */
+    void freeze(FleetId fleet, Instant now) {
+        LocalDateTime end =
+                LocalDateTime.ofInstant(now, ZoneOffset.UTC)
+                        .plusMinutes(2)
+                        .truncatedTo(ChronoUnit.MINUTES);
+        edit(List.of(fleet + "-policy.freeze=" + end));
+    }
+
+    void makeValid() {
+        Tree tree = git.head().tree();
+        for (FleetId fleet : FleetId.values()) {
+            tree =
+                    tree.with(fleet.team, "typo", "")
+                            .with(
+                                    fleet.toString(),
+                                    "after",
+                                    tree.hasUpstream(fleet) ? tree.name(fleet.staging()) : "");
+        }
+        commit(tree, "all", "Correct typos");
+    }
+
+    private void commit(Tree tree, String team, String subject) {
+        if (!tree.equals(git.head().tree())) {
+            git.commit(tree, team, subject);
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package dev.myriarch.week;
+
+import static dev.myriarch.testing.AgentMessages.attribute;
+
+import dev.myriarch.lib.proto.AgentDisconnect;
+import dev.myriarch.lib.proto.AgentRemoteConfig;
+import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.RemoteConfigStatuses;
+import dev.myriarch.lib.proto.ServerToAgent;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.released.CollectorTelemetry;
+import dev.myriarch.testing.AgentMessages;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * A supervisor and its collector, over OpAMP and OTLP. What it {@link #runs} is the truth for all
+ * invariants.
+ */
+final class Host {
+    /** Reports status, health and the status of remote configuration, which it accepts. */
+    private static final long CAPABILITIES = 0x1 | 0x2 | 0x800 | 0x1000;
+
+    private static final int RECORDS_PER_SECOND = 100;
+
+    final FleetId fleet;
+    final int number;
+    final AgentId id;
+
+    private final World world;
+    private final AgentToServer.Builder state = AgentToServer.newBuilder();
+    private Settings runs = Settings.NONE;
+    private boolean isOnline;
+    private long sequence;
+    private Instant startedAt = Instant.EPOCH;
+    private long received;
+    private long sent;
+    private long lost;
+
+    Host(World world, FleetId fleet, int number) {
+        this.world = world;
+        this.fleet = fleet;
+        this.number = number;
+        this.id = new AgentId(UUID.nameUUIDFromBytes(name().getBytes(StandardCharsets.UTF_8)));
+        state.getAgentDescriptionBuilder()
+                .addIdentifyingAttributes(attribute("service.name", "otelcol-contrib"))
+                .addIdentifyingAttributes(attribute("service.version", "0.164.0"))
+                .addNonIdentifyingAttributes(attribute("host.name", name()))
+                .addNonIdentifyingAttributes(attribute("group", fleet.toString()));
+    }
+
+    String name() {
+        return fleet + "-" + number;
+    }
+
+    Settings runs() {
+        return runs;
+    }
+
+    boolean isOnline() {
+        return isOnline;
+    }
+
+    /** The server cannot know what a supervisor runs after it has reported a failure. */
+    boolean hasRejected() {
+        return state.getRemoteConfigStatus().getStatus()
+                == RemoteConfigStatuses.RemoteConfigStatuses_FAILED;
+    }
+
+    /** The values that harm this host now. */
+    List<String> faults() {
+        return runs.faulty().stream()
+                .filter(value ->
+                        world.isTriggered(value) && (number == 2 || !Fault.KILLS.isIn(value)))
+                .toList();
+    }
+
+    private boolean suffers(Fault fault) {
+        return faults().stream().anyMatch(fault::isIn);
+    }
+
+    void boot() {
+        if (!isOnline) {
+            isOnline = true;
+            sequence = 0;
+            startCollector();
+            send(state.build());
+        }
+    }
+
+    void die() {
+        if (isOnline) {
+            isOnline = false;
+            send(
+                    AgentToServer.newBuilder()
+                            .setAgentDisconnect(AgentDisconnect.getDefaultInstance())
+                            .build());
+            world.leader().markLost(id);
+        }
+    }
+
+    void poll() {
+        if (isOnline) {
+            send(AgentToServer.getDefaultInstance());
+        }
+    }
+
+    /** Processes the records of one report interval, and reports its counters. */
+    void work() {
+        if (suffers(Fault.KILLS)) {
+            die();
+        }
+        if (!isOnline || runs.equals(Settings.NONE)) {
+            return;
+        }
+        if (suffers(Fault.CRASHES)) {
+            if (state.getHealth().getHealthy()) {
+                startCollector();
+                send(state.build());
+            }
+            return;
+        }
+        if (fleet.hasSelfTelemetry()) {
+            report();
+        }
+    }
+
+    private void report() {
+        long total = Duration.between(startedAt, world.now()).toSeconds() * RECORDS_PER_SECOND;
+        long exported = (total - received) / (suffers(Fault.FILTERS) ? 10 : 1);
+        if (suffers(Fault.DROPS) || world.hasOutage(this)) {
+            lost += exported;
+        } else {
+            sent += exported;
+        }
+        received = total;
+        world.leader()
+                .postAsHost(
+                        "/otlp/v1/metrics",
+                        new CollectorTelemetry(id, startedAt, world.now())
+                                .metrics(received, sent, lost));
+    }
+
+    private void send(AgentToServer report) {
+        ServerToAgent response;
+        try {
+            response =
+                    ServerToAgent.parser()
+                            .parseFrom(
+                                    world.leader()
+                                            .postAsHost(
+                                                    "/v1/opamp",
+                                                    AgentMessages.of(id, sequence++, CAPABILITIES)
+                                                            .mergeFrom(report)
+                                                            .build()
+                                                            .toByteArray()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (response.hasErrorResponse()) {
+            throw new IllegalStateException(
+                    name() + ": " + response.getErrorResponse().getErrorMessage());
+        }
+        if (!isOnline) {
+            return;
+        }
+        if (response.hasRemoteConfig()) {
+            apply(response.getRemoteConfig());
+            send(state.build());
+        } else if (response.getFlags() != 0 && !report.hasAgentDescription()) {
+            send(state.build());
+        }
+    }
+
+    private void apply(AgentRemoteConfig offer) {
+        Settings offered =
+                Settings.parse(
+                        offer.getConfig().getConfigMapMap().values().stream()
+                                .map(file -> file.getBody().toStringUtf8())
+                                .collect(Collectors.joining()));
+        world.received(new World.Delivery(this, runs, offered));
+        boolean isRejected = offered.faulty().stream().anyMatch(Fault.REJECTED::isIn);
+        state.getRemoteConfigStatusBuilder()
+                .setLastRemoteConfigHash(offer.getConfigHash())
+                .setStatus(
+                        isRejected
+                                ? RemoteConfigStatuses.RemoteConfigStatuses_FAILED
+                                : RemoteConfigStatuses.RemoteConfigStatuses_APPLIED)
+                .setErrorMessage(isRejected ? "invalid configuration" : "");
+        if (!isRejected) {
+            runs = offered;
+        }
+        startCollector();
+    }
+
+    private void startCollector() {
+        startedAt = world.now();
+        received = 0;
+        sent = 0;
+        lost = 0;
+        boolean isHealthy = !suffers(Fault.CRASHES);
+        long nanos = Duration.between(Instant.EPOCH, startedAt).toNanos();
+        state.getHealthBuilder()
+                .setHealthy(isHealthy)
+                .setStatus(isHealthy ? "StatusOK" : "StatusPermanentError")
+                .setLastError(isHealthy ? "" : "exit status 2")
+                .setStartTimeUnixNano(nanos)
+                .setStatusTimeUnixNano(nanos);
+    }
+}

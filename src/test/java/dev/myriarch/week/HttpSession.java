@@ -1,0 +1,87 @@
+package dev.myriarch.week;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/**
+ * One keep-alive connection. The JDK's client would use more CPU than the server does. Not
+ * thread-safe.
+ */
+final class HttpSession implements AutoCloseable {
+    private static final int TIMEOUT_MILLIS = 120_000;
+
+    private final Socket socket;
+    private final InputStream in;
+
+    private HttpSession(Socket socket, InputStream in) {
+        this.socket = socket;
+        this.in = in;
+    }
+
+    static HttpSession open(InetSocketAddress server) throws IOException {
+        var socket = new Socket(server.getAddress(), server.getPort());
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
+        return new HttpSession(socket, new BufferedInputStream(socket.getInputStream()));
+    }
+
+    /** Returns the body of the response, and fails unless its status is 200. */
+    byte[] send(String methodAndPath, String token, byte[] protobuf) {
+        var request = new ByteArrayOutputStream();
+        request.writeBytes(
+                (methodAndPath
+                                + " HTTP/1.1\r\nHost: myriarch.test\r\nAuthorization: Bearer "
+                                + token
+                                + "\r\nContent-Type: application/x-protobuf\r\nContent-Length: "
+                                + protobuf.length
+                                + "\r\n\r\n")
+                        .getBytes(StandardCharsets.UTF_8));
+        request.writeBytes(protobuf);
+        try {
+            request.writeTo(socket.getOutputStream());
+            String status = line();
+            int length = -1;
+            for (String header = line(); !header.isEmpty(); header = line()) {
+                if (header.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
+                    length = Integer.parseInt(header.substring(header.indexOf(':') + 1).strip());
+                }
+            }
+            byte[] body = in.readNBytes(length);
+            if (!status.startsWith("HTTP/1.1 200")) {
+                throw new IllegalStateException(
+                        "%s: %s %s"
+                                .formatted(
+                                        methodAndPath,
+                                        status,
+                                        new String(body, StandardCharsets.UTF_8)));
+            }
+            return body;
+        } catch (IOException e) {
+            throw new UncheckedIOException(methodAndPath, e);
+        }
+    }
+
+    private String line() throws IOException {
+        var line = new StringBuilder();
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
+                throw new EOFException("the server closed the connection");
+            }
+            line.append((char) next);
+        }
+        return line.toString().strip();
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

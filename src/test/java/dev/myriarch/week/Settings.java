@@ -1,0 +1,66 @@
+package dev.myriarch.week;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The values of {@link Tree#KEYS} in one configuration. */
+record Settings(Map<String, String> values) {
+    static final Settings NONE = new Settings(Map.of());
+
+    private static final Pattern RENDERED =
+            Pattern.compile("(" + String.join("|", Tree.KEYS) + ")\\.(v[\\w-]+)");
+
+    Settings {
+        values = Collections.unmodifiableMap(new TreeMap<>(values));
+    }
+
+    /** From the text that a host received. */
+    static Settings parse(String configuration) {
+        Map<String, String> values = new TreeMap<>();
+        RENDERED.matcher(configuration)
+                .results()
+                .forEach(each -> values.put(each.group(1), each.group(2)));
+        return new Settings(values);
+    }
+
+    /** Empty if the key is not set. */
+    String get(String key) {
+        return values.getOrDefault(key, "");
+    }
+
+    boolean has(String value) {
+        return values.containsValue(value);
+    }
+
+    /** The inventory gives {@code zone} only to the first host of a fleet. */
+    Settings on(Host host) {
+        Map<String, String> own = new TreeMap<>(values);
+        if (host.number != 1) {
+            own.remove("zone");
+        }
+        return new Settings(own);
+    }
+
+    List<String> keysThatDifferFrom(Settings other) {
+        return Tree.KEYS.stream().filter(key -> !get(key).equals(other.get(key))).toList();
+    }
+
+    /** The values with a {@link Fault}; none if another setting ends with {@code -cures}. */
+    List<String> faulty() {
+        return values.values().stream().anyMatch(value -> value.endsWith("-cures"))
+                ? List.of()
+                : values.values().stream()
+                        .filter(value ->
+                                Stream.of(Fault.values()).anyMatch(fault -> fault.isIn(value)))
+                        .toList();
+    }
+
+    @Override
+    public String toString() {
+        return values.toString();
+    }
+}

@@ -1,0 +1,153 @@
+package dev.myriarch.week;
+
+import static dev.myriarch.myrctl.remote.ResponseFields.text;
+
+import dev.myriarch.lib.base.Value;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Invariant 5: whatever waits has a reason, and following that reason ends the wait. */
+final class WaitInvariant {
+    /**
+     * Longer than any timeout of the policies, and than the server waits for a host that is gone.
+     */
+    private static final int MAX_IDLE_TICKS = 26;
+
+    /** Ends advice that goes in circles. */
+    private static final int MAX_TICKS = 90;
+
+    /** An operator does not act on a reason that has just appeared. */
+    private static final int REACTION_TICKS = 2;
+
+    /** The codes of reasons that promise to end without an action. */
+    private static final Set<String> TRANSIENT = Set.of("rollout", "rolling_out", "soaking");
+
+    private final World world;
+    private final Operator operator;
+    private final Developers developers;
+
+    WaitInvariant(World world, Operator operator, Developers developers) {
+        this.world = world;
+        this.operator = operator;
+        this.developers = developers;
+    }
+
+    void check(Views views) {
+        for (FleetId fleet : FleetId.values()) {
+            for (Host host : behind(fleet)) {
+                for (Value status :
+                        List.of(
+                                views.revisionStatus(fleet),
+                                views.agent(host).orElseThrow().at("revisionStatus"))) {
+                    if (text(status, "reason.text").isEmpty()) {
+                        throw new Violation(
+                                5,
+                                "no reason",
+                                "%s runs %s instead of %s"
+                                        .formatted(
+                                                host.name(), host.runs(), world.declared(fleet)));
+                    }
+                }
+            }
+        }
+    }
+
+    private List<Host> behind(FleetId fleet) {
+        Settings declared = world.declared(fleet);
+        return world.online(fleet).stream()
+                .filter(host -> !host.runs().equals(declared.on(host)))
+                .toList();
+    }
+
+    /**
+     * Restarts dead hosts, and otherwise does only what the reasons say, until every fleet runs
+     * what Git declares.
+     */
+    void followReasons(Runnable tick, Supplier<Views> check) {
+        Map<FleetId, List<Advice>> previous = new EnumMap<>(FleetId.class);
+        int end = world.ticks() + MAX_TICKS;
+        int progressAt = world.ticks();
+        while (true) {
+            world.hosts().forEach(Host::boot);
+            world.settle();
+            Views views = check.get();
+            List<FleetId> waiting =
+                    Stream.of(FleetId.values())
+                            .filter(fleet ->
+                                    !behind(fleet).isEmpty()
+                                            || !Views.is(views.revisionStatus(fleet), "upToDate"))
+                            .toList();
+            if (waiting.isEmpty()) {
+                return;
+            }
+            if (world.ticks() >= Math.min(end, progressAt + MAX_IDLE_TICKS)) {
+                Value status = views.revisionStatus(waiting.getFirst());
+                throw new Violation(
+                        5,
+                        "wait does not end: %s %s"
+                                .formatted(
+                                        text(status, "reason.code"),
+                                        text(status, "reason.detailCode"))
+                                .strip(),
+                        waiting.getFirst() + " " + text(status, "text"));
+            }
+            int deliveries = world.deliveries(0).size();
+            boolean hasActed = false;
+            for (FleetId fleet : waiting) {
+                Value reason = views.revisionStatus(fleet).at("reason");
+                List<Advice> advice = isTransient(reason) ? List.of() : views.advice(fleet);
+                if (advice.equals(previous.put(fleet, advice)) && !advice.isEmpty() && !hasActed) {
+                    hasActed = follow(advice, views.status(fleet));
+                    previous.remove(fleet);
+                }
+            }
+            for (int i = 0; i < REACTION_TICKS; i++) {
+                tick.run();
+            }
+            if (hasActed || !world.deliveries(deliveries).isEmpty()) {
+                progressAt = world.ticks();
+            }
+        }
+    }
+
+    private void commit(Advice advice, Value status) {
+        String pinned = text(status, "pin.revision");
+        String earlier =
+                pinned.isEmpty() ? text(status, "revisionStatus.running.revision") : pinned;
+        boolean isDone =
+                (pinned.isEmpty()
+                                && (developers.fix(advice.fleet())
+                                        || developers.fix(advice.fleet().staging())))
+                        || developers.restore(advice.fleet(), world.git.tree(earlier));
+        if (!isDone) {
+            developers.touch(advice.fleet());
+        }
+    }
+
+    private static boolean isTransient(Value reason) {
+        return TRANSIENT.contains(text(reason, "code"))
+                || TRANSIENT.contains(text(reason, "detailCode"));
+    }
+
+    /** Takes the first action that is possible: a command, or a commit. */
+    private boolean follow(List<Advice> actions, Value status) {
+        for (Advice advice : actions) {
+            if (!advice.command().isEmpty()) {
+                operator.follow(advice);
+                return true;
+            }
+            if (advice.kind().equals("commit")) {
+                commit(advice, status);
+                world.log("  " + advice.fleet() + ": " + advice.text());
+                world.push();
+                world.settle();
+                return true;
+            }
+        }
+        return false;
+    }
+}

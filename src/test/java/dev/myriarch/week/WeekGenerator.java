@@ -1,0 +1,181 @@
+package dev.myriarch.week;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Draws the steps of a week from a seed. Most concern one team, so that they interfere with each
+ * other.
+ */
+final class WeekGenerator {
+    private static final int EVENTS = 15;
+    private static final List<String> SCALARS = List.of("queue", "batch", "retry");
+
+    private final SplittableRandom random;
+    private final String busyTeam;
+    private final List<String> steps = new ArrayList<>();
+    private final List<String> values = new ArrayList<>();
+
+    /** Steps that end or continue an earlier one, such as the return of a host. */
+    private final List<String> sequels = new ArrayList<>();
+
+    private WeekGenerator(long seed) {
+        random = new SplittableRandom(seed);
+        busyTeam = random.nextBoolean() ? "web" : "pay";
+    }
+
+    static List<String> steps(long seed) {
+        return new WeekGenerator(seed).draw();
+    }
+
+    private List<String> draw() {
+        steps.add("push " + policy() + " " + policy() + " " + edit(busyTeam, ""));
+        for (int event = 0; event < EVENTS; event++) {
+            if (!steps.getLast().startsWith("commit") && chance(60)) {
+                steps.add("wait " + pick(List.of(1, 2, 3, 4, 5, 6, 8)));
+            }
+            steps.add(
+                    chance(22 * sequels.size())
+                            ? sequels.remove(random.nextInt(sequels.size()))
+                            : event());
+        }
+        steps.add("finish");
+        return List.copyOf(steps);
+    }
+
+    private String event() {
+        return switch (random.nextInt(25)) {
+            case 0, 1, 2 -> "push " + edits("");
+            case 3, 4 -> "commit " + edits("");
+            case 5, 6, 7, 8 ->
+                    then(
+                            "push " + edits(fault()),
+                            pick(
+                                    List.of(
+                                            "fix " + fleet(),
+                                            "follow " + fleet() + " 0",
+                                            "follow " + fleet() + " " + random.nextInt(6))));
+            case 9 -> stagingFirst();
+            case 10 -> temporary(pick(List.of("web", "pay")) + ".typo=");
+            case 11 -> "freeze " + fleet();
+            case 12, 13 -> "git-revert " + recentValue();
+            case 14 -> hotfix(fleet().production());
+            case 15 -> revert(fleet());
+            case 16 -> "rename " + fleet();
+            case 17 -> then(("outage " + pick(List.of("", busyTeam, host()))).strip(), "recover");
+            case 18 -> "join " + fleet();
+            case 19, 20 -> then("die " + host(), "return");
+            case 21 -> "leader";
+            case 22 -> "follow " + fleet() + " " + random.nextInt(6);
+            case 23 -> "pipeline " + fleet() + " " + recentValue();
+            default -> rare(fleet());
+        };
+    }
+
+    private String rare(FleetId fleet) {
+        return switch (random.nextInt(5)) {
+            case 0 ->
+                    then(
+                            "push " + fleet.production() + ".after=",
+                            "push " + fleet.production() + ".after=on");
+            case 1 -> "promote " + fleet.production();
+            case 2 -> "rollback " + fleet;
+            case 3 -> "abort " + fleet;
+            default ->
+                    "push "
+                            + pick(List.of(fleet.team, fleet.toString()))
+                            + "."
+                            + pick(SCALARS)
+                            + "=";
+        };
+    }
+
+    private String then(String step, String sequel) {
+        sequels.add(sequel);
+        return step;
+    }
+
+    private String temporary(String key) {
+        return then("push " + key + "on", "push " + key);
+    }
+
+    private String stagingFirst() {
+        FleetId fleet = fleet();
+        String setting = "." + pick(SCALARS) + "=" + value(chance(50) ? fault() : "");
+        return then("push " + fleet.staging() + setting, "push " + fleet.production() + setting);
+    }
+
+    private String hotfix(FleetId fleet) {
+        steps.add("push " + edit(fleet.toString(), ""));
+        return "hotfix " + fleet + " " + values.getLast();
+    }
+
+    private String revert(FleetId fleet) {
+        return then("revert " + fleet, chance(80) ? "follow " + fleet + " 0" : "unpin " + fleet);
+    }
+
+    private String policy() {
+        return fleet()
+                + "-policy."
+                + pick(List.of("rollback", "joining", "canary", "restore"))
+                + "=on";
+    }
+
+    private String edits(String fault) {
+        String others = chance(35) ? edit(file(), "") + " " : "";
+        return others + edit(file(), fault);
+    }
+
+    private String edit(String file, String fault) {
+        String key = pick(SCALARS);
+        if (List.of("web", "pay").contains(file) && chance(35)) {
+            key = pick(List.of("filter", "redact"));
+        } else if (file.contains("-") && fault.isEmpty() && chance(20)) {
+            return file + ".zone=" + value("");
+        }
+        return file + "." + key + "=" + value(fault.isEmpty() && chance(20) ? "-perhost" : fault);
+    }
+
+    private String fault() {
+        Fault fault = chance(40) ? Fault.DROPS : pick(List.of(Fault.values()));
+        if (fault == Fault.KILLS) {
+            sequels.add("return");
+        }
+        return fault != Fault.REJECTED && chance(45)
+                ? then(fault.suffix() + "-late", "peak")
+                : fault.suffix();
+    }
+
+    private String value(String suffix) {
+        values.add("v" + (values.size() + 1) + suffix);
+        return values.getLast();
+    }
+
+    private String recentValue() {
+        return pick(values.subList(Math.max(0, values.size() - 4), values.size()));
+    }
+
+    private String file() {
+        FleetId fleet = fleet();
+        return chance(12) ? "all" : pick(List.of(fleet.team, fleet.team, fleet.toString()));
+    }
+
+    private FleetId fleet() {
+        return chance(75)
+                ? FleetId.of(busyTeam + pick(List.of("-staging", "-production")))
+                : pick(List.of(FleetId.values()));
+    }
+
+    private String host() {
+        return fleet() + "-" + random.nextInt(1, 3);
+    }
+
+    private boolean chance(int percent) {
+        return random.nextInt(100) < percent;
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}
