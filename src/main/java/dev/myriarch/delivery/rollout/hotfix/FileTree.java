@@ -35,9 +35,10 @@ final class FileTree {
     boolean hasSame(String path, FileTree other) {
         RepositoryFile own = files.get(path);
         RepositoryFile theirs = other.files.get(path);
-        return own == null || theirs == null
-                ? own == null && theirs == null
-                : Arrays.equals(own.content(), theirs.content());
+        if (own == null || theirs == null) {
+            return own == null && theirs == null;
+        }
+        return Arrays.equals(own.content(), theirs.content());
     }
 
     /** With these paths as the other one has them, or lacks them. */

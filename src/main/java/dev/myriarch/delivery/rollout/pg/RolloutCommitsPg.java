@@ -19,7 +19,8 @@ public final class RolloutCommitsPg implements RolloutCommits {
     /**
      * A sync of an older release has no affected objects, and counts for every fleet. A commit that
      * changes nothing for the fleet's agents, and was promoted with one that does, is no cause;
-     * {@link PromotionCodec} writes these fields.
+     * {@link PromotionCodec} writes these fields. A hotfix causes its own rollout, and not that of
+     * the next promotion.
      */
     private static final String CAUSES =
             """
@@ -38,9 +39,13 @@ public final class RolloutCommitsPg implements RolloutCommits {
                         LATERAL (SELECT split_part(step #>> '{own,hashes}', ' ', 1) <> '0' AS changes) own_change
                       WHERE step ->> 'promotedAt' IS NOT NULL) promoted
                     WHERE follows_change AND NOT changes)
+                  AND s.revision <> ALL (ARRAY(
+                    SELECT unnest(sources[2:]) FROM hotfix_revisions WHERE revision = r.annotations ->> 'previousRevision'))
                   AND s.id <= (SELECT max(id) FROM gitops_syncs
                     WHERE revision = own.revision AND result = 'applied' AND at <= r.created_at)
-                ORDER BY s.id DESC LIMIT 1), own.revision) AS revision) cause
+                ORDER BY s.id DESC LIMIT 1),
+                (SELECT sources[cardinality(sources)] FROM hotfix_revisions WHERE revision = own.revision),
+                own.revision) AS revision) cause
               LEFT JOIN gitops_commits c ON c.revision = cause.revision
             WHERE r.origin = 'gitops' AND cause.revision <> ''
             """;

@@ -14,6 +14,7 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.delivery.rollout.hotfix.PromotionOutcome;
 import dev.myriarch.delivery.rollout.pg.HotfixRevisionsPg;
+import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.AgentId;
@@ -64,6 +65,9 @@ final class HotfixPgTest {
         lab.runFor(2);
 
         assertThat(lab.offered(2)).isEqualTo("b x fix");
+        assertThat(new RolloutCommitsPg(lab.database.database()).rolloutsOf(fix))
+                .extracting(id -> lab.database.rollouts().find(id).orElseThrow().change().to())
+                .containsExactly(composed);
         assertThat(lab.promotion("production").hotfixes()).isEqualTo(Hotfixes.NONE);
         assertThat(HotfixRevisionsPg.sources(lab.database.database(), composed))
                 .containsExactly("r1", "r4");
