@@ -36,8 +36,9 @@ class ActionParityTest {
     @Test
     void theCommandLineHasEveryAction() throws IOException {
         Set<String> found = new TreeSet<>();
-        try (Stream<Path> files = Files.list(COMMANDS)) {
-            for (Path file : files.toList()) {
+        try (Stream<Path> server = Files.list(COMMANDS);
+                Stream<Path> promote = Files.list(COMMANDS.resolveSibling("promote"))) {
+            for (Path file : Stream.concat(server, promote).toList()) {
                 OPERATION
                         .matcher(Files.readString(file))
                         .results()
