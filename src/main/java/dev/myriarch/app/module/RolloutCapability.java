@@ -17,7 +17,6 @@ import dev.myriarch.delivery.rollout.api.CommitHandlers;
 import dev.myriarch.delivery.rollout.api.CommitLookup;
 import dev.myriarch.delivery.rollout.api.FleetsBehind;
 import dev.myriarch.delivery.rollout.api.HistoryHandlers;
-import dev.myriarch.delivery.rollout.api.MissingRollouts;
 import dev.myriarch.delivery.rollout.api.PolicyHandlers;
 import dev.myriarch.delivery.rollout.api.RolloutChanges;
 import dev.myriarch.delivery.rollout.api.RolloutHandlers;
@@ -277,14 +276,7 @@ public final class RolloutCapability implements Capability {
         this.commits =
                 new CommitHandlers(
                         lookup,
-                        new MissingRollouts(
-                                core.repository().snapshot(),
-                                lookup.links(),
-                                rollouts,
-                                fleet -> reverts.pin(fleet).isPresent(),
-                                readOnly::isOn,
-                                hostPackages::missingPrograms,
-                                hostPackages::installable),
+                        history.handlers().reader(),
                         promotions.store(),
                         rollouts,
                         handlers,

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /** The sources of host packages, and what they say about fleets and hosts. Thread-safe. */
 public final class HostPackages {
@@ -121,12 +120,6 @@ public final class HostPackages {
     }
 
     /** How many hosts lack a program that Git names, and why the first does; empty for none. */
-    public Optional<String> missingPrograms(Fleet fleet) {
-        return Stream.of(HostPackage.SUPERVISOR, HostPackage.UPDATER)
-                .flatMap(program -> missing(fleet, program).stream())
-                .reduce((one, other) -> one + ". " + other);
-    }
-
     public Optional<String> missing(Fleet fleet, HostPackage program) {
         if (!(target(fleet, program) instanceof HostTarget.Wanted wanted)) {
             return Optional.empty();

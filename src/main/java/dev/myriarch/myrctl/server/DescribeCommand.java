@@ -4,6 +4,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
@@ -16,6 +17,7 @@ import dev.myriarch.myrctl.view.RolloutDescription;
 import dev.myriarch.platform.gen.Operation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,8 +80,7 @@ public final class DescribeCommand implements Callable<Integer> {
             case FLEETS ->
                     FleetDescription.of(
                             detail,
-                            AwaitedPromotion.ofFleet(
-                                            server, ResponseFields.text(detail, "fleet.name"))
+                            promotion(server, ResponseFields.text(detail, "fleet.name"))
                                     .orElseGet(Value::emptyMapping));
             case BLUEPRINTS -> BlueprintDescription.of(detail);
             case HOSTS, RELEASES, CHANNELS, HOST_SECRETS, API_TOKENS, ENROLLMENT_TOKENS ->
@@ -91,5 +92,18 @@ public final class DescribeCommand implements Callable<Integer> {
             RestClient server, Operation operation, ResourceClient.Item item, Parameter... query) {
         Map<String, String> path = Map.of("id", ResponseFields.text(item.summary(), "id"));
         return ResponseFields.list(server.get(operation, path, List.of(query)), "items");
+    }
+
+    /** Empty on a server of an earlier release. */
+    private static Optional<Value> promotion(RestClient server, String fleet) {
+        try {
+            return Optional.of(
+                    server.get(Operation.GET_FLEET_PROMOTION, Map.of("name", fleet), List.of()));
+        } catch (RemoteException e) {
+            if (e.kind() != RemoteException.Kind.REFUSED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 }

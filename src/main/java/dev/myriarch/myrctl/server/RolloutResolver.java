@@ -2,7 +2,6 @@ package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CommandException;
-import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
@@ -19,9 +18,6 @@ import java.util.stream.Collectors;
 /** Finds the rollout that an argument names. */
 final class RolloutResolver {
     static final String HELP = "Fleet name, for its latest rollout, or a full or short rollout ID.";
-
-    /** The host packages whose versions Git names. */
-    static final List<String> PROGRAMS = List.of("supervisor", "updater");
 
     /** The API has no lookup by short ID, so the latest rollouts are searched. */
     private static final int MAX_SEARCHED = 2_000;
@@ -100,31 +96,8 @@ final class RolloutResolver {
                         ResponseFields.text(rollout, "status"));
     }
 
-    /** The fleet's newest rollout of a configuration, of a supervisor and of an updater. */
-    static List<Value> newestFromGit(RestClient server, String fleet) {
-        List<Value> found = new ArrayList<>();
-        newest(server, fleet, new Parameter("kind", "config")).ifPresent(found::add);
-        PROGRAMS.forEach(program -> newestOfPackage(server, fleet, program).ifPresent(found::add));
-        return found;
-    }
-
-    static Optional<Value> newestOfCollectorVersions(RestClient server, String fleet) {
-        return newest(server, fleet, new Parameter("kind", "version"));
-    }
-
-    static Optional<Value> newestOfPackage(RestClient server, String fleet, String hostPackage) {
-        try {
-            return newest(server, fleet, new Parameter("hostPackage", hostPackage));
-        } catch (RemoteException e) {
-            if (RolloutPages.isWithoutHostRollouts(e)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-    }
-
-    private static Optional<Value> newest(RestClient server, String fleet, Parameter... filters) {
-        return listed(server, fleet, filters).stream()
+    private static Optional<Value> newest(RestClient server, String fleet) {
+        return listed(server, fleet).stream()
                 .findFirst()
                 .map(item -> find(server, ResponseFields.text(item, "id")));
     }

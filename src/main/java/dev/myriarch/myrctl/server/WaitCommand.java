@@ -7,15 +7,12 @@ import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
-import dev.myriarch.myrctl.server.AwaitedRevision.Delivery;
-import dev.myriarch.myrctl.view.StageText;
 import dev.myriarch.platform.gen.Operation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -92,56 +89,77 @@ public final class WaitCommand {
                             description = "How long to wait (default: 10m).")
                     String timeout,
             @Mixin ServerOptions options) {
-        List<String> awaited = List.of(statuses.split(","));
-        String[] unmet = {"the rollout is not " + statuses};
         try (RestClient server = options.connect(cli)) {
-            VerdictTracker verdicts = new VerdictTracker();
-            Set<String> reasons = new HashSet<>();
-            Supplier<Optional<End>> poll =
-                    () ->
-                            switch (find(server, rollout, revision, awaited)) {
-                                case Delivery.Missing(String reason) -> {
-                                    unmet[0] = reason;
-                                    yield Optional.empty();
-                                }
-                                case Delivery.NotPromoted(AwaitedPromotion promotion) -> {
-                                    unmet[0] =
-                                            rollout + ": " + StageText.waiting(promotion.stage());
-                                    boolean reached =
-                                            promotion.isHeld() && awaited.contains("held");
-                                    if (reached || promotion.hasFailed()) {
-                                        yield Optional.of(new End(reached, unmet[0]));
-                                    }
-                                    if (reasons.add(
-                                            ResponseFields.text(promotion.stage(), "message"))) {
-                                        cli.out().println(OutputText.plain(unmet[0]));
-                                        cli.out().flush();
-                                    }
-                                    yield Optional.empty();
-                                }
-                                case Delivery.Found(Value found) -> {
-                                    String status = ResponseFields.text(found, "status");
-                                    String line = VerdictTracker.line(found);
-                                    cli.out().print(verdicts.news(found));
-                                    cli.out().flush();
-                                    unmet[0] =
-                                            "the rollout is not %s; %s".formatted(statuses, line);
-                                    boolean reached = awaited.contains(status);
-                                    yield reached || RolloutWatch.OVER.contains(status)
-                                            ? Optional.of(new End(reached, line))
-                                            : Optional.empty();
-                                }
-                            };
+            Poll poll = new Poll(server, List.of(statuses.split(",")));
             return report(
-                    new RolloutWatch(RolloutCommand.duration(timeout)).until(() -> unmet[0], poll));
+                    new RolloutWatch(RolloutCommand.duration(timeout))
+                            .until(
+                                    () -> poll.unmet,
+                                    () ->
+                                            revision == null
+                                                    ? poll.ofRollout(rollout)
+                                                    : poll.ofRevision(rollout, revision)));
         }
     }
 
-    private static Delivery find(
-            RestClient server, String name, @Nullable String revision, List<String> awaited) {
-        return revision == null
-                ? new Delivery.Found(RolloutResolver.find(server, name))
-                : new AwaitedRevision(server, revision).delivery(name, awaited);
+    /** Asks once per call, and prints each verdict and reason once. */
+    private final class Poll {
+        private final RestClient server;
+        private final List<String> awaited;
+        private final VerdictTracker verdicts = new VerdictTracker();
+        private final Set<String> reasons = new HashSet<>();
+        private String unmet;
+
+        Poll(RestClient server, List<String> awaited) {
+            this.server = server;
+            this.awaited = awaited;
+            this.unmet = "the rollout is not " + String.join(",", awaited);
+        }
+
+        Optional<End> ofRollout(String name) {
+            Value found = RolloutResolver.find(server, name);
+            String status = ResponseFields.text(found, "status");
+            End end = new End(awaited.contains(status), show(found));
+            return end.reached() || RolloutWatch.OVER.contains(status)
+                    ? Optional.of(end)
+                    : Optional.empty();
+        }
+
+        /** Scripts read the rollout's status from the last line, so a reason comes before it. */
+        Optional<End> ofRevision(String fleet, String revision) {
+            AwaitedRevision commit = new AwaitedRevision(server, revision);
+            AwaitedDelivery delivery = commit.delivery(fleet, awaited);
+            Optional<String> line =
+                    delivery.rollout()
+                            .map(each ->
+                                    show(
+                                            RolloutResolver.find(
+                                                    server, ResponseFields.text(each, "id"))));
+            if (!delivery.isToldByRollout()) {
+                unmet =
+                        delivery.isNotApplied()
+                                ? commit.rejection().orElseGet(delivery::fullReason)
+                                : delivery.fullReason();
+                boolean isLastLine = delivery.isOver() && line.isEmpty();
+                if (!isLastLine
+                        && !delivery.isAboutToBePlanned()
+                        && reasons.add(delivery.reason())) {
+                    cli.out().println(OutputText.plain(unmet));
+                    cli.out().flush();
+                }
+            }
+            return delivery.isOver()
+                    ? Optional.of(new End(delivery.isReached(), line.orElse(unmet)))
+                    : Optional.empty();
+        }
+
+        private String show(Value rollout) {
+            String line = VerdictTracker.line(rollout);
+            cli.out().print(verdicts.news(rollout));
+            cli.out().flush();
+            unmet = "the rollout is not %s; %s".formatted(String.join(",", awaited), line);
+            return line;
+        }
     }
 
     private static Optional<End> applied(RestClient server, String wanted) {

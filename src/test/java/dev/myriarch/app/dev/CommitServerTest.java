@@ -94,7 +94,40 @@ final class CommitServerTest {
             assertThat(CommitDetailDto.read(api.get("/commits/" + rejected)).issues())
                     .extracting(GitOpsIssueDto::code)
                     .contains("blueprint_not_found");
+            assertHistories(fleet, narrow, sha, rejected);
         }
+    }
+
+    private void assertHistories(
+            QuickstartInGit fleet, ApiClient windows, String applied, String rejected)
+            throws Exception {
+        ApiClient api = fleet.api();
+        String history = "/fleets/linux-hosts/history?revision=";
+        assertThat(Json.write(windows.get("/fleet-history")))
+                .contains("windows-hosts", "Check memory less often")
+                .doesNotContain("linux", "k8s", "Misspell");
+        assertThat(Json.write(windows.get("/fleets/windows-hosts/history?revision=" + rejected)))
+                .doesNotContain("linux");
+        assertThat(windows.status(history + applied)).isEqualTo(404);
+        assertThat(api.status(history + "%00")).isEqualTo(400);
+        assertThat(ApiClient.text(api.get(history + applied), "lookup.entry.title.label"))
+                .isEqualTo(applied.substring(0, 7));
+        assertThat(ApiClient.text(api.get(history + rejected), "lookup.reason.text"))
+                .startsWith("blueprints/linux-host.yaml is invalid");
+        assertThat(
+                        ApiClient.text(
+                                api.get("/agents?fleet=linux-hosts&kind=collector"),
+                                "items.0.revisionStatus.text"))
+                .startsWith("runs ");
+        assertThat(ApiClient.text(api.get("/fleets"), "items.0.status.revisionStatus.text"))
+                .matches("runs [0-9a-f]{7}.*");
+        assertThat(
+                        myrctl(
+                                        fleet,
+                                        "wait rollout linux-hosts --for=completed --timeout=1m --revision="
+                                                + rejected)
+                                .exitCode())
+                .isEqualTo(1);
     }
 
     @Test
@@ -116,9 +149,10 @@ final class CommitServerTest {
             assertThat(myrctl(fleet, "wait gitops --timeout=1s --for=0123456789").exitCode())
                     .isEqualTo(3);
             String waitForRollout =
-                    "wait rollout linux-hosts --for=waiting_approval --timeout=1s --revision=";
+                    "wait rollout linux-hosts --for=waiting_approval --timeout=1m --revision=";
             assertThat(myrctl(fleet, waitForRollout + change.substring(0, 7)).exitCode()).isZero();
-            assertThat(myrctl(fleet, waitForRollout + later).exitCode()).isEqualTo(3);
+            assertThat(myrctl(fleet, waitForRollout + later).out())
+                    .contains("the commit changes nothing in the fleet");
             CommitDetailDto detail = CommitDetailDto.read(api.get("/commits/" + change));
             assertThat(detail.commit().sha()).isEqualTo(head);
             assertThat(detail.commit().lastChange()).contains(change);

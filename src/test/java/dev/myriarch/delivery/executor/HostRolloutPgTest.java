@@ -155,7 +155,10 @@ class HostRolloutPgTest {
                                 .snapshot()
                                 .current()
                                 .flatMap(current -> current.fleet("f"))
-                                .flatMap(lab.versions.hostPackages()::missingPrograms)
+                                .flatMap(fleet ->
+                                        lab.versions
+                                                .hostPackages()
+                                                .missing(fleet, HostPackage.SUPERVISOR))
                                 .orElseThrow())
                 .startsWith(
                         "supervisor 2.0.0 is missing on 4 hosts; host-2 cannot take it: no updater is linked");

@@ -3,7 +3,8 @@ package dev.myriarch.delivery.executor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.pg.HistoryStorePg;
 import dev.myriarch.testing.TestRepository;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,12 +57,12 @@ final class PromotedVersionsPgTest {
 
     @Test
     void aVersionIsUnplannedUntilThePlannerHasHandledIt() {
-        RolloutCommitsPg commits = new RolloutCommitsPg(lab.database());
+        HistoryStorePg store = new HistoryStorePg(lab.database());
         apply("r1", "", "");
         lab.report(1, "0.161.0");
-        assertThat(commits.backlog("f", VersionLab.NOW).hasUnplannedVersion()).isTrue();
+        assertThat(store.hosts("f", RolloutKind.VERSION, false).hasUnplanned()).isTrue();
 
         lab.run();
-        assertThat(commits.backlog("f", VersionLab.NOW).hasUnplannedVersion()).isFalse();
+        assertThat(store.hosts("f", RolloutKind.VERSION, false).hasUnplanned()).isFalse();
     }
 }

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.lib.base.Secret;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.mcp.McpSession;
 import dev.myriarch.myrctl.mcp.Toolbox;
 import dev.myriarch.myrctl.remote.Access;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.RolloutDescription;
 import java.io.ByteArrayInputStream;
@@ -21,28 +19,20 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** How myrctl finds host rollouts, on a fake server that lists them only on request. */
 final class HostRolloutLookupServerTest {
     private static final String CONFIG = "01900000-0000-7000-8000-000000000001";
     private static final String SUPERVISOR = "01900000-0000-7000-8000-000000000002";
-    private static final String COLLECTOR = "01900000-0000-7000-8000-000000000003";
 
     private final HttpServer http =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final RestClient client;
-    private volatile String config = config("old", "completed");
-    private volatile String supervisor = supervisor("abc", "running");
-    private volatile String collector = "";
-    private volatile String fleetStatus = "{}";
-    private volatile String outdatedHost = "";
+    private final String config = config("old", "completed");
+    private final String supervisor = supervisor("abc", "running");
 
     HostRolloutLookupServerTest() throws IOException {
         http.createContext("/", this::respond);
@@ -73,30 +63,9 @@ final class HostRolloutLookupServerTest {
     }
 
     private String body(String uri) {
-        if (uri.contains("/hosts?")) {
-            return "{\"items\": [" + (uri.contains("supervisor") ? outdatedHost : "") + "]}";
-        }
-        if (uri.contains("hostPackage=")) {
-            return "{\"items\": [" + (uri.contains("=supervisor") ? supervisor : "") + "]}";
-        }
-        if (uri.contains("kind=version")) {
-            return "{\"items\": [" + collector + "]}";
-        }
-        if (uri.contains(COLLECTOR)) {
-            return collector;
-        }
-        if (uri.contains("/rollouts?")) {
-            String items =
-                    uri.contains("includeHostPackages=true") ? supervisor + "," + config : config;
-            return "{\"items\": [" + items + "]}";
-        }
-        if (uri.endsWith("/fleets/f")) {
-            return "{\"status\": " + fleetStatus + "}";
-        }
-        if (uri.contains("/commits/")) {
-            return "{\"contains\": false}";
-        }
-        return uri.contains(SUPERVISOR) ? supervisor : config;
+        String items =
+                uri.contains("includeHostPackages=true") ? supervisor + "," + config : config;
+        return "{\"items\": [" + items + "]}";
     }
 
     private void respond(HttpExchange exchange) throws IOException {
@@ -106,96 +75,6 @@ final class HostRolloutLookupServerTest {
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "old, paused, abc, completed, completed",
-        "abc, completed, old, paused, completed",
-        "abc, completed, abc, running, running",
-        "abc, running, abc, completed, running",
-        "abc, running, abc, paused, paused",
-        "abc, paused, abc, rolled_back, rolled_back",
-        "old, completed, old, completed, none"
-    })
-    void aWaitForARevisionCoversItsConfigurationAndItsSupervisor(
-            String configRevision,
-            String configStatus,
-            String supervisorRevision,
-            String supervisorStatus,
-            String expected) {
-        config = config(configRevision, configStatus);
-        supervisor = supervisor(supervisorRevision, supervisorStatus);
-
-        assertThat(outcome())
-                .isEqualTo(expected.equals("none") ? "f has no rollout of revision abc" : expected);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "old, abc, running",
-        "abc, abc, completed",
-        "old, old, f has no rollout of revision abc"
-    })
-    void aWaitForARevisionCoversACollectorUpgradeThatComesAlone(
-            String configRevision, String upgradeRevision, String expected) {
-        config = config(configRevision, "completed");
-        supervisor = supervisor("old", "completed");
-        collector =
-                """
-                {"id": "%s", "origin": "gitops", "kind": "version", "toRef": "0.164.0", "gitCommit": "%s", "status": "running"}
-                """
-                        .formatted(COLLECTOR, upgradeRevision);
-
-        assertThat(outcome()).isEqualTo(expected);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{\"pin\": {\"revision\": \"old\"}}",
-                "{\"agents\": {\"syncStates\": [{\"value\": \"waiting\", \"count\": 2}]}}"
-            })
-    void aCollectorUpgradeIsNoEvidenceForAConfigurationThatIsHeld(String status) {
-        supervisor = supervisor("old", "completed");
-        collector =
-                """
-                {"id": "%s", "origin": "gitops", "kind": "version", "gitCommit": "abc", "status": "completed"}
-                """
-                        .formatted(COLLECTOR);
-        assertThat(outcome()).isEqualTo("completed");
-
-        fleetStatus = status;
-        assertThat(outcome()).isEqualTo("f has no rollout of revision abc");
-    }
-
-    private String outcome() {
-        return switch (new AwaitedRevision(client, "abc")
-                .delivery("f", List.of("completed", "paused"))) {
-            case AwaitedRevision.Delivery.Found(Value rollout) ->
-                    ResponseFields.text(rollout, "status");
-            case AwaitedRevision.Delivery.NotPromoted _ -> "not promoted";
-            case AwaitedRevision.Delivery.Missing(String reason) -> reason;
-        };
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "0.165.0, completed, 'f has no rollout of supervisor 0.165.0 yet: downloading'",
-        "0.164.0, superseded, 'f has no rollout of supervisor 0.164.0 yet: downloading'",
-        "0.164.0, completed, completed"
-    })
-    void aWaitForARevisionOutlastsADeferredSupervisorButNotASkippedHost(
-            String desired, String earlierStatus, String expected) {
-        config = config("abc", "completed");
-        supervisor = supervisor("old", earlierStatus);
-        outdatedHost =
-                """
-                {"packages": [{"name": "supervisor", "desired": "%s", "detail": "downloading"}]}
-                """
-                        .formatted(desired);
-
-        assertThat(outcome()).isEqualTo(expected);
     }
 
     @Test

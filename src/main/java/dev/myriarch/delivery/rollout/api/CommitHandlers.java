@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.Requested;
 import dev.myriarch.delivery.rollout.engine.ActionRecord;
+import dev.myriarch.delivery.rollout.history.HistoryReader;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.fleet.gitops.api.VisibleCommits;
 import dev.myriarch.lib.base.ErrorCode;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Commits with their rollouts, and one approval for all of them. Thread-safe. */
@@ -45,7 +47,7 @@ public final class CommitHandlers {
 
     private final CommitLookup commits;
     private final CommitResults results;
-    private final MissingRollouts missing;
+    private final HistoryReader histories;
     private final PromotionStore promotions;
     private final RolloutStore rollouts;
     private final RolloutHandlers rolloutHandlers;
@@ -55,7 +57,7 @@ public final class CommitHandlers {
 
     public CommitHandlers(
             CommitLookup commits,
-            MissingRollouts missing,
+            HistoryReader histories,
             PromotionStore promotions,
             RolloutStore rollouts,
             RolloutHandlers rolloutHandlers,
@@ -63,8 +65,8 @@ public final class CommitHandlers {
             AuditLog audit,
             InstantSource clock) {
         this.commits = commits;
-        this.results = new CommitResults(commits.links(), missing, promotions);
-        this.missing = missing;
+        this.results = new CommitResults(commits.links(), histories, promotions);
+        this.histories = histories;
         this.promotions = promotions;
         this.rollouts = rollouts;
         this.rolloutHandlers = rolloutHandlers;
@@ -105,15 +107,15 @@ public final class CommitHandlers {
         FleetScope scope = scope(request);
         VisibleCommits visible = commits.visible().apply(scope);
         CommitSummaryDto commit = visible.find(request.path("sha"));
+        MissingRollouts missing = MissingRollouts.of(histories, List.of(commit.sha()));
         CommitStages stages = new CommitStages(commit.sha(), promotions.all(), scope);
-        List<RolloutSummaryDto> own = rolloutHandlers.summaries(rolloutsOf(commit, scope), scope);
-        List<MissingRolloutDto> without = withoutRollout(commit, own, stages);
-        List<CommitStageDto> shown =
-                stages.list(
-                        missing::fleetsBefore,
-                        own,
-                        without,
-                        fleet -> explain(fleet, commit, stages));
+        List<RolloutSummaryDto> own =
+                rolloutHandlers.summaries(rolloutsOf(commit, scope), scope);
+        Function<String, MissingRolloutDto> explain =
+                fleet ->
+                        stages.missing(fleet).orElseGet(() -> missing.explain(fleet, commit.sha()));
+        List<MissingRolloutDto> without = withoutRollout(commit, own, explain);
+        List<CommitStageDto> shown = stages.list(missing::fleetsBefore, own, without, explain);
         return ApiResponse.json(
                 new CommitDetailDto(
                                 commit,
@@ -127,19 +129,15 @@ public final class CommitHandlers {
                         .toValue());
     }
 
-    private List<MissingRolloutDto> withoutRollout(
-            CommitSummaryDto commit, List<RolloutSummaryDto> own, CommitStages stages) {
+    private static List<MissingRolloutDto> withoutRollout(
+            CommitSummaryDto commit,
+            List<RolloutSummaryDto> own,
+            Function<String, MissingRolloutDto> explain) {
         return commit.fleets().stream()
                 .filter(fleet -> own.stream().noneMatch(each -> each.fleetName().equals(fleet)))
                 .limit(MAX_EXPLAINED_FLEETS)
-                .map(fleet -> explain(fleet, commit, stages))
+                .map(explain)
                 .toList();
-    }
-
-    private MissingRolloutDto explain(String fleet, CommitSummaryDto commit, CommitStages stages) {
-        return stages.missing(fleet)
-                .orElseGet(() ->
-                        missing.explain(fleet, stages.promotedAt(fleet).orElse(commit.syncedAt())));
     }
 
     /** A rejected revision has those of the one that shipped it, in the fleets that it touches. */

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.api;
 
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.controller.RolloutCommits;
+import dev.myriarch.delivery.rollout.history.HistoryReader;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.platform.domain.FleetScope;
@@ -9,17 +10,17 @@ import dev.myriarch.platform.gen.CommitRolloutResultDto;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Counts the rollouts of commits by result. A fleet with {@code rollout.after} counts before its
  * rollout exists, so that a commit does not look completed while that fleet lacks it. Thread-safe.
  */
-record CommitResults(RolloutCommits links, MissingRollouts missing, PromotionStore promotions) {
+record CommitResults(RolloutCommits links, HistoryReader histories, PromotionStore promotions) {
     /** The reasons of a missing rollout that is still to come. */
     private static final Set<String> TO_COME =
             Set.of("pending", "previous_rollout", "changes_stopped");
@@ -34,11 +35,15 @@ record CommitResults(RolloutCommits links, MissingRollouts missing, PromotionSto
         Map<String, Promotion> all = promotions.all();
         Map<String, CommitStages> stages = new HashMap<>();
         Map<String, Set<String>> unplanned = new HashMap<>();
-        Set<String> caughtUp = new HashSet<>();
+        MissingRollouts missing = MissingRollouts.of(histories, shas);
         for (String sha : shas) {
             CommitStages own = new CommitStages(sha, all, scope);
             stages.put(sha, own);
-            unplanned.put(sha, unplanned(own, caughtUp));
+            unplanned.put(
+                    sha,
+                    own.promoted().stream()
+                            .filter(fleet -> TO_COME.contains(missing.explain(fleet, sha).reason()))
+                            .collect(Collectors.toSet()));
         }
         // Read last, so that a rollout that is created meanwhile is not missed by both reads.
         List<RolloutCommits.Result> started =
@@ -53,25 +58,6 @@ record CommitResults(RolloutCommits links, MissingRollouts missing, PromotionSto
             results.put(sha, counts);
         });
         return results;
-    }
-
-    /**
-     * @param caughtUp the fleets that need no rollout of a later commit, and so of no earlier one
-     */
-    private Set<String> unplanned(CommitStages stages, Set<String> caughtUp) {
-        Set<String> fleets = new HashSet<>();
-        for (String fleet : stages.promoted()) {
-            boolean isToCome =
-                    !caughtUp.contains(fleet)
-                            && stages.missing(fleet)
-                                    .or(() ->
-                                            stages.promotedAt(fleet)
-                                                    .map(at -> missing.explain(fleet, at)))
-                                    .filter(each -> TO_COME.contains(each.reason()))
-                                    .isPresent();
-            (isToCome ? fleets : caughtUp).add(fleet);
-        }
-        return fleets;
     }
 
     private static List<CommitRolloutResultDto> counts(

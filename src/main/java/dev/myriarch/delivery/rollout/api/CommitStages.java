@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,9 +35,6 @@ final class CommitStages {
     /** By visible fleet that has {@code after} and that the commit changes. */
     private final Map<String, Stage> stages = new TreeMap<>();
 
-    /** The fleets that were just given the commit, and whose agents have not been evaluated. */
-    private final Set<String> unevaluated = new HashSet<>();
-
     /** The visible fleets whose configuration the commit changes, as far as promotions know. */
     private final Set<String> reconfigured = new HashSet<>();
 
@@ -55,15 +51,6 @@ final class CommitStages {
                         .flatMap(step -> step.reconfigured(fleet))
                         .filter(scope::sees)
                         .forEach(reconfigured::add));
-        for (String fleet : promoted()) {
-            Promotion promotion = Objects.requireNonNull(promotions.get(fleet));
-            Optional<Instant> latest =
-                    Stages.of(promotion, promotion.promoted().revision())
-                            .flatMap(Stage::promotedAt);
-            if (!promotion.isEvaluated() && latest.equals(promotedAt(fleet))) {
-                unevaluated.add(fleet);
-            }
-        }
     }
 
     /** The visible fleets that the commit changes, and to which it has been promoted. */
@@ -73,11 +60,6 @@ final class CommitStages {
 
     /** Why the fleet has no rollout, if it is because of its promotion. */
     Optional<MissingRolloutDto> missing(String fleet) {
-        if (unevaluated.contains(fleet)) {
-            return Optional.of(
-                    new MissingRolloutDto(
-                            fleet, "pending", MissingRollouts.UNPLANNED, Optional.empty()));
-        }
         return unpromoted(fleet)
                 .map(stage ->
                         new MissingRolloutDto(
@@ -85,11 +67,6 @@ final class CommitStages {
                                 "promotion",
                                 PromotionBodies.stage(stage, scope).message(),
                                 Optional.empty()));
-    }
-
-    /** A rollout that the fleet started before this time does not have the commit. */
-    Optional<Instant> promotedAt(String fleet) {
-        return Optional.ofNullable(stages.get(fleet)).flatMap(Stage::promotedAt);
     }
 
     /** The rollouts that wait for a promotion. */

@@ -3,7 +3,6 @@ package dev.myriarch.delivery.rollout.controller;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.fleet.gitops.model.Commit;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -32,7 +31,4 @@ public interface RolloutCommits {
      * @param regression whether one was found after the rollout completed
      */
     record Result(String sha, String fleet, RolloutStatus status, boolean regression) {}
-
-    /** For a commit that was synced at this time and has no rollout in the fleet. */
-    FleetBacklog backlog(String fleet, Instant syncedAt);
 }

@@ -131,7 +131,12 @@ final class FleetReasons {
                                 Optional.empty()))
                 .withDetails(
                         marks.stream()
-                                .flatMap(each -> Stream.of(each.text(), each.waitsFor()))
+                                .flatMap(each ->
+                                        Stream.of(
+                                                each.text(),
+                                                each.waitsFor().isEmpty()
+                                                        ? ""
+                                                        : "it waits for " + each.waitsFor()))
                                 .toList())
                 .withActions(actions);
     }

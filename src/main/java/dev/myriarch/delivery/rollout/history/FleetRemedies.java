@@ -6,8 +6,11 @@ import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.GitRevert;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,9 @@ import java.util.stream.Stream;
 
 /** Offers a command only if it would work. Confined to one fleet in one pass of the leader. */
 final class FleetRemedies implements FleetFacts.Remedies {
+    private static final int MAX_TITLES = 3;
+    private static final int MAX_SUBJECT = 80;
+
     private final FleetHistory history;
     private final AssignmentHistory assignments;
     private final Function<String, CommitLog> logSince;
@@ -51,10 +57,7 @@ final class FleetRemedies implements FleetFacts.Remedies {
                             Stream.concat(
                                             Stream.of(
                                                     "revert %s in Git, and push"
-                                                            .formatted(
-                                                                    Plural.of(
-                                                                            revert.commits().size(),
-                                                                            "commit"))),
+                                                            .formatted(titles(revert.commits()))),
                                             revert.sideEffects().stream())
                                     .collect(Collectors.joining("; "));
                     return new HistoryAction(
@@ -66,6 +69,20 @@ final class FleetRemedies implements FleetFacts.Remedies {
                             to,
                             Optional.empty());
                 });
+    }
+
+    private static String titles(List<FleetCommit> commits) {
+        return commits.stream()
+                        .limit(MAX_TITLES)
+                        .map(each ->
+                                "%s (%s)"
+                                        .formatted(
+                                                ShortRevision.compact(each.sha()),
+                                                Ellipsis.inMiddle(each.subject(), MAX_SUBJECT)))
+                        .collect(Collectors.joining(", "))
+                + (commits.size() > MAX_TITLES
+                        ? " and " + Plural.of(commits.size() - MAX_TITLES, "more commit")
+                        : "");
     }
 
     /** Accepting lets the change go on to the fleets after this one. */

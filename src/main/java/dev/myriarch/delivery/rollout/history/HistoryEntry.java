@@ -54,7 +54,10 @@ public record HistoryEntry(
     public record Source(
             String revision, String through, long after, long position, Instant syncedAt) {}
 
-    public record OwnCommit(String sha, String subject, String author) {}
+    /**
+     * @param isUndone a {@code git revert} in the same entry cancels it, or it is that revert
+     */
+    public record OwnCommit(String sha, String subject, String author, boolean isUndone) {}
 
     /**
      * @param ran whether the fleet has run its change; it stays true

@@ -179,14 +179,7 @@ final class HistoryIntake {
         }
         long number = nextNumber(history);
         after.ifPresent(source -> findUndone(entries, number, source, history.fleet()));
-        List<HistoryEntry.OwnCommit> own =
-                commits.get().stream()
-                        .map(each ->
-                                new HistoryEntry.OwnCommit(
-                                        each.sha(),
-                                        Ellipsis.inMiddle(each.subject(), MAX_TITLE),
-                                        Ellipsis.inMiddle(each.author(), MAX_TITLE)))
-                        .toList();
+        List<HistoryEntry.OwnCommit> own = ownCommits(history, revision, commits.get());
         var source =
                 new HistoryEntry.Source(
                         revision,
@@ -207,6 +200,32 @@ final class HistoryIntake {
                         difference.sample(),
                         HistoryEntry.Status.NEW));
         return history.with(entries);
+    }
+
+    private List<HistoryEntry.OwnCommit> ownCommits(
+            FleetHistory history, String revision, List<FleetCommit> commits) {
+        List<FleetCommit> standing =
+                commits.size() < 3 || history.entries().isEmpty()
+                        ? commits
+                        : standing(history, revision);
+        return commits.stream()
+                .map(each ->
+                        new HistoryEntry.OwnCommit(
+                                each.sha(),
+                                Ellipsis.inMiddle(each.subject(), MAX_TITLE),
+                                Ellipsis.inMiddle(each.author(), MAX_TITLE),
+                                !standing.contains(each)))
+                .toList();
+    }
+
+    /** The fleet's new commits, without those that are reverted in this revision already. */
+    private List<FleetCommit> standing(FleetHistory history, String revision) {
+        CommitLog log = logSince.apply(history.revision());
+        boolean isLatest = log.syncs().getLast().revision().equals(revision);
+        return isLatest
+                ? log.revert(history.fleet(), history.revision(), revision, assignments.evaluated())
+                        .commits()
+                : log.between(history.fleet(), history.revision(), revision);
     }
 
     private static long nextNumber(FleetHistory history) {

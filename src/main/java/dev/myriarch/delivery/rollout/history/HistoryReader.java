@@ -133,6 +133,14 @@ public record HistoryReader(
                     "several commits begin with " + prefix + "; give more characters");
         }
         FleetHistory history = view.of(fleet);
+        if (history.entries().stream()
+                .anyMatch(entry ->
+                        entry.commits().stream()
+                                .skip(1)
+                                .anyMatch(each ->
+                                        each.isUndone() && each.sha().startsWith(prefix)))) {
+            return Lookup.without(FleetReasons.undone(Optional.empty()));
+        }
         Optional<String> applied =
                 history.at(
                                 history.lastIndex(each ->

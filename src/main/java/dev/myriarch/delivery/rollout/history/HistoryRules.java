@@ -3,8 +3,6 @@ package dev.myriarch.delivery.rollout.history;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.history.HistoryEntry.State;
 import dev.myriarch.delivery.rollout.history.HistoryEntry.Status;
 import dev.myriarch.delivery.rollout.history.HistoryReason.Code;
@@ -145,6 +143,10 @@ final class HistoryRules {
         if (index > assigned && entry.kinds().contains(RolloutKind.CONFIG)) {
             Pin pin = facts.pin().orElseThrow();
             boolean isReverted = index <= indexOf(pin.reverted().revision());
+            if (!isReverted && !pin.reverted().checked().equals(history.revision())) {
+                // It may be the fix that ends the pin.
+                return ended(index, State.WAITING, FleetReasons.UNPLANNED);
+            }
             return ended(
                     index,
                     isReverted ? State.STOPPED : State.WAITING,
@@ -163,10 +165,10 @@ final class HistoryRules {
     /** An entry that is still on its way alone can run, although a later one undoes it. */
     private boolean isUndone(int index) {
         long by = entry(index).sample().undoneBy();
-        if (by == 0 || hasOwnSuccess(index)) {
+        int undoing = history.indexOf(by);
+        if (by == 0 || hasSucceeded(index, undoing)) {
             return false;
         }
-        int undoing = history.indexOf(by);
         if (index > promoted) {
             Integer next = stages.ceilingKey(index);
             return next == null || next >= undoing;
@@ -185,20 +187,18 @@ final class HistoryRules {
         return kinds(index).flatMap(kind -> of(kind).own(index).stream());
     }
 
-    private boolean hasOwnSuccess(int index) {
-        return kinds(index)
-                .allMatch(kind ->
-                        of(kind).own(index)
-                                .filter(each ->
-                                        each.state().status() == RolloutStatus.COMPLETED
-                                                && each.counts().of(TargetStatus.SUCCEEDED) > 0)
-                                .isPresent());
+    private boolean hasSucceeded(int index, int end) {
+        return kinds(index).allMatch(kind -> of(kind).hasSucceeded(index, end));
     }
 
     /** Of an entry that no rollout brings now. */
     private Status ended(int index, State state, HistoryReason reason) {
         return status(
-                index, state, reason, hasOwnSuccess(index), own(index).map(Rollout::id).toList());
+                index,
+                state,
+                reason,
+                hasSucceeded(index, index + 1),
+                own(index).map(Rollout::id).toList());
     }
 
     private Status delivered(int index) {

@@ -185,6 +185,13 @@ final class KindProgress {
                 .map(Delivery::rollout);
     }
 
+    /** Whether a rollout of an entry from {@code first} to before {@code end} has succeeded. */
+    boolean hasSucceeded(int first, int end) {
+        return deliveries.stream()
+                .anyMatch(
+                        each -> each.hasSucceeded() && first <= each.index() && each.index() < end);
+    }
+
     boolean isReturningTo(int index) {
         return index == target && completed > target;
     }

@@ -104,7 +104,8 @@ final class HistoryCodec {
                                         new Fields()
                                                 .put("sha", each.sha())
                                                 .put("subject", each.subject())
-                                                .put("author", each.author())))
+                                                .put("author", each.author())
+                                                .put("undone", Value.of(each.isUndone()))))
                 .put("commitCount", entry.commitCount())
                 .texts("kinds", new TreeSet<>(entry.kinds()))
                 .texts("fixes", entry.fixes())
@@ -133,7 +134,8 @@ final class HistoryCodec {
                                 new OwnCommit(
                                         each.text("sha"),
                                         each.text("subject"),
-                                        each.text("author")))
+                                        each.text("author"),
+                                        each.flag("undone")))
                         .toList(),
                 (int) number(json, "commitCount"),
                 json.texts("kinds").stream().map(RolloutKind::of).collect(Collectors.toSet()),

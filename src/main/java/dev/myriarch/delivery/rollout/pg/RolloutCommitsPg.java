@@ -2,16 +2,11 @@ package dev.myriarch.delivery.rollout.pg;
 
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.delivery.rollout.controller.FleetBacklog;
 import dev.myriarch.delivery.rollout.controller.RolloutCommits;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.lib.db.Jdbc;
-import dev.myriarch.lib.db.Row;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Joins {@code rollouts} with the sync history. Thread-safe. */
@@ -96,35 +91,6 @@ public final class RolloutCommitsPg implements RolloutCommits {
                     ORDER BY cause.revision, r.fleet, r.kind, r.created_at DESC, r.id DESC
                     """;
 
-    /** An agent that joined after a rollback has no target, and does not start the change again. */
-    private static final String BACKLOG =
-            """
-            WITH asked (fleet, since) AS (VALUES (?::text, ?::timestamptz)),
-            waiting AS MATERIALIZED (
-              SELECT a.created_at, last.id, last.status, last.created_at AS planned_at FROM agents a
-              LEFT JOIN LATERAL (SELECT r.id, r.status, r.created_at, t.to_ref
-                FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id
-                WHERE t.agent_id = a.id AND r.fleet = a.fleet_name AND r.kind = 'config' AND t.from_ref <> t.to_ref
-                ORDER BY r.created_at DESC, r.id DESC LIMIT 1) last
-                ON last.to_ref = a.assigned_config_hash AND last.status <> 'superseded'
-              WHERE a.fleet_name = (SELECT fleet FROM asked) AND a.assignment_error = ''
-                AND a.assigned_config_hash IS NOT NULL AND a.assigned_config_hash IS DISTINCT FROM a.desired_config_hash
-              LIMIT 10000),
-            stopped AS (SELECT id, planned_at FROM waiting WHERE status IN ('aborted', 'rolled_back')
-              ORDER BY planned_at DESC LIMIT 1)
-            SELECT (SELECT id::text FROM rollouts r WHERE r.fleet = asked.fleet AND kind = 'config'
-                AND origin = 'gitops' AND created_at >= since ORDER BY created_at LIMIT 1) AS later,
-              EXISTS (SELECT FROM waiting WHERE id IS NULL
-                AND created_at <= coalesce((SELECT planned_at FROM stopped), 'infinity')) AS unplanned,
-              (SELECT id::text FROM stopped) AS stopped,
-              EXISTS (SELECT FROM agents WHERE fleet_name = asked.fleet AND kind = 'collector'
-                AND target_version IS NOT NULL AND version <> target_version) AS lacks_version,
-              EXISTS (SELECT FROM agents WHERE fleet_name = asked.fleet AND kind = 'collector' AND version <> target_version
-                AND convert_to(target_version, 'UTF8') IS DISTINCT FROM (SELECT value FROM kv WHERE key = ?)) AS unplanned_version,
-              EXISTS (SELECT FROM agents WHERE fleet_name = asked.fleet AND assignment_error <> '') AS errors
-            FROM asked
-            """;
-
     private final Jdbc jdbc;
 
     public RolloutCommitsPg(Jdbc jdbc) {
@@ -164,30 +130,6 @@ public final class RolloutCommitsPg implements RolloutCommits {
                                 row.text("fleet"),
                                 RolloutStatus.of(row.text("status")),
                                 row.bool("regression")));
-    }
-
-    @Override
-    public FleetBacklog backlog(String fleet, Instant syncedAt) {
-        return jdbc.one(
-                        BACKLOG,
-                        parameters ->
-                                parameters
-                                        .text(fleet)
-                                        .instant(syncedAt)
-                                        .text(PlannedTargets.key(fleet)),
-                        row ->
-                                new FleetBacklog(
-                                        id(row, "later"),
-                                        row.bool("unplanned"),
-                                        id(row, "stopped"),
-                                        row.bool("lacks_version"),
-                                        row.bool("unplanned_version"),
-                                        row.bool("errors")))
-                .orElseThrow();
-    }
-
-    private static Optional<RolloutId> id(Row row, String column) {
-        return row.optionalText(column).map(UUID::fromString).map(RolloutId::new);
     }
 
     @Override

@@ -141,10 +141,13 @@ final class AgentBodies {
 
     static Optional<String> cause(Agent agent, Surroundings around) {
         return AgentCause.of(
-                agent,
-                around.standing(agent),
-                Optional.ofNullable(around.stopped().get(agent.id())),
-                around.nearest());
+                        agent,
+                        around.standing(agent),
+                        Optional.ofNullable(around.stopped().get(agent.id())),
+                        around.nearest())
+                .or(() ->
+                        Optional.ofNullable(around.revisions().get(agent.id()))
+                                .flatMap(AgentCause::behind));
     }
 
     private static Map<String, String> site(Description description) {

@@ -17,6 +17,7 @@ import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
+import dev.myriarch.platform.gen.RevisionStatusDto;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -54,6 +55,11 @@ final class AgentCause {
                         Optional.of("the collector is starting")
                                 .filter(_ -> standing.health() == HealthState.STARTING))
                 .map(AgentCause::oneLine);
+    }
+
+    /** For an agent without another cause: it runs what it is assigned, and that lacks commits. */
+    static Optional<String> behind(RevisionStatusDto status) {
+        return status.commitsBehind() > 0 ? Optional.of(oneLine(status.text())) : Optional.empty();
     }
 
     private static Optional<String> failed(Agent agent) {

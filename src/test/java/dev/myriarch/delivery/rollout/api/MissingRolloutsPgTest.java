@@ -3,17 +3,20 @@ package dev.myriarch.delivery.rollout.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.executor.HostRolloutLab;
+import dev.myriarch.delivery.executor.VersionLab;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
-import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
+import dev.myriarch.delivery.rollout.history.RecordedHistories;
+import dev.myriarch.fleet.assignment.RevisionStore;
+import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.gen.MissingRolloutDto;
 import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,17 +29,7 @@ final class MissingRolloutsPgTest {
 
     private final FleetInDatabase fleet =
             new FleetInDatabase("waves: [{name: all, percent: 100, requireApproval: true}]\n");
-    private boolean areChangesStopped;
-    private Optional<String> missingPrograms = Optional.empty();
-    private final MissingRollouts missing =
-            new MissingRollouts(
-                    fleet.snapshot(),
-                    new RolloutCommitsPg(fleet.database()),
-                    fleet.rollouts(),
-                    _ -> false,
-                    () -> areChangesStopped,
-                    _ -> missingPrograms,
-                    (_, _) -> Optional.empty());
+    private final RecordedHistories histories = new RecordedHistories(fleet);
 
     @BeforeEach
     void connect() {
@@ -51,34 +44,44 @@ final class MissingRolloutsPgTest {
         fleet.close();
     }
 
-    private Instant commit(String revision, String more) {
+    private MissingRolloutDto explain(String name, String revision) {
+        return explain(histories, name, revision);
+    }
+
+    private static MissingRolloutDto explain(
+            RecordedHistories recorded, String name, String revision) {
+        recorded.record();
+        return MissingRollouts.of(recorded.reader(), List.of(revision)).explain(name, revision);
+    }
+
+    private String commit(String revision, String more) {
         fleet.clock().advance(Duration.ofMinutes(1));
         fleet.activate(revision, more);
-        return fleet.clock().instant();
+        return revision;
     }
 
     @Test
     void aCommitWaitsWhileChangesAreStoppedAndArrivesWithALaterOne() {
-        Instant synced = commit("r2", "extensions: {zpages: {}}\n");
-        assertThat(missing.explain("f", synced).reason()).isEqualTo("pending");
-        areChangesStopped = true;
-        assertThat(missing.explain("f", synced).reason()).isEqualTo("changes_stopped");
+        String synced = commit("r2", "extensions: {zpages: {}}\n");
+        assertThat(explain("f", synced).reason()).isEqualTo("pending");
+        histories.stopChanges(true);
+        assertThat(explain("f", synced).reason()).isEqualTo("changes_stopped");
+        histories.stopChanges(false);
 
-        commit("r3", CHANGE);
+        commit("r3", "extensions: {zpages: {}, pprof: {}}\n");
         fleet.run();
-
-        assertThat(missing.explain("f", synced).reason()).isEqualTo("later_commit");
-        assertThat(missing.explain("f", synced).rolloutId()).contains(fleet.rollout().id().uuid());
+        assertThat(explain("f", synced).reason()).isEqualTo("later_commit");
+        assertThat(explain("f", synced).rolloutId()).contains(fleet.rollout().id().uuid());
     }
 
     @Test
     void aCommitThatChangesNothingDoesNotWaitForTheLiveRollout() {
         commit("r2", CHANGE);
         fleet.run();
-        Instant synced = commit("r3", CHANGE);
+        String synced = commit("r3", CHANGE);
 
-        assertThat(missing.explain("f", synced).reason()).isEqualTo("no_change");
-        assertThat(missing.explain("gone", synced).reason()).isEqualTo("fleet_deleted");
+        assertThat(explain("f", synced).reason()).isEqualTo("no_change");
+        assertThat(explain("gone", synced).reason()).isEqualTo("fleet_deleted");
     }
 
     @Test
@@ -99,41 +102,46 @@ final class MissingRolloutsPgTest {
                                 "f",
                                 "selector: {}\nblueprint: b\ncollector: {version: 0.162.0}\nupdate: {executor: %s}"
                                         .formatted(executor)));
-        return missing.explain("f", fleet.clock().instant()).reason();
-    }
-
-    @Test
-    void aCommitWhoseSupervisorNoHostCanTakeSaysSo() {
-        Instant synced = commit("r2", "");
-        assertThat(missing.explain("f", synced).text())
-                .isEqualTo("no agent needs a rollout for it");
-
-        missingPrograms = Optional.of("supervisor 2.0.0 is missing on 1 host");
-        assertThat(missing.explain("f", synced).text()).isEqualTo(missingPrograms.get());
+        return explain("f", revision).reason();
     }
 
     @Test
     void aSupervisorThatAHostCanTakeIsPendingUntilItIsPlanned() {
         try (HostRolloutLab lab = new HostRolloutLab("healthWait: 1m\n")) {
-            MissingRollouts ofHosts =
-                    new MissingRollouts(
-                            lab.versions.snapshot(),
-                            new RolloutCommitsPg(lab.versions.database()),
-                            lab.versions.rollouts(),
-                            _ -> false,
-                            () -> false,
-                            lab.versions.hostPackages()::missingPrograms,
-                            lab.versions.hostPackages()::installable);
-            Instant synced = lab.versions.clock().instant();
-            lab.versions.report(1, "0.162.0");
+            VersionLab versions = lab.versions;
+            RecordedHistories ofHosts =
+                    new RecordedHistories(
+                            versions.database(),
+                            versions.snapshot(),
+                            versions.clock(),
+                            versions.hostPackages());
+            versions.report(1, "0.162.0");
+            versions.database()
+                    .update(
+                            "UPDATE agents SET remote_config_hash = desired_config_hash, remote_config_status = 'applied'",
+                            _ -> {});
+            RevisionStore revisions =
+                    TestRevisions.cache(versions.database(), versions.clock()).store();
+            assertThat(revisions.write(revisions.read(), List.of(), List.of(), VersionLab.NOW))
+                    .as("keeps the files of r1")
+                    .isTrue();
+            ofHosts.record();
+            versions.apply(
+                    "r2",
+                    "0.162.0",
+                    "{executor: updater}\nhost: {supervisorVersion: 2.0.0}",
+                    "healthWait: 1m\n",
+                    "");
             lab.want(HostPackage.SUPERVISOR, "2.0.0");
-            assertThat(ofHosts.explain("f", synced).reason()).isEqualTo("no_change");
+            assertThat(explain(ofHosts, "f", "r2").reason()).isEqualTo("no_change");
+            assertThat(explain(ofHosts, "f", "r2").text())
+                    .startsWith("supervisor 2.0.0 is missing on 1 host");
 
             lab.hosts(2);
-            assertThat(ofHosts.explain("f", synced).reason()).isEqualTo("pending");
+            assertThat(explain(ofHosts, "f", "r2").reason()).isEqualTo("pending");
 
             lab.run();
-            assertThat(ofHosts.explain("f", synced).reason()).isEqualTo("no_change");
+            assertThat(explain(ofHosts, "f", "r2").rolloutId()).isPresent();
         }
     }
 
@@ -152,11 +160,11 @@ final class MissingRolloutsPgTest {
                                 ActionPrecondition.NONE)
                         .id()
                         .uuid();
-        Instant synced = commit("r3", CHANGE);
+        String synced = commit("r3", CHANGE);
         fleet.run();
         fleet.connect(2, Map.of());
 
-        MissingRolloutDto reason = missing.explain("f", synced);
+        MissingRolloutDto reason = explain("f", synced);
 
         assertThat(reason.reason()).isEqualTo("stopped_rollout");
         assertThat(reason.rolloutId()).contains(aborted);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.controller.RolloutCommits;
+import dev.myriarch.delivery.rollout.history.RecordedHistories;
 import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
@@ -166,16 +167,9 @@ final class PromotedCommitsPgTest {
     }
 
     private List<String> results() {
-        MissingRollouts missing =
-                new MissingRollouts(
-                        database.snapshot(),
-                        commits,
-                        database.rollouts(),
-                        _ -> false,
-                        () -> false,
-                        _ -> Optional.empty(),
-                        (_, _) -> Optional.empty());
-        return new CommitResults(commits, missing, database.promotionStore())
+        RecordedHistories histories = new RecordedHistories(database);
+        histories.record();
+        return new CommitResults(commits, histories.reader(), database.promotionStore())
                         .of(List.of("r3", "r2", "r1"), FleetScope.EVERYTHING)
                         .getOrDefault("r2", List.of())
                         .stream()

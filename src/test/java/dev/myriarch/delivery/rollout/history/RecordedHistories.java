@@ -102,8 +102,8 @@ public final class RecordedHistories {
                 AuthorAliases.NONE);
     }
 
-    public void stopChanges() {
-        areChangesStopped = true;
+    public void stopChanges(boolean areStopped) {
+        areChangesStopped = areStopped;
     }
 
     /** Returns the fleets whose history it wrote. */
