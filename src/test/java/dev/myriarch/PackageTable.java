@@ -259,6 +259,7 @@ final class PackageTable {
                         "rollout",
                         "evidence: signs what a rollout did",
                         "assignment: the failures of a fleet",
+                        "agent: the revision that each one runs",
                         "dataflow: findings name components and signals",
                         "gitops.model, gitops.sync: the waves of a policy",
                         "gitops.api: commits as a caller may see them",

@@ -44,7 +44,11 @@ final class HistoryWiring {
 
     private Instant restUntil = Instant.MIN;
 
-    HistoryWiring(Core core, FleetObserver observer, RolloutHandlers rollouts) {
+    HistoryWiring(
+            Core core,
+            FleetObserver observer,
+            PromotionWiring promotions,
+            RolloutHandlers rollouts) {
         RevisionCache revisions = core.repository().revisions();
         AgentStore agents = core.stores().inventory().agents();
         CommitHistory commits = new CommitHistoryPg(core.database());
@@ -53,7 +57,11 @@ final class HistoryWiring {
                 new HistoryRecorder(
                         observer,
                         new HistoryRecorder.Sources(
-                                revisions, agents, PromotionWiring.store(core), commits),
+                                revisions,
+                                agents,
+                                promotions.store(),
+                                promotions.hotfixes(),
+                                commits),
                         fleet -> core.bus().publish(new BusEvent.FleetHistoryChanged(fleet)),
                         (fleet, e) ->
                                 LOG.log(

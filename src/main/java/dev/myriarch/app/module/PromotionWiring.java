@@ -40,6 +40,7 @@ final class PromotionWiring {
     private static final Logger LOG = System.getLogger("dev.myriarch.rollout");
 
     private final PromotionStore store;
+    private final HotfixCheck hotfixes;
     private final PromotionReconciler reconciler;
     private final PromotionHandlers handlers;
     private volatile Consumer<PromotionEvent> listener = _ -> {};
@@ -49,7 +50,7 @@ final class PromotionWiring {
         RevisionCache revisions = core.repository().revisions();
         FleetRenderer renderer = new FleetRenderer(core.stores().inventory().agents(), revisions);
         Supplier<List<String>> olderReplicas = core.stores().replicas()::withoutHotfixes;
-        HotfixCheck hotfixes = new HotfixCheck(revisions.store(), olderReplicas, core.clock());
+        this.hotfixes = new HotfixCheck(revisions.store(), olderReplicas, core.clock());
         this.reconciler =
                 new PromotionReconciler(
                         revisions,
@@ -103,6 +104,10 @@ final class PromotionWiring {
 
     void onEvent(Consumer<PromotionEvent> next) {
         listener = next;
+    }
+
+    HotfixCheck hotfixes() {
+        return hotfixes;
     }
 
     PromotionStore store() {

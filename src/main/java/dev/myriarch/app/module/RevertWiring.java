@@ -22,7 +22,6 @@ import dev.myriarch.platform.gen.FleetPinDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.system.ReadOnlySwitch;
 import java.util.Map;
-import java.util.Optional;
 
 /** Builds reverts, pins and restarts of fleets on behalf of {@link RolloutCapability}. */
 final class RevertWiring {
@@ -77,9 +76,5 @@ final class RevertWiring {
 
     Map<Operation, ApiHandler> handlers() {
         return handlers.handlers();
-    }
-
-    Optional<Pin> pin(String fleet) {
-        return Optional.ofNullable(revisions.pins().get(fleet)).filter(Pin::holds);
     }
 }

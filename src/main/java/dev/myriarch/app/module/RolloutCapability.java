@@ -272,6 +272,7 @@ public final class RolloutCapability implements Capability {
                                 () -> around(true),
                                 hostPackages,
                                 runner::catchUpWaits),
+                        promotions,
                         handlers);
         this.commits =
                 new CommitHandlers(

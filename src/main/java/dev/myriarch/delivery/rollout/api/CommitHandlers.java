@@ -109,8 +109,7 @@ public final class CommitHandlers {
         CommitSummaryDto commit = visible.find(request.path("sha"));
         MissingRollouts missing = MissingRollouts.of(histories, List.of(commit.sha()));
         CommitStages stages = new CommitStages(commit.sha(), promotions.all(), scope);
-        List<RolloutSummaryDto> own =
-                rolloutHandlers.summaries(rolloutsOf(commit, scope), scope);
+        List<RolloutSummaryDto> own = rolloutHandlers.summaries(rolloutsOf(commit, scope), scope);
         Function<String, MissingRolloutDto> explain =
                 fleet ->
                         stages.missing(fleet).orElseGet(() -> missing.explain(fleet, commit.sha()));

@@ -114,7 +114,7 @@ public record HistoryHandlers(
     private ApiResponse get(ApiRequest request) {
         FleetScope scope = request.required(Principal.class).fleets();
         String fleet = request.path("name");
-        HistoryReader.View view = reader.read();
+        HistoryReader.View view = reader.reload();
         if (!scope.sees(fleet) || view.fleet(fleet).isEmpty()) {
             throw new MyriarchException(
                     ErrorCode.NOT_FOUND, "the active revision has no fleet " + fleet);

@@ -20,7 +20,7 @@ import java.util.function.Function;
 record MissingRollouts(HistoryReader.View histories, Map<String, HistoryStore.Sync> syncs) {
 
     static MissingRollouts of(HistoryReader reader, List<String> revisions) {
-        return new MissingRollouts(reader.read(), reader.store().syncs(revisions));
+        return new MissingRollouts(reader.reload(), reader.store().syncs(revisions));
     }
 
     /** The fleets of its {@code rollout.after}. */

@@ -15,6 +15,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutViews;
 import dev.myriarch.delivery.rollout.engine.RolloutWaiting;
 import dev.myriarch.delivery.rollout.history.HistoryStore.Hosts;
 import dev.myriarch.delivery.rollout.plan.CatchUpWait;
+import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.names.HostPackage;
@@ -92,14 +93,14 @@ public record FleetObserver(
     Map<RolloutKind, Hosts> hosts(Fleet fleet, List<Rollout> recent) {
         Map<RolloutKind, Hosts> hosts = new EnumMap<>(RolloutKind.class);
         hosts.put(RolloutKind.CONFIG, stored(fleet, RolloutKind.CONFIG, recent));
-        if (fleet.collector().version().isPresent()) {
+        String declared = FleetChange.Program.COLLECTOR.in(fleet);
+        if (!declared.isEmpty()) {
             Hosts found = stored(fleet, RolloutKind.VERSION, recent);
             hosts.put(
                     RolloutKind.VERSION,
                     found.lacking() > 0 && fleet.updates().executor() == Fleet.UpdateExecutor.NONE
                             ? unmanaged(
-                                    "the fleet has no executor that installs collector "
-                                            + fleet.collector().version().get())
+                                    "the fleet has no executor that installs collector " + declared)
                             : found);
         }
         fleet.host()

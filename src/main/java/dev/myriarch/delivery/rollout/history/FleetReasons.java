@@ -155,26 +155,40 @@ final class FleetReasons {
         FleetScope own =
                 new FleetScope(Optional.of(Set.of(facts.revisions().fleet())), Optional.empty());
         Cause cause =
-                stage.waits().stream()
-                        .findFirst()
+                stage.blocker()
                         .map(wait ->
                                 new Cause(
                                         wait.reason().text(),
                                         wait.revision(),
                                         wait.upstream(),
-                                        List.of(),
+                                        wait.hosts(),
                                         Optional.empty(),
                                         stage.expectedAt()
                                                 .map(at -> at.truncatedTo(ChronoUnit.SECONDS))))
                         .orElse(Cause.NONE);
         return new HistoryReason(
                 Code.PROMOTION,
-                stage.message(own),
+                sentence(stage),
                 hasFailed ? Outlook.BLOCKED : otherwise,
                 cause,
-                List.of(),
-                List.of(stage.message(FleetScope.EVERYTHING)),
+                stage.details(own),
+                stage.details(FleetScope.EVERYTHING),
                 facts.remedies().of(stage));
+    }
+
+    /**
+     * A stage leaves out the subject where that is the change itself, as in "soaking in fleet
+     * staging".
+     */
+    private static String sentence(Stage stage) {
+        boolean hasSubject =
+                stage.blocker()
+                        .filter(wait ->
+                                wait.revision().equals(stage.revision())
+                                        && wait.reason() != Stage.Reason.SOAKING
+                                        && wait.reason() != Stage.Reason.ROLLING_OUT)
+                        .isPresent();
+        return (hasSubject ? "" : "it is ") + stage.sentence();
     }
 
     static HistoryReason rejected(String revision, boolean isHeld, String text) {

@@ -11,11 +11,13 @@ import dev.myriarch.fleet.gitops.model.GitRevert;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,18 +26,24 @@ final class FleetRemedies implements FleetFacts.Remedies {
     private static final int MAX_TITLES = 3;
     private static final int MAX_SUBJECT = 80;
 
+    /** Each check validates a repository, so only the newest entries get one. */
+    private static final int MAX_HOTFIX_CHECKS = 5;
+
     private final FleetHistory history;
     private final AssignmentHistory assignments;
     private final Function<String, CommitLog> logSince;
+    private final Predicate<String> isAcceptedAsHotfix;
     private final Map<List<String>, HistoryAction> undos = new HashMap<>();
 
     FleetRemedies(
             FleetHistory history,
             AssignmentHistory assignments,
-            Function<String, CommitLog> logSince) {
+            Function<String, CommitLog> logSince,
+            Predicate<String> isAcceptedAsHotfix) {
         this.history = history;
         this.assignments = assignments;
         this.logSince = logSince;
+        this.isAcceptedAsHotfix = isAcceptedAsHotfix;
     }
 
     @Override
@@ -51,7 +59,9 @@ final class FleetRemedies implements FleetFacts.Remedies {
                             || revert.command().isEmpty()
                             || !revert.conflicts().isEmpty()) {
                         return HistoryAction.manual(
-                                Kind.COMMIT, "commit an edit that undoes the change");
+                                Kind.COMMIT,
+                                "commit an edit that undoes the change of revision "
+                                        + ShortRevision.compact(to));
                     }
                     String text =
                             Stream.concat(
@@ -92,18 +102,12 @@ final class FleetRemedies implements FleetFacts.Remedies {
         if (open.isEmpty()) {
             return Optional.empty();
         }
-        List<String> changed =
-                assignments.evaluated().fleets().stream()
-                        .filter(each ->
-                                each.name().equals(fleet) || each.upstreams().contains(fleet))
-                        .map(Fleet::name)
-                        .toList();
         return Optional.of(
                 new HistoryAction(
                         Kind.ACCEPT,
                         "accept the failure in fleet %s as harmless".formatted(fleet),
                         Mark.acceptCommand(fleet, open) + HistoryAction.REASON,
-                        changed,
+                        withDownstreams(fleet),
                         fleet,
                         "",
                         Optional.empty()));
@@ -111,13 +115,63 @@ final class FleetRemedies implements FleetFacts.Remedies {
 
     @Override
     public List<HistoryAction> of(Stage stage) {
-        return List.of(
-                HistoryAction.ofFleet(
-                        Kind.PROMOTE,
-                        "promote it to fleet %s now, with every earlier commit"
-                                .formatted(history.fleet()),
-                        history.fleet(),
-                        "--revision",
-                        stage.revision()));
+        List<HistoryAction> actions = new ArrayList<>();
+        stage.remedies().forEach(remedy -> of(remedy).ifPresent(actions::add));
+        stage.blocker()
+                .filter(wait -> !wait.commands().isEmpty())
+                .ifPresent(wait ->
+                        // Skipping the wait stays the last resort.
+                        actions.add(
+                                Math.max(0, actions.size() - 1),
+                                new HistoryAction(
+                                        Kind.OTHER,
+                                        "if the offline hosts are gone for good, delete their agents from fleet "
+                                                + wait.upstream(),
+                                        String.join(" && ", wait.commands()),
+                                        withDownstreams(wait.upstream()),
+                                        wait.upstream(),
+                                        "",
+                                        Optional.empty())));
+        return actions;
+    }
+
+    private Optional<HistoryAction> of(Stage.Remedy remedy) {
+        String fleet = remedy.fleet();
+        String revision = remedy.revision();
+        int index = history.lastIndex(each -> each.revision().equals(revision));
+        String name =
+                history.at(index).map(HistoryEntry::label).orElse(ShortRevision.compact(revision));
+        return switch (remedy.kind()) {
+            case UNDO -> Optional.of(undo(history.revisionBefore(index), revision));
+            case ACCEPT -> accept(fleet);
+            case HOTFIX ->
+                    index >= history.entries().size() - MAX_HOTFIX_CHECKS
+                                    && isAcceptedAsHotfix.test(revision)
+                            ? Optional.of(
+                                    HistoryAction.ofFleet(
+                                            Kind.HOTFIX,
+                                            "promote only %s to fleet %s, as a hotfix"
+                                                    .formatted(name, fleet),
+                                            fleet,
+                                            "--only",
+                                            revision))
+                            : Optional.empty();
+            case PROMOTE ->
+                    Optional.of(
+                            HistoryAction.ofFleet(
+                                    Kind.PROMOTE,
+                                    "promote %s and all earlier commits to fleet %s, also those that failed or have not soaked"
+                                            .formatted(name, fleet),
+                                    fleet,
+                                    "--revision",
+                                    revision));
+        };
+    }
+
+    private List<String> withDownstreams(String fleet) {
+        return assignments.evaluated().fleets().stream()
+                .filter(each -> each.name().equals(fleet) || each.upstreams().contains(fleet))
+                .map(Fleet::name)
+                .toList();
     }
 }

@@ -26,7 +26,7 @@ public record HistoryReader(
         RevisionCache revisions,
         FleetRenderer renderer) {
 
-    /** The histories at one moment. */
+    /** The histories at one moment. Immutable. */
     public record View(Optional<Snapshot> active, Map<String, FleetHistory> histories) {
         public FleetHistory of(String fleet) {
             return Optional.ofNullable(histories.get(fleet))
@@ -68,7 +68,7 @@ public record HistoryReader(
                                     each.source().after() < position
                                             && position <= each.source().position());
             Optional<HistoryEntry> entry = history.at(index);
-            // This replica may not know yet of the sync that the caller asks about.
+            // The sync may have come after this view was read.
             boolean isUnseen =
                     position > history.position() && !revision.equals(history.revision());
             if (isUnseen
@@ -101,6 +101,11 @@ public record HistoryReader(
 
     public View read() {
         return new View(snapshot.current(), store.all());
+    }
+
+    /** For an answer about a commit that this replica may not have loaded yet. */
+    public View reload() {
+        return new View(snapshot.reload(), store.all());
     }
 
     /** Without the agents that no fleet configures. */

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.history;
 
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.promotion.HotfixCheck;
 import dev.myriarch.delivery.rollout.promotion.Promotion;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.delivery.rollout.promotion.Stage;
@@ -54,6 +55,7 @@ public final class HistoryRecorder {
             RevisionCache revisions,
             AgentStore agents,
             PromotionStore promotions,
+            HotfixCheck hotfixes,
             CommitHistory commits) {}
 
     /**
@@ -236,7 +238,16 @@ public final class HistoryRecorder {
                             observer.hosts(fleet, rollouts),
                             observer.catchUps().apply(fleet.name()),
                             syncs,
-                            new FleetRemedies(history, assignments, this::logSince)));
+                            new FleetRemedies(
+                                    history,
+                                    assignments,
+                                    this::logSince,
+                                    revision ->
+                                            promotion
+                                                    .filter(each ->
+                                                            sources.hotfixes()
+                                                                    .accepts(each, revision))
+                                                    .isPresent())));
         }
 
         private FleetFacts.Followed followed(FleetRevisions own, Optional<Promotion> promotion) {

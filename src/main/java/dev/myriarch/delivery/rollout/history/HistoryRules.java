@@ -44,7 +44,7 @@ final class HistoryRules {
     private final Map<RolloutKind, KindProgress> progress = new EnumMap<>(RolloutKind.class);
     private final TreeMap<Integer, Stage> stages = new TreeMap<>();
 
-    /** The latest entry that is complete, and that the fleet is to keep. */
+    /** The latest entry that is complete. */
     private final int current;
 
     private HistoryRules(FleetHistory history, FleetFacts facts) {

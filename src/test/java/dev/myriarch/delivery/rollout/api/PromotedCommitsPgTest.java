@@ -75,7 +75,6 @@ final class PromotedCommitsPgTest {
 
         database.database()
                 .update("UPDATE agents SET assigned_config_hash = desired_config_hash", _ -> {});
-        assertThat(results()).as("nothing to plan").containsExactly("1 completed");
 
         Promotion stored = database.promotionStore().find("production").orElseThrow();
         Promotion unevaluated =
@@ -92,6 +91,15 @@ final class PromotedCommitsPgTest {
         assertThat(database.promotionStore().write(Optional.of(stored), unevaluated, List.of()))
                 .isTrue();
         assertThat(results()).as("not evaluated").containsExactly("1 pending", "1 completed");
+
+        assertThat(
+                        database.promotionStore()
+                                .write(
+                                        database.promotionStore().find("production"),
+                                        stored,
+                                        List.of()))
+                .isTrue();
+        assertThat(results()).as("nothing to plan").containsExactly("1 completed");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.rollout.pg.PromotionStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
+import dev.myriarch.delivery.rollout.promotion.HotfixCheck;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.distribution.artifact.pg.PackageOfferStorePg;
 import dev.myriarch.fleet.agent.Agent;
@@ -77,7 +78,12 @@ public final class RecordedHistories {
                                 this::surroundings,
                                 packages,
                                 _ -> List.of()),
-                        new HistoryRecorder.Sources(revisions, agents, promotions, commits),
+                        new HistoryRecorder.Sources(
+                                revisions,
+                                agents,
+                                promotions,
+                                new HotfixCheck(revisions.store(), List::of, clock),
+                                commits),
                         written::add,
                         failures::put,
                         clock);
