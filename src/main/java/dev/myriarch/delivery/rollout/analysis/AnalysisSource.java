@@ -67,9 +67,14 @@ public interface AnalysisSource {
     }
 
     /** Their baselines from before a regression that was open when this rollout was created. */
-    default Map<AgentId, FlowBaseline> originalBaselines(List<AgentId> agents) {
+    default Map<AgentId, Original> originalBaselines(List<AgentId> agents) {
         return Map.of();
     }
+
+    /**
+     * @param config the hash of what the agent ran then; empty before a version rollout
+     */
+    record Original(FlowBaseline baseline, Optional<String> config) {}
 
     /** The text of a rendered configuration. */
     Optional<byte[]> config(String hash);

@@ -101,6 +101,11 @@ final class DistinctChanges {
         return Objects.requireNonNull(byConfigs.get(configs));
     }
 
+    /** Of any two configurations. */
+    ChangeScope scope(Configs configs) {
+        return differences.computeIfAbsent(configs, this::compare).shape().scope();
+    }
+
     private Difference compare(Configs configs) {
         Topology after = read(configs.to());
         Topology before = keepsConfiguration ? after : read(configs.from());

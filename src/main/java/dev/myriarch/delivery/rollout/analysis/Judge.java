@@ -47,31 +47,26 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
      * The agent's own baseline has a fault of an earlier change, so a level that returns to what it
      * was before that change is no symptom.
      */
-    Judgement judgeFix(Observation seen, boolean isProven, FlowBaseline original) {
-        Observation then = seen.against(original);
-        List<Symptom> remaining = ofReports(then);
+    Judgement judgeFix(Observation seen, boolean isProven, Observation original) {
+        List<Symptom> remaining = ofReports(original);
         return judge(
                 seen,
                 isProven,
-                symptom ->
-                        symptom.isChangeOfLevel()
-                                && symptom.chart()
-                                        .map(chart -> chart.metric().keys())
-                                        .filter(keys ->
-                                                keys.isEmpty() || then.before().hasTraffic(keys))
-                                        .isPresent()
-                                && remaining.stream()
-                                        .noneMatch(each ->
-                                                each.subject()
-                                                                .component()
-                                                                .equals(
-                                                                        symptom.subject()
-                                                                                .component())
-                                                        && each.subject()
-                                                                .signal()
-                                                                .equals(
-                                                                        symptom.subject()
-                                                                                .signal())));
+                each -> each.isChangeOfLevel() && hasReturned(each, original, remaining));
+    }
+
+    private static boolean hasReturned(
+            Symptom symptom, Observation original, List<Symptom> remaining) {
+        Set<ComponentSignal> keys = new HashSet<>();
+        symptom.chart()
+                .orElseThrow()
+                .metric()
+                .keys()
+                .forEach(key -> keys.addAll(original.scope().keys(key)));
+        return (keys.isEmpty() || original.before().hasTraffic(keys))
+                && remaining.stream()
+                        .noneMatch(each ->
+                                each.isAbout(keys) || each.subject().equals(symptom.subject()));
     }
 
     private Judgement judge(Observation seen, boolean isProven, Predicate<Symptom> isIgnored) {

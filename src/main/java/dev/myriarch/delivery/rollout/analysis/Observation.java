@@ -70,12 +70,13 @@ record Observation(
                 .toList();
     }
 
-    Observation against(FlowBaseline other) {
+    Observation against(FlowBaseline other, ChangeScope since) {
+        var earlier = new AgentSeries(other.samples());
         return new Observation(
                 target,
-                scope,
+                since.withReported(earlier),
                 Optional.of(other),
-                new AgentSeries(other.samples()),
+                earlier,
                 history,
                 after,
                 errors,

@@ -189,7 +189,7 @@ final class Round {
         Map<AgentId, AgentFlow> flows = source.flows(agents);
         Map<AgentId, List<CollectorLogEntry>> logs = source.logs(agents, input.logsSince());
         Judge judge = new Judge(input, control, outages);
-        Map<AgentId, FlowBaseline> originals = null;
+        Map<AgentId, AnalysisSource.Original> originals = null;
         for (AnalyzedTarget target : page) {
             DistinctChanges.Distinct change = changes.of(target.configs());
             Observation seen =
@@ -202,14 +202,22 @@ final class Round {
             Judgement judgement = judge.judge(seen, isProven(change));
             if (judgement.symptoms().stream().anyMatch(Symptom::isChangeOfLevel)) {
                 originals = originals == null ? source.originalBaselines(agents) : originals;
-                FlowBaseline original = originals.get(target.agent());
+                AnalysisSource.Original original = originals.get(target.agent());
                 judgement =
                         original == null
                                 ? judgement
-                                : judge.judgeFix(seen, isProven(change), original);
+                                : judge.judgeFix(seen, isProven(change), against(seen, original));
             }
             add(seen, change.key(), senders.judge(seen, judgement), control);
         }
+    }
+
+    private Observation against(Observation seen, AnalysisSource.Original original) {
+        return seen.against(
+                original.baseline(),
+                original.config()
+                        .map(from -> changes.scope(new Configs(from, seen.target().configs().to())))
+                        .orElse(seen.scope()));
     }
 
     private boolean isProven(DistinctChanges.Distinct change) {

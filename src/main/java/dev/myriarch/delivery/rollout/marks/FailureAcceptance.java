@@ -58,12 +58,12 @@ public record FailureAcceptance(
             FleetRevisions next = read;
             for (Mark mark : open) {
                 next =
-                        MarkRules.ended(
+                        MarkTransitions.ended(
                                 next,
                                 mark,
-                                new MarkRules.Evidence(
+                                new MarkTransitions.Evidence(
                                         Mark.How.ACCEPTED,
-                                        MarkRules.latest(
+                                        MarkTransitions.latest(
                                                 read,
                                                 mark,
                                                 active.revisionOf(fleet),

@@ -114,7 +114,9 @@ public final class MarkReconciler {
         for (Mark mark : own.openMarks()) {
             Optional<String> running = running(own, mark, followed);
             if (running.isEmpty()) {
-                next = MarkRules.waiting(next, mark, "a fix or a retry to complete its rollout");
+                next =
+                        MarkTransitions.waiting(
+                                next, mark, "a fix or a retry to complete its rollout");
             } else if (isNew
                     && mark.isOfConfiguration()
                     && restored.computeIfAbsent(
@@ -126,7 +128,7 @@ public final class MarkReconciler {
                 Optional<String> missing = checks.missing(fleet, own, mark, now);
                 next =
                         missing.isPresent()
-                                ? MarkRules.waiting(next, mark, missing.get())
+                                ? MarkTransitions.waiting(next, mark, missing.get())
                                 : ended(active, next, mark, Mark.How.PASSED);
             }
         }
@@ -158,15 +160,15 @@ public final class MarkReconciler {
         String followed = active.revisionOf(own.fleet());
         String revision =
                 mark.covers(own.entries().getLast().revision())
-                        ? MarkRules.latest(
+                        ? MarkTransitions.latest(
                                 own,
                                 mark,
                                 followed,
                                 (earlier, later) ->
                                         renderer.rendersSame(active, own.fleet(), earlier, later))
                         : followed;
-        return MarkRules.ended(
-                own, mark, new MarkRules.Evidence(how, revision, clock.instant(), ""));
+        return MarkTransitions.ended(
+                own, mark, new MarkTransitions.Evidence(how, revision, clock.instant(), ""));
     }
 
     /** Also if the clock was set back. */

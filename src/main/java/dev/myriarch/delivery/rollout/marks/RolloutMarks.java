@@ -51,14 +51,16 @@ public record RolloutMarks(Rollout rollout, List<Target> targets, Instant now) {
             }
         }
         Optional<Mark.Origin> origin =
-                MarkRules.origin(
+                MarkTransitions.origin(
                         fleet,
                         rollout.id().uuid(),
                         rollout.request().createdAt(),
                         !rollout.keepsConfiguration());
         if (origin.isPresent()) {
             for (Found each : failures(fleet)) {
-                fleet = MarkRules.found(fleet, origin.get(), each.failure(), each.occurrence());
+                fleet =
+                        MarkTransitions.found(
+                                fleet, origin.get(), each.failure(), each.occurrence());
             }
         }
         return fleet;
@@ -213,10 +215,10 @@ public record RolloutMarks(Rollout rollout, List<Target> targets, Instant now) {
                             && findingsOf(mark).findAny().isEmpty()
                             && mark.failure().agents().stream().noneMatch(this::hasFailed);
             return hasRecovered
-                    ? MarkRules.ended(
+                    ? MarkTransitions.ended(
                             stored,
                             mark,
-                            new MarkRules.Evidence(Mark.How.PASSED, mark.revision(), now, ""))
+                            new MarkTransitions.Evidence(Mark.How.PASSED, mark.revision(), now, ""))
                     : stored;
         }
         FleetRevisions fleet = stored;
@@ -226,10 +228,10 @@ public record RolloutMarks(Rollout rollout, List<Target> targets, Instant now) {
                             && each.covers(mark.revision())
                             && isSameFailure(each, mark))) {
                 fleet =
-                        MarkRules.ended(
+                        MarkTransitions.ended(
                                 fleet,
                                 each,
-                                new MarkRules.Evidence(
+                                new MarkTransitions.Evidence(
                                         Mark.How.ACCEPTED, mark.revision(), now, by.get()));
             }
         }

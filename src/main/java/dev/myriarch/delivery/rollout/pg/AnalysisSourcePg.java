@@ -130,9 +130,11 @@ public record AnalysisSourcePg(
     /** An agent that joined after the failed change takes that of one which showed the failure. */
     private static final String ORIGINAL_BASELINES =
             """
-            SELECT wanted.id AS agent_id, f.baseline FROM unnest(?::uuid[]) AS wanted (id) CROSS JOIN LATERAL (
-              SELECT o.baseline FROM rollouts r JOIN fleet_marks m ON m.fleet = split_part(r.fleet, '/', 1)
-              CROSS JOIN LATERAL (SELECT baseline FROM rollout_flows WHERE rollout_id = m.rollout_id AND baseline IS NOT NULL
+            SELECT wanted.id AS agent_id, f.baseline, f.config FROM unnest(?::uuid[]) AS wanted (id) CROSS JOIN LATERAL (
+              SELECT o.baseline, (SELECT from_ref FROM rollout_targets
+                WHERE rollout_id = m.rollout_id AND agent_id = o.agent_id AND m.mark -> 'ofConfiguration' = 'true') AS config
+              FROM rollouts r JOIN fleet_marks m ON m.fleet = split_part(r.fleet, '/', 1)
+              CROSS JOIN LATERAL (SELECT agent_id, baseline FROM rollout_flows WHERE rollout_id = m.rollout_id AND baseline IS NOT NULL
                 AND agent_id IN (wanted.id, (m.mark #>> '{agents,0}')::uuid) ORDER BY agent_id <> wanted.id LIMIT 1) o
               WHERE r.id = ? AND m.rollout_id <> r.id AND (m.mark ->> 'rolledOutAt')::timestamptz < r.created_at
                 AND m.mark ->> 'kind' IN ('REGRESSION', 'DATA_FLOW') AND (m.ended_at > r.created_at) IS NOT FALSE
@@ -249,9 +251,13 @@ public record AnalysisSourcePg(
     }
 
     @Override
-    public Map<AgentId, FlowBaseline> originalBaselines(List<AgentId> agents) {
+    public Map<AgentId, Original> originalBaselines(List<AgentId> agents) {
         return stored(
-                ORIGINAL_BASELINES, agents, row -> BaselineCodec.decode(row.bytes("baseline")));
+                ORIGINAL_BASELINES,
+                agents,
+                row ->
+                        BaselineCodec.decode(row.bytes("baseline"))
+                                .map(each -> new Original(each, row.optionalText("config"))));
     }
 
     @Override

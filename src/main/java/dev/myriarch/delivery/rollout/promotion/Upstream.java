@@ -1,9 +1,7 @@
 package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.fleet.assignment.FleetChange.Program;
-import dev.myriarch.fleet.assignment.Mark;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +16,7 @@ import java.util.Set;
  * @param versions those that have completed there
  * @param withoutHost programs whose version no rollout brings and no online host reports
  * @param unjudged the last stretch of time in which the analysis may still find a fault
- * @param unresolved regressions that are no longer measured, and had not ended
  * @param evidence of its completed rollouts that are analyzed
- * @param marks its failures, open and ended, oldest first
  */
 public record Upstream(
         Condition condition,
@@ -30,16 +26,12 @@ public record Upstream(
         Map<Program, String> versions,
         Set<Program> withoutHost,
         Duration unjudged,
-        List<Regression> unresolved,
-        List<Evidence> evidence,
-        List<Mark> marks) {
+        List<Evidence> evidence) {
     public Upstream {
         evidence = List.copyOf(evidence);
-        marks = List.copyOf(marks);
         versions = Map.copyOf(versions);
         ran = Map.copyOf(ran);
         withoutHost = Set.copyOf(withoutHost);
-        unresolved = List.copyOf(unresolved);
     }
 
     /** Only a clean fleet adds soak time, and only a failing one loses it. */
@@ -99,10 +91,4 @@ public record Upstream(
      * @param to its revision or version
      */
     public record Evidence(Optional<Program> program, String to, Proof proof) {}
-
-    /**
-     * @param revision of the rollout that it followed; empty text for one without a commit
-     * @param rolledOutAt when that rollout was created
-     */
-    public record Regression(String revision, Instant rolledOutAt) {}
 }

@@ -112,15 +112,7 @@ public record UpstreamObserver(
                                 .map(each -> unjudged(each, now))
                                 .max(Comparator.naturalOrder())
                                 .orElse(Duration.ZERO),
-                        analyzed.stream()
-                                .filter(each -> each.analysis().orElseThrow().hasClosedRegression())
-                                .map(each ->
-                                        new Upstream.Regression(
-                                                each.keepsConfiguration() ? "" : each.change().to(),
-                                                each.request().createdAt()))
-                                .toList(),
-                        UpstreamEvidence.of(completed, watches),
-                        revisions.marks()),
+                        UpstreamEvidence.of(completed, watches)),
                 analyzed.stream().map(Rollout::id).toList());
     }
 

@@ -12,6 +12,8 @@ import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.platform.retention.RetainedData;
+import dev.myriarch.platform.retention.pg.RetentionStorePg;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -165,6 +167,26 @@ final class RegressionMarksPgTest {
                 .contains(
                         "host-3: otlp_http/gateway: exports of logs are failing",
                         "began before the change");
+    }
+
+    @Test
+    void aRenamedExporterIsMeasuredAgainstTheBaselineThatRetentionHasKept() {
+        regress(FILTERED);
+        fleet.exporterName = "otlp_http/next";
+        fleet.rollOut("bad", new Rates(fleet.exporterName, 100, 0, 5, 0, 0));
+        run(4);
+        assertThat(marked()).containsExactly("r2", "r3");
+        assertThat(
+                        new RetentionStorePg(fleet.database.database())
+                                .delete(
+                                        RetainedData.FINISHED_ROLLOUTS,
+                                        fleet.database.clock().instant(),
+                                        100))
+                .isEqualTo(1);
+
+        fleet.rollOut("fix", new Rates(fleet.exporterName, 100, 0, 100, 0, 0));
+        run(5);
+        assertThat(revisions().openMarks()).isEmpty();
     }
 
     private void regress(Rates rates) {

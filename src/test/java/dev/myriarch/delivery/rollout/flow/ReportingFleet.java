@@ -68,6 +68,8 @@ final class ReportingFleet implements AutoCloseable {
     /** Further settings of the exporter in later commits, each after a comma. */
     String exporter = "";
 
+    String exporterName = "otlp_http/gateway";
+
     /** The fleet's name in later commits. */
     String name = "f";
 
@@ -130,7 +132,7 @@ final class ReportingFleet implements AutoCloseable {
     }
 
     TestRepository repository(String change, String selfTelemetry) {
-        String config = config(change, exporter);
+        String config = config(change, exporter).replace("otlp_http/gateway", exporterName);
         return objects.apply(TestRepository.empty())
                 .object("RolloutPolicy", "default", policy)
                 .object("Blueprint", "b", blueprint + "config:\n" + config.indent(2))

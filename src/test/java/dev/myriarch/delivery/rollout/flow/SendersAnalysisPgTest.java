@@ -122,9 +122,11 @@ final class SendersAnalysisPgTest {
         fleet.runFor(MINUTES);
         assertThat(fleet.rollout().analysis().orElseThrow().regressions()).hasSize(1);
 
+        assertThat(fleet.database.revisions("f").openMarks()).hasSize(1);
         fleet.reconnect(SENDER);
         fleet.ownRates.put(SENDER, HEALTHY);
         fleet.runFor(MINUTES.multipliedBy(2));
+        assertThat(fleet.database.revisions("f").openMarks()).isEmpty();
 
         assertThat(findings()).isEmpty();
     }

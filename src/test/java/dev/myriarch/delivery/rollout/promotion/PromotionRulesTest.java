@@ -87,9 +87,7 @@ final class PromotionRulesTest {
                             versions,
                             Set.of(),
                             unjudged,
-                            List.of(),
-                            evidence,
-                            List.of());
+                            evidence);
             Optional<String> own = good.or(promotion::revision);
             return PromotionRules.advance(
                     SoakRules.observe(promotion, Map.of("staging", staging), own, now), own, now);

@@ -207,8 +207,6 @@ final class RenderedPromotion {
                         Map.of(),
                         Set.of(),
                         Duration.ZERO,
-                        List.of(),
-                        List.of(),
                         List.of());
         Optional<String> good = promotion.revision();
         return PromotionRules.advance(

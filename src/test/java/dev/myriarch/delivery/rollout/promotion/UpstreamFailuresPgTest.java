@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.CheckReply;
+import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.decision.Effect;
@@ -37,6 +38,8 @@ final class UpstreamFailuresPgTest {
                 .startsWith("host-3 ran the change");
         assertThat(lab.stage("r2")).startsWith("held");
 
+        assertThat(lab.promotion("production").condition("staging").commands())
+                .containsExactly("myrctl agent delete " + FleetInDatabase.id(3).uuid());
         lab.delete(3);
         lab.runFor(4);
         assertThat(lab.offered(2)).isEqualTo("b a a");

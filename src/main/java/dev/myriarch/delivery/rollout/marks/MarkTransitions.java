@@ -15,14 +15,14 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 
 /** Adds and ends the marks of a fleet. Pure; repeating a transition changes nothing. */
-final class MarkRules {
+final class MarkTransitions {
     /** A fleet with this many open marks is held in any case. */
     private static final int MAX_OPEN = 100;
 
     private static final int MAX_ENDED = 50;
     private static final int ID_BYTES = 4;
 
-    private MarkRules() {}
+    private MarkTransitions() {}
 
     /**
      * @param occurrence differs when the same check of the rollout fails again

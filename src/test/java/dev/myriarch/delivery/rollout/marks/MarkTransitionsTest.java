@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-final class MarkRulesTest {
+final class MarkTransitionsTest {
     /**
      * The model is a set of revisions, which a failure or a commit adds to, and evidence takes the
      * latest from.
@@ -33,12 +33,13 @@ final class MarkRulesTest {
                 for (Mark mark : fleet.openMarks()) {
                     if (random.nextInt(6) == 0) {
                         fleet =
-                                MarkRules.ended(
+                                MarkTransitions.ended(
                                         fleet,
                                         mark,
-                                        new MarkRules.Evidence(
+                                        new MarkTransitions.Evidence(
                                                 Mark.How.PASSED,
-                                                MarkRules.latest(fleet, mark, "", (_, _) -> true),
+                                                MarkTransitions.latest(
+                                                        fleet, mark, "", (_, _) -> true),
                                                 Instant.ofEpochSecond(step),
                                                 ""));
                     }
@@ -78,9 +79,9 @@ final class MarkRulesTest {
 
     private static FleetRevisions failed(FleetRevisions fleet, int step) {
         Instant at = Instant.ofEpochSecond(step);
-        return MarkRules.found(
+        return MarkTransitions.found(
                 fleet,
-                MarkRules.origin(fleet, new UUID(0, step), at, true).orElseThrow(),
+                MarkTransitions.origin(fleet, new UUID(0, step), at, true).orElseThrow(),
                 new Mark.Failure(Mark.Kind.REGRESSION, "check", "", List.of(), List.of(), at, ""),
                 "");
     }
