@@ -38,7 +38,7 @@ public final class OwnCommits {
         this.ranges = Map.copyOf(ranges);
     }
 
-    /** Takes at most three queries, for any number of rollouts. */
+    /** Takes at most four queries, for any number of rollouts. */
     public static OwnCommits read(
             CommitHistory history, RolloutCommits links, List<Rollout> rollouts) {
         List<Rollout> fromGit =

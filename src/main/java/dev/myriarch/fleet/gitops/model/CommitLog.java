@@ -5,9 +5,11 @@ import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Applied revisions with their commits. Finds a fleet's own commits between two of them, also under
@@ -15,9 +17,10 @@ import java.util.stream.IntStream;
  *
  * @param syncs the oldest first
  * @param hotfixes revisions that no sync brought
+ * @param unapplied the latest revision, if it is rejected or on hold
  */
-public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes) {
-    public static final CommitLog EMPTY = new CommitLog(List.of(), List.of());
+public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> unapplied) {
+    public static final CommitLog EMPTY = new CommitLog(List.of(), List.of(), Optional.empty());
 
     private static final int SHORT_DIGITS = 12;
 
@@ -95,7 +98,23 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes) {
     public GitRevert revert(
             String fleet, Set<Part> parts, String from, String to, Snapshot active) {
         Walk walk = walk(fleet, parts, from, to);
-        return GitRevertPlanner.plan(walk.items(), walk.isComplete(), parts, active);
+        // The command runs on the head of the branch, whether or not the server has applied it.
+        Stream<Item> later =
+                unapplied.stream()
+                        .flatMap(sync ->
+                                sync.commits().reversed().stream()
+                                        .map(change ->
+                                                change.with(
+                                                        new FleetEffects(
+                                                                change.effects().parts(),
+                                                                Map.of())))
+                                        .map(change ->
+                                                new Item(change, sync.revision(), fleet, false)));
+        return GitRevertPlanner.plan(
+                Stream.concat(later, walk.items().stream()).toList(),
+                walk.isComplete(),
+                parts,
+                active);
     }
 
     private Walk walk(String fleet, Set<Part> parts, String from, String to) {

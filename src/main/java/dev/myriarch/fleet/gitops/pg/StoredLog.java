@@ -38,6 +38,13 @@ final class StoredLog {
             WHERE ARRAY[left(revision, 7), left(sources[1], 7)] && ARRAY(SELECT left(unnest(?::text[]), 7))
             """;
 
+    private static final String UNAPPLIED =
+            """
+            SELECT latest_revision, convert_from(value, 'UTF8') AS changes
+            FROM gitops_status JOIN kv ON key = 'gitops/changes/' || latest_revision
+            WHERE latest_revision <> applied_revision
+            """;
+
     private StoredLog() {}
 
     private record Stored(
@@ -67,7 +74,15 @@ final class StoredLog {
             }
             previous = Optional.of(stored.revision());
         }
-        return new CommitLog(syncs, hotfixes);
+        return new CommitLog(
+                syncs, hotfixes, jdbc.one(UNAPPLIED, Jdbc.Binder.NONE, StoredLog::unapplied));
+    }
+
+    private static CommitLog.Sync unapplied(Row row) {
+        return new CommitLog.Sync(
+                row.text("latest_revision"),
+                false,
+                StoredChanges.commits(StoredChanges.parse(row.text("changes"))));
     }
 
     private static CommitLog.Hotfix hotfix(Row row) {

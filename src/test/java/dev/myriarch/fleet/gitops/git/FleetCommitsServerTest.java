@@ -209,6 +209,13 @@ final class FleetCommitsServerTest {
         repository.apply();
         assertThat(revert("web", first, shared).conflicts()).isEmpty();
         assertThat(revert("web", shared, later).command()).as("reverted already").isEmpty();
+
+        misspell("pay", 1);
+        String rejected = base(3);
+        repository.reject();
+        assertThat(revert("web", first, shared).conflicts())
+                .extracting(FleetCommit::sha)
+                .containsExactly(rejected);
     }
 
     @Test
