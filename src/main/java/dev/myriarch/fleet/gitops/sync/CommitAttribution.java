@@ -14,6 +14,7 @@ import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.lib.base.Sha256;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -142,13 +143,13 @@ final class CommitAttribution {
         before = new Tree(after, tree.broken());
     }
 
-    /** The commits that break and repair a file are one change: none can be reverted alone. */
+    /**
+     * The commits that break and repair a file are one change: neither can be reverted alone. An
+     * edit between them is part of that change, but what it does in other files stays its own.
+     */
     private void join(Set<Integer> positions) {
         FleetEffects all =
-                positions.stream()
-                        .map(each -> changes.get(each).effects())
-                        .reduce(FleetEffects::plus)
-                        .orElseThrow();
+                changes.get(Collections.min(positions)).effects().plus(changes.getLast().effects());
         for (int position : positions) {
             CommitChange change = changes.get(position);
             changes.set(position, change.with(change.effects().plus(all)));

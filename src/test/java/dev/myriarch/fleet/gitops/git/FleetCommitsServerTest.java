@@ -190,6 +190,22 @@ final class FleetCommitsServerTest {
     }
 
     @Test
+    void typoAndItsRepairDoNotCountForOtherFleetsOfACommitBetweenThem() throws Exception {
+        misspell("pay", 0);
+        misspell("pay", 1);
+        set("web", 1);
+        git.git("reset", "--quiet", "--soft", "HEAD~2");
+        String both = git.commit("Change both");
+        set("pay", 1);
+        String fix = repository.apply();
+
+        assertThat(revert("web", first, fix).commits())
+                .extracting(FleetCommit::sha)
+                .containsExactly(both);
+        assertThat(revert("pay", first, fix).commits()).hasSize(3);
+    }
+
+    @Test
     void revertNamesOtherFleetsAndLaterCommitsToTheSameFiles() throws Exception {
         String shared = base(1);
         repository.apply();
