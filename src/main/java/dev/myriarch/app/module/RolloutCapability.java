@@ -271,7 +271,8 @@ public final class RolloutCapability implements Capability {
                                 views,
                                 () -> around(true),
                                 hostPackages,
-                                runner::catchUpWaits),
+                                runner::catchUpWaits,
+                                runner::withholds),
                         promotions,
                         handlers);
         this.commits =

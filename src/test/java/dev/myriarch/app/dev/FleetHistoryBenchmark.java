@@ -20,18 +20,6 @@ import java.util.stream.IntStream;
 public final class FleetHistoryBenchmark {
     private static final int REQUESTS = 50;
 
-    private static final String FLEET =
-            """
-            ---
-            apiVersion: myriarch.dev/v1alpha1
-            kind: Fleet
-            metadata: {name: team-%1$d}
-            spec:
-              selector: {matchAttributes: {os.type: os-%1$d}}
-              blueprint: linux-host
-              parameters: {gatewayEndpoint: "gateway.example.com:4317"}
-            """;
-
     private FleetHistoryBenchmark() {}
 
     public static void main(String[] arguments) throws IOException {
@@ -77,7 +65,17 @@ public final class FleetHistoryBenchmark {
     }
 
     private static String fleet(int number) {
-        return FLEET.formatted(number)
+        return """
+        ---
+        apiVersion: myriarch.dev/v1alpha1
+        kind: Fleet
+        metadata: {name: team-%1$d}
+        spec:
+          selector: {matchAttributes: {os.type: os-%1$d}}
+          blueprint: linux-host
+          parameters: {gatewayEndpoint: "gateway.example.com:4317"}
+        """
+                        .formatted(number)
                 + (number % 2 == 0
                         ? ""
                         : "  rollout: {after: {fleets: [team-" + (number - 1) + "], soak: 1h}}\n");

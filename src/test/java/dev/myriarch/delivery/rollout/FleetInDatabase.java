@@ -446,6 +446,10 @@ public final class FleetInDatabase implements AutoCloseable {
         return revisions.store().read().of(fleet);
     }
 
+    public boolean withholds(String fleet, String revision) {
+        return runner.withholds(fleet, revision);
+    }
+
     /** The engine alone does what is due. */
     public void tick() {
         runner.tick();

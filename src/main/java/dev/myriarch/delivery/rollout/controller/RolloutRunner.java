@@ -60,6 +60,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -95,6 +96,9 @@ public final class RolloutRunner {
     private final RolloutReconciler reconciler;
     private final BoundedCycle<String> planning;
     private final CatchUpWaits catchUpWaits = new CatchUpWaits();
+
+    /** By fleet, the revision in which the last plan found a stopped change. */
+    private final Map<String, String> withheld = new ConcurrentHashMap<>();
 
     /** The stores that the runner reads and writes. */
     public record Stores(
@@ -157,6 +161,7 @@ public final class RolloutRunner {
         }
         Set<String> fleets = stores.views().fleetsWithOpenConfigs();
         catchUpWaits.retain(fleets);
+        withheld.keySet().retainAll(fleets);
         planning.run(fleets, fleet -> planConfigs(current.get(), fleet));
     }
 
@@ -203,6 +208,7 @@ public final class RolloutRunner {
                             .orElseGet(() -> RolloutPlanner.planDeleted(view, clock.instant()));
             if (inParts(plan).stream().allMatch(part -> write(part, GITOPS))) {
                 catchUpWaits.put(fleet, CatchUpRules.decide(view, now).waits(), now);
+                withheld.put(fleet, view.stopped().isEmpty() ? "" : current.revisionOf(fleet));
                 return;
             }
         }
@@ -228,6 +234,13 @@ public final class RolloutRunner {
     /** The agents of a fleet that the last {@link #plan} left waiting to catch up. */
     public List<CatchUpWait> catchUpWaits(String fleet) {
         return catchUpWaits.of(fleet);
+    }
+
+    /**
+     * Whether the planner leaves agents out, because this revision has a stopped change for them.
+     */
+    public boolean withholds(String fleet, String revision) {
+        return !revision.isEmpty() && revision.equals(withheld.get(fleet));
     }
 
     public CatchUpWaits catchUpWaits() {

@@ -3,9 +3,11 @@ package dev.myriarch.delivery.rollout.history;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -24,6 +26,9 @@ public record FleetHistory(
         List<HistoryEntry> entries,
         Map<RolloutKind, Completed> completed,
         Summary summary) {
+    static final int MAX_REPLACED = 30;
+    static final int MAX_ENTRIES = 250;
+
     public FleetHistory {
         entries = List.copyOf(entries);
         completed = Map.copyOf(completed);
@@ -115,6 +120,21 @@ public record FleetHistory(
                 .skip(index + 1L)
                 .filter(each -> !each.isHotfix() && !fixes.contains(each.number()))
                 .toList();
+    }
+
+    /** Without the oldest entries, except those at the needed indexes. */
+    List<HistoryEntry> limited(Set<Integer> needed, int current) {
+        int excess = entries.size() - MAX_ENTRIES;
+        List<HistoryEntry> kept = new ArrayList<>();
+        for (int index = 0; index < entries.size(); index++) {
+            boolean isOld =
+                    index < current - MAX_REPLACED
+                            && entries.get(index).status().state() == HistoryEntry.State.REPLACED;
+            if (needed.contains(index) || !(isOld || index - kept.size() < excess)) {
+                kept.add(entries.get(index));
+            }
+        }
+        return kept;
     }
 
     FleetHistory with(List<HistoryEntry> next) {

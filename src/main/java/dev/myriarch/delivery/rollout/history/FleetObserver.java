@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,6 +34,7 @@ import java.util.function.Supplier;
  * Reads what a fleet's rollouts and hosts show. Thread-safe.
  *
  * @param catchUps as the planner has last decided them
+ * @param withholds whether the planner has found a stopped change in a fleet's revision
  */
 public record FleetObserver(
         HistoryStore store,
@@ -40,7 +42,8 @@ public record FleetObserver(
         RolloutViews views,
         Supplier<RolloutView.Surroundings> surroundings,
         HostPackages packages,
-        Function<String, List<CatchUpWait>> catchUps) {
+        Function<String, List<CatchUpWait>> catchUps,
+        BiPredicate<String, String> withholds) {
     private static final int MAX_ROLLOUTS = 30;
 
     /** The newest first, with those under a former name that the fleet's revisions list. */
@@ -90,9 +93,24 @@ public record FleetObserver(
     /**
      * @param fleet with its promoted versions
      */
-    Map<RolloutKind, Hosts> hosts(Fleet fleet, List<Rollout> recent) {
+    Map<RolloutKind, Hosts> hosts(
+            Fleet fleet, FleetRevisions own, String followed, List<Rollout> recent) {
         Map<RolloutKind, Hosts> hosts = new EnumMap<>(RolloutKind.class);
-        hosts.put(RolloutKind.CONFIG, stored(fleet, RolloutKind.CONFIG, recent));
+        Hosts configs = stored(fleet, RolloutKind.CONFIG, recent);
+        // The planner also recognizes a stopped change on hosts whose last target was another one.
+        hosts.put(
+                RolloutKind.CONFIG,
+                configs.hasUnplanned() && withholds.test(fleet.name(), followed)
+                        ? new Hosts(
+                                configs.current(),
+                                configs.lacking(),
+                                configs.examples(),
+                                false,
+                                own.stopped()
+                                        .flatMap(FleetRevisions.Entry::rollout)
+                                        .map(RolloutId::new),
+                                "")
+                        : configs);
         String declared = FleetChange.Program.COLLECTOR.in(fleet);
         if (!declared.isEmpty()) {
             Hosts found = stored(fleet, RolloutKind.VERSION, recent);

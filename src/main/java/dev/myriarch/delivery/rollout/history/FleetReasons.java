@@ -191,6 +191,21 @@ final class FleetReasons {
         return (hasSubject ? "" : "it is ") + stage.sentence();
     }
 
+    /** The fix of a stopped change may be committed already. */
+    static HistoryReason withLaterCommit(HistoryReason stopped, HistoryReason waiting) {
+        return new HistoryReason(
+                stopped.code(),
+                stopped.text() + ", while a later commit awaits its promotion",
+                stopped.outlook(),
+                stopped.cause(),
+                Stream.concat(
+                                Stream.of("the later commit waits because " + waiting.text()),
+                                stopped.details().stream())
+                        .toList(),
+                List.of(),
+                stopped.actions());
+    }
+
     static HistoryReason rejected(String revision, boolean isHeld, String text) {
         return (isHeld ? Code.HELD_BACK : Code.REJECTED)
                 .because(text)

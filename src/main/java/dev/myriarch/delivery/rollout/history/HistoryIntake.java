@@ -1,29 +1,18 @@
 package dev.myriarch.delivery.rollout.history;
 
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.history.EntryComparison.Difference;
 import dev.myriarch.delivery.rollout.history.HistoryStore.Sync;
-import dev.myriarch.fleet.agent.Agent;
-import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
-import dev.myriarch.fleet.assignment.FleetChange.Program;
-import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
-import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
-import dev.myriarch.fleet.gitops.model.PromotionOrder;
-import dev.myriarch.fleet.gitops.model.RevisionImpact;
-import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Ellipsis;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.HotfixId;
-import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,24 +31,20 @@ final class HistoryIntake {
     private static final int MAX_TITLE = 200;
 
     private final AssignmentHistory assignments;
-    private final FleetRenderer renderer;
-    private final AgentStore agents;
+    private final EntryComparison comparison;
     private final Function<String, CommitLog> logSince;
     private final Instant now;
-    private final Map<List<String>, Set<String>> impacts = new HashMap<>();
 
     /**
      * @param assignments of the active revision as Git declares it
      */
     HistoryIntake(
             AssignmentHistory assignments,
-            FleetRenderer renderer,
-            AgentStore agents,
+            EntryComparison comparison,
             Function<String, CommitLog> logSince,
             Instant now) {
         this.assignments = assignments;
-        this.renderer = renderer;
-        this.agents = agents;
+        this.comparison = comparison;
         this.logSince = logSince;
         this.now = now;
     }
@@ -149,12 +134,6 @@ final class HistoryIntake {
                 history.summary());
     }
 
-    private record Difference(Set<RolloutKind> kinds, ChangeSample sample) {
-        static final Difference NONE = new Difference(Set.of(), ChangeSample.NONE);
-        static final Difference UNKNOWN =
-                new Difference(Set.of(RolloutKind.CONFIG), ChangeSample.NONE);
-    }
-
     private FleetHistory add(
             FleetHistory history, String revision, Sync sync, String[] names, boolean isAwaited) {
         int last = history.lastIndex(each -> !each.isHotfix());
@@ -167,7 +146,7 @@ final class HistoryIntake {
                                 .between(history.fleet(), history.revision(), revision);
         Difference difference;
         if (before.isPresent() && after.isPresent()) {
-            difference = compare(history.fleet(), before.get(), after.get());
+            difference = comparison.compare(history.fleet(), before.get(), after.get());
         } else {
             difference =
                     last >= 0 && commits.get().isEmpty() ? Difference.NONE : Difference.UNKNOWN;
@@ -178,7 +157,7 @@ final class HistoryIntake {
             return history.with(entries);
         }
         long number = nextNumber(history);
-        after.ifPresent(source -> findUndone(entries, number, source, history.fleet()));
+        after.ifPresent(source -> comparison.findUndone(entries, number, source, history.fleet()));
         List<HistoryEntry.OwnCommit> own = ownCommits(history, revision, commits.get());
         var source =
                 new HistoryEntry.Source(
@@ -230,83 +209,6 @@ final class HistoryIntake {
 
     private static long nextNumber(FleetHistory history) {
         return history.entries().stream().mapToLong(HistoryEntry::number).max().orElse(0) + 1;
-    }
-
-    private Difference compare(String fleet, FleetSource before, FleetSource after) {
-        Snapshot from = before.revision();
-        Snapshot to = after.revision();
-        if (from.hasSameLimits(to)
-                && !impacts.computeIfAbsent(
-                                List.of(from.revision(), to.revision()),
-                                _ -> RevisionImpact.between(from, to))
-                        .contains(after.fleet().meta().key())) {
-            return Difference.NONE;
-        }
-        Set<RolloutKind> kinds = EnumSet.noneOf(RolloutKind.class);
-        Stream.of(Program.values())
-                .filter(each -> !each.in(before.fleet()).equals(each.in(after.fleet())))
-                .forEach(each ->
-                        kinds.add(
-                                switch (each) {
-                                    case DISTRIBUTION, COLLECTOR -> RolloutKind.VERSION;
-                                    case SUPERVISOR -> RolloutKind.SUPERVISOR;
-                                    case UPDATER -> RolloutKind.UPDATER;
-                                }));
-        Optional<Agent> changed =
-                renderer.members(fleet)
-                        .filter(agent ->
-                                !renderer.hash(before, agent).equals(renderer.hash(after, agent))
-                                        || (!before.selects(agent) && after.selects(agent)))
-                        .findFirst();
-        if (changed.isPresent()
-                || (!PromotionOrder.declarations(from, before.fleet())
-                                .equals(PromotionOrder.declarations(to, after.fleet()))
-                        && renderer.members(fleet).findAny().isEmpty())) {
-            kinds.add(RolloutKind.CONFIG);
-        }
-        return new Difference(
-                kinds,
-                ChangeSample.between(
-                        changed.map(Agent::id), values(before, changed), values(after, changed)));
-    }
-
-    /** Another member stands in for a sample's agent that is gone. */
-    private void findUndone(
-            List<HistoryEntry> entries, long number, FleetSource source, String fleet) {
-        Map<Optional<AgentId>, Optional<Set<String>>> byAgent = new HashMap<>();
-        Function<Optional<AgentId>, Optional<Set<String>>> render =
-                id -> {
-                    Optional<Agent> agent =
-                            id.flatMap(each ->
-                                    agents.find(each)
-                                            .or(() -> renderer.members(fleet).findFirst()));
-                    boolean isComparable =
-                            id.isEmpty()
-                                    || agent.flatMap(each -> renderer.hash(source, each))
-                                            .isPresent();
-                    return isComparable
-                            ? Optional.of(ChangeSample.values(values(source, agent), true))
-                            : Optional.empty();
-                };
-        entries.replaceAll(each ->
-                each.sample().isOpen()
-                        ? byAgent.computeIfAbsent(each.sample().agent(), render)
-                                .map(later -> each.with(each.sample().comparedWith(number, later)))
-                                .orElse(each)
-                        : each);
-    }
-
-    /** The versions, with the agent's configuration or else the declarations. */
-    private Value values(FleetSource source, Optional<Agent> agent) {
-        Map<String, Value> values = new HashMap<>();
-        Stream.of(Program.values())
-                .forEach(each -> values.put(each.name(), Value.of(each.in(source.fleet()))));
-        if (agent.isEmpty()) {
-            values.putAll(PromotionOrder.declarations(source.revision(), source.fleet()));
-        } else if (renderer.render(source, agent.get()) instanceof RenderResult.Rendered config) {
-            values.put("config", FleetRenderer.tree(config));
-        }
-        return new Value.Mapping(values);
     }
 
     private FleetHistory withHotfix(

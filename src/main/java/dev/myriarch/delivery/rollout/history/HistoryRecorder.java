@@ -121,8 +121,9 @@ public final class HistoryRecorder {
             this.intake =
                     new HistoryIntake(
                             assignments,
-                            new FleetRenderer(sources.agents(), sources.revisions()),
-                            sources.agents(),
+                            new EntryComparison(
+                                    new FleetRenderer(sources.agents(), sources.revisions()),
+                                    sources.agents()),
                             this::logSince,
                             now);
         }
@@ -146,6 +147,7 @@ public final class HistoryRecorder {
                             rejected,
                             areChangesStopped,
                             observer.catchUps().apply(name),
+                            observer.withholds().test(name, active.revisionOf(name)),
                             fleet.upstreams().stream()
                                     .map(each -> revisions.of(each).openMarks())
                                     .toList());
@@ -235,7 +237,7 @@ public final class HistoryRecorder {
                             own,
                             rollouts,
                             observer.waits(rollouts, now),
-                            observer.hosts(fleet, rollouts),
+                            observer.hosts(fleet, own, followed.revision(), rollouts),
                             observer.catchUps().apply(fleet.name()),
                             syncs,
                             new FleetRemedies(

@@ -11,7 +11,6 @@ import dev.myriarch.delivery.rollout.promotion.Stage;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.Pin;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,9 +32,6 @@ final class HistoryRules {
                     RolloutKind.UPDATER,
                     RolloutKind.SUPERVISOR,
                     RolloutKind.VERSION);
-
-    static final int MAX_REPLACED = 30;
-    static final int MAX_ENTRIES = 250;
 
     private final FleetHistory history;
     private final FleetFacts facts;
@@ -253,8 +249,14 @@ final class HistoryRules {
 
     private Status status(
             int index, State state, HistoryReason reason, boolean ran, List<RolloutId> rollouts) {
+        Map.Entry<Integer, Stage> next = stages.higherEntry(promoted);
+        HistoryReason whole =
+                state == State.STOPPED && next != null
+                        ? FleetReasons.withLaterCommit(
+                                reason, FleetReasons.promotion(next.getValue(), facts))
+                        : reason;
         return new Status(
-                state, reason, ran || entry(index).status().ran(), failure(index), rollouts);
+                state, whole, ran || entry(index).status().ran(), failure(index), rollouts);
     }
 
     private Map<RolloutKind, Open> open(int index) {
@@ -298,23 +300,12 @@ final class HistoryRules {
                 .findFirst();
     }
 
-    /** Drops the oldest entries that nothing refers to. */
     private List<HistoryEntry> limited(List<HistoryEntry> entries, int running) {
         Set<Integer> needed =
                 new HashSet<>(List.of(running, assigned, promoted, entries.size() - 1));
         progress.values().forEach(each -> needed.add(each.completed()));
         facts.revisions().entries().forEach(each -> needed.add(indexOf(each.revision())));
-        int excess = entries.size() - MAX_ENTRIES;
-        List<HistoryEntry> kept = new ArrayList<>();
-        for (int index = 0; index < entries.size(); index++) {
-            boolean isOld =
-                    index < current - MAX_REPLACED
-                            && entries.get(index).status().state() == State.REPLACED;
-            if (needed.contains(index) || !(isOld || index - kept.size() < excess)) {
-                kept.add(entries.get(index));
-            }
-        }
-        return kept;
+        return history.with(entries).limited(needed, current);
     }
 
     private KindProgress of(RolloutKind kind) {

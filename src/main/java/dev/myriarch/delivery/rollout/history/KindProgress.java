@@ -265,7 +265,7 @@ final class KindProgress {
         return withheld()
                 .map(each ->
                         RolloutReasons.stopped(
-                                each.rollout(), undo(new Delivery(each.rollout(), index), index)))
+                                each.rollout(), undo(new Delivery(each.rollout(), target), index)))
                 .or(this::catchUp)
                 .orElse(FleetReasons.UNPLANNED);
     }

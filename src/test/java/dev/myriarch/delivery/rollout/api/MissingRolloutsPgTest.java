@@ -114,7 +114,8 @@ final class MissingRolloutsPgTest {
                             versions.database(),
                             versions.snapshot(),
                             versions.clock(),
-                            versions.hostPackages());
+                            versions.hostPackages(),
+                            (_, _) -> false);
             versions.report(1, "0.162.0");
             versions.database()
                     .update(

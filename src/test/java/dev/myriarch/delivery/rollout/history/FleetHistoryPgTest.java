@@ -81,6 +81,27 @@ final class FleetHistoryPgTest {
     }
 
     @Test
+    void aCommitThatReturnsToARolledBackChangeDoesNotWaitForARollout() {
+        commit("r2", PPROF);
+        act(OperatorAction.ROLLBACK);
+        commit("r3", BOTH);
+        commit("r4", PPROF);
+
+        assertThat(database.rollouts().live()).isEmpty();
+        assertThat(outcome("r4")).isEqualTo("BLOCKED STOPPED_ROLLOUT");
+    }
+
+    @Test
+    void aStoppedChangeSaysThatALaterCommitAwaitsItsPromotion() {
+        commit("r2", PPROF);
+        act(OperatorAction.ROLLBACK);
+        spec = FLEET + "rollout: {after: {fleets: [staging], soak: 2h}}";
+        commit("r3", ZPAGES);
+
+        assertThat(fleet()).endsWith("was rolled back, while a later commit awaits its promotion");
+    }
+
+    @Test
     void aChangeRunsWithALaterCommitOnlyIfThatKeepsIt() {
         commit("r2", PPROF);
         commit("r3", BOTH);

@@ -99,11 +99,11 @@ final class HistoryRulesTest {
     @Test
     void theSizeIsBoundedWhetherCommitsRunOrWait() {
         IntStream.range(0, 50).forEach(_ -> decide(commit(), CURRENT));
-        assertThat(history.entries()).hasSize(HistoryRules.MAX_REPLACED + 1);
+        assertThat(history.entries()).hasSize(FleetHistory.MAX_REPLACED + 1);
 
         IntStream.range(0, 300).forEach(_ -> commit());
         assertThat(decide("r50", CURRENT).text()).startsWith("runs r50; ");
-        assertThat(history.entries()).hasSize(HistoryRules.MAX_ENTRIES);
+        assertThat(history.entries()).hasSize(FleetHistory.MAX_ENTRIES);
     }
 
     @Test
@@ -126,8 +126,11 @@ final class HistoryRulesTest {
                                     List.of(
                                             new LackingHost(
                                                     "h",
-                                                    Lack.values()[
-                                                            random.nextInt(Lack.values().length)])),
+                                                    List.of(Lack.values())
+                                                            .get(
+                                                                    random.nextInt(
+                                                                            Lack.values()
+                                                                                    .length)))),
                                     random.nextBoolean(),
                                     Optional.empty(),
                                     "");

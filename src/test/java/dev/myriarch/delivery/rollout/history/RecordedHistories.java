@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /** The leader's recorder and another replica's reader, on a real database. */
 public final class RecordedHistories {
@@ -50,14 +51,16 @@ public final class RecordedHistories {
                 fleet.clock(),
                 new HostPackages(
                         new AgentStorePg(fleet.database()),
-                        new PackageOfferStorePg(fleet.database())));
+                        new PackageOfferStorePg(fleet.database())),
+                fleet::withholds);
     }
 
     public RecordedHistories(
             Database database,
             ActiveSnapshot snapshot,
             InstantSource clock,
-            HostPackages packages) {
+            HostPackages packages,
+            BiPredicate<String, String> withholds) {
         this.snapshot = snapshot;
         this.agents = new AgentStorePg(database);
         RevisionCache revisions = TestRevisions.cache(database, clock);
@@ -77,7 +80,8 @@ public final class RecordedHistories {
                                 new RolloutViewsPg(database),
                                 this::surroundings,
                                 packages,
-                                _ -> List.of()),
+                                _ -> List.of(),
+                                withholds),
                         new HistoryRecorder.Sources(
                                 revisions,
                                 agents,
