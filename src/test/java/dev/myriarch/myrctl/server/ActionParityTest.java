@@ -36,9 +36,9 @@ class ActionParityTest {
     @Test
     void theCommandLineHasEveryAction() throws IOException {
         Set<String> found = new TreeSet<>();
-        try (Stream<Path> server = Files.list(COMMANDS);
-                Stream<Path> promote = Files.list(COMMANDS.resolveSibling("promote"))) {
-            for (Path file : Stream.concat(server, promote).toList()) {
+        try (Stream<Path> server = Files.walk(COMMANDS);
+                Stream<Path> promote = Files.walk(COMMANDS.resolveSibling("promote"))) {
+            for (Path file : Stream.concat(server, promote).filter(Files::isRegularFile).toList()) {
                 OPERATION
                         .matcher(Files.readString(file))
                         .results()
