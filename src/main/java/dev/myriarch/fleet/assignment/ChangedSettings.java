@@ -33,13 +33,13 @@ final class ChangedSettings {
     private record Counted(Setting setting, int count, boolean isValue) {}
 
     /**
-     * @param ofLists these depend on the other elements of a list, so the digests omit them
+     * @param derived further forms of the differences, which the digests omit
      */
-    void add(Set<Difference> differences, Set<Difference> ofLists) {
+    void add(Set<Difference> differences, Set<Difference> derived) {
         digested.addAll(differences);
-        Stream.concat(differences.stream(), ofLists.stream())
+        Stream.concat(differences.stream(), derived.stream())
                 .forEach(each -> counts.merge(each, 1, Integer::sum));
-        largest = Math.max(largest, differences.size() + ofLists.size());
+        largest = Math.max(largest, differences.size() + derived.size());
     }
 
     boolean isEmpty() {

@@ -105,6 +105,21 @@ public record FleetChange(
                     hash("summary " + settings.mapToLong(Setting::to).distinct().sum()));
         }
 
+        /** No setting, but the sign of {@link FleetChange#isOnlyForLaterAgents}. */
+        private boolean isForLaterAgents() {
+            return equals(FOR_LATER_AGENTS_HASHED);
+        }
+
+        /** For a list element that is edited: its new value is a setting with another path. */
+        Setting withoutValue() {
+            return new Setting(path, from, ~path);
+        }
+
+        /** Whether it gives the fleet something that can soak. */
+        public boolean hasValue() {
+            return to != ~path && !isForLaterAgents();
+        }
+
         public boolean isSummary() {
             return from == path;
         }
@@ -196,7 +211,11 @@ public record FleetChange(
 
     private boolean shares(
             Function<Setting, Long> own, FleetChange other, Function<Setting, Long> theirs) {
-        Set<Long> hashes = settings.stream().map(own).collect(Collectors.toSet());
+        Set<Long> hashes =
+                settings.stream()
+                        .filter(each -> !each.isForLaterAgents())
+                        .map(own)
+                        .collect(Collectors.toSet());
         return other.settings.stream().map(theirs).anyMatch(hashes::contains);
     }
 }

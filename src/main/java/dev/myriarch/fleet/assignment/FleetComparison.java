@@ -71,7 +71,7 @@ public final class FleetComparison {
     public FleetChange ofAgents(String fleet, FleetSource before, FleetSource after) {
         ChangedSettings settings = new ChangedSettings();
         if (!addRendered(fleet, before, after, settings)) {
-            settings.add(differences(declared(before), declared(after)), Set.of());
+            addDeclared(before, after, settings);
         }
         return settings.toChange(before.fleet(), after.fleet(), known);
     }
@@ -81,12 +81,7 @@ public final class FleetComparison {
         ChangedSettings settings = new ChangedSettings();
         boolean hasAgents = addRendered(fleet, before, after, settings);
         if (settings.isEmpty()) {
-            Set<Difference> declared = differences(declared(before), declared(after));
-            settings.add(
-                    declared,
-                    hasAgents && !declared.isEmpty()
-                            ? Set.of(FleetChange.FOR_LATER_AGENTS)
-                            : Set.of());
+            addDeclared(before, after, settings);
         }
         if (!hasAgents) {
             settings.add(differences(inventories(before), inventories(after)), Set.of());
@@ -105,6 +100,13 @@ public final class FleetComparison {
             FleetSource otherAfter) {
         return inventories(before).equals(inventories(after))
                 && Collections.disjoint(edits(before, after), edits(otherBefore, otherAfter));
+    }
+
+    private static void addDeclared(
+            FleetSource before, FleetSource after, ChangedSettings settings) {
+        Set<Difference> declared = differences(declared(before), declared(after));
+        settings.add(
+                declared, declared.isEmpty() ? Set.of() : Set.of(FleetChange.FOR_LATER_AGENTS));
     }
 
     private static Set<String> edits(FleetSource before, FleetSource after) {
@@ -136,14 +138,21 @@ public final class FleetComparison {
                 Value had = FleetRenderer.tree(from);
                 Value has = FleetRenderer.tree(to);
                 Set<Difference> own = new HashSet<>();
-                Set<Difference> ofLists = new HashSet<>();
+                Set<Difference> derived = new HashSet<>();
                 SettingDifferences.compare("", had, has, own);
-                SettingDifferences.compareLists("", had, has, ofLists);
+                SettingDifferences.compareLists("", had, has, derived);
+                derived.addAll(
+                        Stream.concat(own.stream(), derived.stream())
+                                .flatMap(each ->
+                                        each
+                                                .withoutHostName(agent.description().hostName())
+                                                .stream())
+                                .toList());
                 settings.add(
                         own.isEmpty()
                                 ? Set.of(new Difference("text", from.hash().hex(), to.hash().hex()))
                                 : own,
-                        ofLists);
+                        derived);
             }
         }
         return isCompared;

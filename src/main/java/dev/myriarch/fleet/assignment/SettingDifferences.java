@@ -8,12 +8,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds the settings in which two rendered configurations differ. Pure. */
 final class SettingDifferences {
     static final String ABSENT = "";
+    private static final String EDITED = "edited";
     private static final String PRESENT = "present";
 
     private SettingDifferences() {}
@@ -21,7 +23,25 @@ final class SettingDifferences {
     /** A {@link Setting} before it is hashed. */
     record Difference(String path, String from, String to) {
         Setting hashed() {
-            return Setting.of(path, from, to);
+            Setting setting = Setting.of(path, from, to);
+            return to.equals(EDITED) ? setting.withoutValue() : setting;
+        }
+
+        /** The same for any host, so that it compares across fleets; empty if it lacks the name. */
+        Optional<Difference> withoutHostName(String name) {
+            if (name.isEmpty()
+                    || !(path.contains(name) || from.contains(name) || to.contains(name))) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    new Difference(
+                            "any host " + path.replace(name, "\0"),
+                            masked(from, name),
+                            masked(to, name)));
+        }
+
+        private String masked(String value, String name) {
+            return isValue() ? value.replace(name, "\0") : value;
         }
 
         /** False if it only tells that a key or an element was added or removed. */
@@ -130,6 +150,7 @@ final class SettingDifferences {
                                     .filter(each -> !values.contains(each))
                                     .sorted()
                                     .collect(Collectors.joining(",")));
+            String removed = values.containsAll(theirs) ? instead : EDITED;
             values.stream()
                     .filter(each -> !theirs.contains(each))
                     .forEach(each ->
@@ -137,7 +158,7 @@ final class SettingDifferences {
                                     new Difference(
                                             path + " has " + each,
                                             isRemoved ? PRESENT : instead,
-                                            isRemoved ? instead : PRESENT)));
+                                            isRemoved ? removed : PRESENT)));
         });
     }
 

@@ -22,6 +22,8 @@ public final class TestComparison {
                                                 Map.of(
                                                         "env",
                                                         fleet,
+                                                        "rack",
+                                                        fleet + number,
                                                         "host.name",
                                                         fleet + "-" + number),
                                                 TestAgents.NONE)),

@@ -5,13 +5,15 @@ import static dev.myriarch.delivery.rollout.promotion.UpstreamValues.NEVER;
 import dev.myriarch.delivery.rollout.promotion.UpstreamValues.Tracked;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetChange.Setting;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -25,15 +27,23 @@ final class RequiredValues {
     private final UpstreamValues theirs;
     private final OwnValues own;
     private final List<Set<Long>> ownPaths;
+    private final List<Set<Long>> theirPaths;
 
     /** By waiting value of the fleet, so that a commit which brings it back waits again. */
     private final Map<Long, List<Tracked>> waiting = new HashMap<>();
+
+    /**
+     * By value of the fleet, the other values that the same edit gave the upstream fleet at its
+     * path.
+     */
+    private final Map<Long, List<Tracked>> counterparts = new HashMap<>();
 
     RequiredValues(List<Step> steps, String upstream, UpstreamValues theirs, OwnValues own) {
         this.steps = steps;
         this.upstream = upstream;
         this.theirs = theirs;
         this.own = own;
+        theirPaths = steps.stream().map(step -> step.change(upstream).paths()).toList();
         ownPaths = steps.stream().map(step -> step.own().paths()).toList();
     }
 
@@ -45,62 +55,70 @@ final class RequiredValues {
             waiting.getOrDefault(setting.to(), List.of())
                     .forEach(value -> required.merge(value, own.until(index, setting), Math::max));
         }
+        FleetChange shared = step.isSharedWith(upstream) ? step.change(upstream) : FleetChange.NONE;
+        noteCounterparts(step.own(), shared);
         if (!step.waitsFor().contains(upstream)) {
             return required;
         }
-        FleetChange shared = step.isSharedWith(upstream) ? step.change(upstream) : FleetChange.NONE;
-        Map<Long, List<Setting>> sharedByPath = UpstreamValues.byPath(shared);
-        Set<Long> ownValues = step.own().values();
-        int unmatchedUntil = step.own().settings().isEmpty() ? NEVER : index;
+        // The steps that replace those of its values that match no upstream one.
+        NavigableSet<Integer> unmatchedEnds = new TreeSet<>();
+        if (step.own().settings().isEmpty()) {
+            unmatchedEnds.add(NEVER);
+        }
         for (Setting setting : step.own().settings()) {
-            List<Tracked> values =
-                    matching(
-                            setting,
-                            index,
-                            sharedByPath.getOrDefault(setting.path(), List.of()),
-                            ownValues);
+            if (!setting.hasValue()) {
+                continue;
+            }
+            List<Tracked> values = matching(setting, index);
             int until = own.until(index, setting);
             values.forEach(value -> required.merge(value, until, Math::max));
             if (values.isEmpty()) {
-                unmatchedUntil = Math.max(unmatchedUntil, until);
+                unmatchedEnds.add(until);
             } else if (step.isPending() && step.progress().skip().isEmpty()) {
                 waiting.put(setting.to(), values);
             }
         }
         // Where the paths differ, any other upstream setting may be the same edit.
         for (Setting setting : shared.settings()) {
-            if (unmatchedUntil > index && !ownPaths.get(index).contains(setting.path())) {
+            if (!unmatchedEnds.isEmpty()
+                    && setting.hasValue()
+                    && !ownPaths.get(index).contains(setting.path())) {
                 Tracked value = theirs.find(setting).orElseThrow();
                 required.merge(
-                        value, Math.min(unmatchedUntil, replacedInBoth(value, step)), Math::max);
+                        value,
+                        Math.min(unmatchedEnds.last(), replacedInBoth(value, step, unmatchedEnds)),
+                        Math::max);
             }
         }
         return required;
     }
 
-    /**
-     * @param shared what the same edit gives the upstream fleet at this path
-     */
-    private List<Tracked> matching(
-            Setting setting, int index, List<Setting> shared, Set<Long> ownValues) {
+    private void noteCounterparts(FleetChange change, FleetChange shared) {
+        Set<Long> ownValues = change.values();
+        Map<Long, List<Tracked>> byPath =
+                shared.settings().stream()
+                        .filter(each -> !ownValues.contains(each.to()))
+                        .map(each -> theirs.find(each).orElseThrow())
+                        .collect(Collectors.groupingBy(each -> each.setting().path()));
+        for (Setting setting : change.settings()) {
+            List<Tracked> values = byPath.get(setting.path());
+            if (values != null) {
+                counterparts.put(setting.to(), values);
+            }
+        }
+    }
+
+    private List<Tracked> matching(Setting setting, int index) {
         Optional<Tracked> same = theirs.find(setting).filter(each -> each.firstSetAt() <= index);
         if (same.isPresent()) {
             return List.of(same.get());
         }
-        List<Tracked> values = new ArrayList<>();
-        for (Setting each : shared) {
-            if (!ownValues.contains(each.to())) {
-                values.add(theirs.find(each).orElseThrow());
-            }
-        }
-        if (shared.isEmpty()) {
-            for (Tracked each : theirs.at(setting.path())) {
-                if (mayCopy(setting, each, index)) {
-                    values.add(each);
-                }
-            }
-        }
-        return values;
+        List<Tracked> paired = counterparts.get(setting.to());
+        return paired != null
+                ? paired
+                : theirs.at(setting.path()).stream()
+                        .filter(each -> mayCopy(setting, each, index))
+                        .toList();
     }
 
     /**
@@ -120,23 +138,27 @@ final class RequiredValues {
                                 > FleetChange.MAX_VALUES);
     }
 
-    /** The step that replaces the value, if it may do the same in the fleet. */
-    private int replacedInBoth(Tracked value, Step step) {
-        int index = value.replacedAt();
-        if (step.own().isOnlyForLaterAgents()) {
-            // Declarations and rendered settings have no common paths.
-            return IntStream.range(index, steps.size())
+    /**
+     * The step that replaces the value, and through the same edit what stands for it in the fleet.
+     */
+    private int replacedInBoth(Tracked value, Step step, Set<Integer> unmatchedEnds) {
+
+        if (step.own().settings().isEmpty()
+                || step.own().isOnlyForLaterAgents()
+                || step.change(upstream).isOnlyForLaterAgents()) {
+            // Declarations and rendered settings cannot be paired.
+            return IntStream.range(value.replacedAt(), steps.size())
                     .filter(each -> steps.get(each).isSharedWith(upstream))
                     .findFirst()
                     .orElse(NEVER);
         }
-        if (index == NEVER || !steps.get(index).isSharedWith(upstream)) {
-            return NEVER;
+        for (int end : unmatchedEnds) {
+            if (end != NEVER
+                    && steps.get(end).isSharedWith(upstream)
+                    && theirPaths.get(end).contains(value.setting().path())) {
+                return end;
+            }
         }
-        Set<Long> paths = ownPaths.get(index);
-        return paths.contains(value.setting().path())
-                        || !steps.get(index).change(upstream).paths().containsAll(paths)
-                ? index
-                : NEVER;
+        return NEVER;
     }
 }

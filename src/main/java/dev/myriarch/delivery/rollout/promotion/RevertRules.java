@@ -112,6 +112,13 @@ final class RevertRules {
         boolean isSafe =
                 steps.get(index).isPending()
                         ? !steps.get(index).waitsFor().isEmpty()
+                                && steps.subList(0, index).stream()
+                                        .noneMatch(step ->
+                                                step.isPending()
+                                                        && !step.waitsFor().isEmpty()
+                                                        && steps.get(index)
+                                                                .own()
+                                                                .replacesPartOf(step.own()))
                         : restoresGoodValues(steps, index);
         return isSafe ? index : -1;
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.rollout.promotion.Stage.Remedy;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.platform.domain.FleetScope;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,7 +62,7 @@ final class FailedChangePromotionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"plain", "perHost"})
+    @ValueSource(strings = {"plain", "perHost", "byRack"})
     void aFixForOneProductionHostDoesNotReleaseTheValueToTheOthers(String parameter) {
         run.commit(run.shared, parameter, "bad");
         run.fail();
@@ -130,6 +131,38 @@ final class FailedChangePromotionTest {
         large.commit(large.oneHost, "plain", "bad");
 
         assertThat(large.minutes(LONG)).isEqualTo(2);
-        assertThat(large.promotion.steps().getLast().own().settings()).hasSizeLessThan(50);
+        assertThat(large.promotion.steps().getLast().own().settings()).hasSizeLessThan(80);
+    }
+
+    @Test
+    void editsOfADefaultThatProductionOverridesHoldNothing() {
+        run.commit(run.production, "plain", "own");
+        run.commit(run.shared, "plain", "one");
+        run.shared.put("other", "new");
+        run.commit(run.shared, "plain", "two");
+
+        assertThat(run.minutes(LONG)).isEqualTo(3);
+    }
+
+    @Test
+    void theRevertOfAWaitingFixSoaksAgain() {
+        run.commit(run.shared, "underKey", "bad");
+        run.commit(run.shared, "underKey", "fix");
+        run.minutes(SOAK - 1);
+        run.commit(run.shared, "underKey", "bad");
+
+        assertThat(run.minutes(SOAK - 1)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPerHostValueThatStagingTookBackIsHeldWhenProductionAloneGetsIt(boolean wasShared) {
+        Map<String, String> where = wasShared ? run.shared : run.staging;
+        run.commit(where, "byRack", "bad");
+        where.clear();
+        run.commit();
+        run.commit(run.production, "byRack", "bad");
+
+        assertThat(run.minutes(LONG)).isEqualTo(2);
     }
 }

@@ -51,6 +51,7 @@ final class PromotionPropertyTest {
         final List<Runnable> undos = new ArrayList<>();
         int fresh;
         int badMinutes;
+
         int promoted;
 
         Model(int seed) {
@@ -89,8 +90,7 @@ final class PromotionPropertyTest {
                 String name = PARAMETERS.get(random.nextInt(PARAMETERS.size()));
                 fresh++;
                 String value = name + (random.nextInt(7) == 0 ? "-bad" : "-v") + fresh;
-                // Keys that differ by host have no path in common, so a copy is not found.
-                switch (random.nextInt(name.equals("underKey") ? 4 : 8)) {
+                switch (random.nextInt(8)) {
                     case 0, 1, 2 -> undo.add(put(run.shared, name, value));
                     case 3 -> undo.add(put(run.staging, name, value));
                     case 4 ->
@@ -131,6 +131,7 @@ final class PromotionPropertyTest {
 
         void commit() {
             run.commit();
+
             log.append(
                     "%n%d: %s %s staging %s production %s host %s"
                             .formatted(
@@ -189,7 +190,9 @@ final class PromotionPropertyTest {
             if (run.isFailing()) {
                 run.clear(Mark.How.PASSED);
             }
-            assertThat(run.minutes(SOAK + 1))
+            int reached = run.minutes(SOAK + 1);
+
+            assertThat(reached)
                     .as("%s, %s", run.promotion.stages().getLast(), log)
                     .isEqualTo(run.head());
         }

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rules on real repositories and renderings, without a database. Staging completes each commit
@@ -43,6 +44,7 @@ final class RenderedPromotion {
                 in_list: ["[[ .params.inList ]] HOST"]
                 "of HOST": "[[ .params.underKey ]]"
                 list: %s
+                by_rack: "[[ .params.byRack ]] [[ .agent.attributes.rack ]]"
             """
                     .replace("HOST", "[[ index .agent.attributes `host.name` ]]");
 
@@ -78,7 +80,7 @@ final class RenderedPromotion {
 
     private Snapshot snapshot() {
         String parameters =
-                PARAMETERS.stream()
+                Stream.concat(PARAMETERS.stream(), Stream.of("byRack"))
                         .map(name ->
                                 "{name: %s, type: string, default: %s}"
                                         .formatted(name, shared.getOrDefault(name, "first")))
