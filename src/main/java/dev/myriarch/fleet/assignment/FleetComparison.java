@@ -4,7 +4,6 @@ import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.SettingDifferences.Difference;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Inventory;
-import dev.myriarch.fleet.gitops.model.ObjectKind;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.lib.base.Value;
@@ -91,7 +90,7 @@ public final class FleetComparison {
 
     /**
      * Whether a revision changes two fleets through separate edits: it gives them no parameter or
-     * label with the same value, and changes neither the inventory nor the blueprints of both.
+     * label with the same value, and changes neither the inventory nor a blueprint that both use.
      */
     public static boolean areSeparate(
             FleetSource before,
@@ -110,12 +109,8 @@ public final class FleetComparison {
     }
 
     private static Set<String> edits(FleetSource before, FleetSource after) {
-        String blueprint = ObjectMeta.key(ObjectKind.BLUEPRINT, "");
         return differences(declared(before), declared(after)).stream()
-                .map(each ->
-                        each.path().startsWith(blueprint)
-                                ? blueprint
-                                : each.path() + "\n" + each.to())
+                .map(each -> each.path() + "\n" + each.to())
                 .collect(Collectors.toSet());
     }
 

@@ -127,7 +127,9 @@ final class RequiredValues {
      */
     private boolean mayCopy(Setting setting, Tracked value, int index) {
         int first = value.firstSetAt();
-        if (first >= index || ownPaths.get(first).contains(setting.path())) {
+        if (first > index
+                || (steps.get(first).isSharedWith(upstream)
+                        && ownPaths.get(first).contains(setting.path()))) {
             return false;
         }
         return setting.isSummary()
