@@ -107,7 +107,7 @@ await shows(page, 'Rolled back');
 await picture(page, 'walk-rollback');
 await page.goto(`${settings.baseUrl}/agents?fleet=${fleet}`);
 await page
-  .getByText(/rollout was aborted or rolled back/)
+  .getByText(/^Runs .*(aborted|rolled back)/)
   .first()
   .waitFor(SOON);
 await browser.close();

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { startApi } from '../../../test-support/api';
 import { usableButton } from '../../../test-support/buttons';
 import { WARNING } from '../../../test-support/fake-api/commits.mjs';
+import { BAD, URGENT } from '../../../test-support/fake-api/history.mjs';
 import { renderPage } from '../../../test-support/render';
 import { get } from '../../shared/api/client';
 import { rememberCsrfToken } from '../../shared/api/session';
@@ -127,4 +128,30 @@ it('says that there is no such commit, and shows an error', async () => {
   api.override('/commits', { status: 500 });
   show('a1b2c3d');
   await screen.findByRole('alert');
+});
+
+it('has the title of the commit in the address, and does not lead with approval after a regression', async () => {
+  const api = await startApi();
+  const detail = await get('/commits/{sha}', { path: { sha: URGENT.sha } });
+  const [waiting] = detail.rollouts.filter(({ status }) => status === 'waiting_approval');
+  const regressed = {
+    ...waiting,
+    id: 'regressed',
+    fleetName: 'staging',
+    status: 'completed',
+    regression: 'logs fell',
+  };
+  api.override('/commits', {
+    status: 200,
+    body: {
+      ...detail,
+      commit: { ...detail.commit, commits: [URGENT, BAD] },
+      rollouts: [waiting, regressed],
+    },
+  });
+  renderPage(<CommitPage />, '/commits/9f8e7d6', '/commits/:sha');
+  await screen.findByRole('heading', { level: 1, name: BAD.subject });
+  screen.getByText('Regression in staging');
+  expect(screen.getByRole('button', { name: /^Approve/ }).className).not.toContain('primary');
+  expect(screen.getByLabelText(/^Agents in staging/).querySelector('[data-tone=ok]')).toBeNull();
 });

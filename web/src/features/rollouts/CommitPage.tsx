@@ -5,19 +5,19 @@ import { useRefusal } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import { commitQuery } from '../../shared/api/queries/commits';
 import { fleetHistoryQuery } from '../../shared/api/queries/fleets';
-import type { CommitDetail } from '../../shared/api/types';
+import type { CommitDetail, RolloutSummary } from '../../shared/api/types';
 import { Commits } from '../../shared/history/Commits';
 import { ReasonActions } from '../../shared/history/Reason';
 import { commitName } from '../../shared/lib/gitops';
 import { plural } from '../../shared/lib/numbers';
 import { listedStatus } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
-import { stageStatus } from '../../shared/lib/stages';
+
 import { AgentMoves } from '../../shared/ui/AgentMoves';
 import { Breadcrumb } from '../../shared/ui/Breadcrumb';
 import { Button } from '../../shared/ui/Button';
 import { CommitLink } from '../../shared/ui/CommitLink';
-import { commitStatus, resultStatus } from '../../shared/ui/CommitList';
+import { commitStatus } from '../../shared/ui/CommitList';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Hash } from '../../shared/ui/Hash';
 import { IssueList } from '../../shared/ui/IssueList';
@@ -59,45 +59,61 @@ export default function CommitPage() {
         </>
       ) : (
         <QueryState query={detail} what="this commit" skeleton={<Skeleton lines={9} />}>
-          {(data) => <View detail={data} />}
+          {(data) => <View detail={data} sha={sha} />}
         </QueryState>
       )}
     </>
   );
 }
 
-function View({ detail }: { detail: CommitDetail }) {
+function hasFailed(rollout: RolloutSummary): boolean {
+  return listedStatus(rollout).tone === 'failed' || rollout.status === 'rolled_back';
+}
+
+function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
   const { commit, issues, rollouts } = detail;
   const [approving, setApproving] = useState(false);
   const refused = useRefusal(PERMISSION);
   const waiting = rollouts.filter((rollout) => rollout.status === 'waiting_approval');
+  const failed = rollouts.find(hasFailed);
+  // The address can name an earlier commit of the same sync.
+  const head = commit.lastChange ?? commit.sha;
+  const earlier = commit.commits?.find(
+    (each) => each.sha.startsWith(sha) && each.sha !== head && each.sha !== commit.sha,
+  );
+  const { author } = earlier ?? commit;
   const { fresh, old } = splitIssues(issues);
   const applied = commit.result === 'applied';
   const body = commit.message.slice(commit.subject.length).trim();
   return (
     <>
       <PageHeader
-        title={commitName(commit)}
+        title={commitName(earlier ?? commit)}
         marks={
           <>
             <Status status={commitStatus(commit)} variant="pill" />
-            {commit.rolloutResults
-              ?.map(resultStatus)
-              .filter(({ tone }) => tone !== 'ok')
-              .map((status) => (
-                <Status key={status.word} status={status} variant="pill" />
-              ))}
+            {failed && (
+              <Status
+                status={{
+                  tone: 'failed',
+                  word: `${listedStatus(failed).word} in ${failed.fleetName}`,
+                }}
+                variant="pill"
+              />
+            )}
           </>
         }
         note={
           <>
-            <Hash value={commit.lastChange ?? commit.sha} what="commit hash" />
-            {commit.lastChange && <span>synced as revision {commit.sha.slice(0, 7)}</span>}
+            <Hash value={earlier?.sha ?? head} what="commit hash" />
+            {(earlier || commit.lastChange) && (
+              <span>synced as revision {commit.sha.slice(0, 7)}</span>
+            )}
             <span>
-              {commit.author && `by ${commit.author}, `}
-              <Time at={commit.time} />
+              {author && `by ${author}, `}
+              <Time at={earlier ? commit.syncedAt : commit.time} />
             </span>
-            {commit.url && (
+            {commit.url && !earlier && (
               <a href={commit.url} target="_blank" rel="noreferrer">
                 Open in your Git host
               </a>
@@ -106,14 +122,18 @@ function View({ detail }: { detail: CommitDetail }) {
         }
         actions={
           waiting.length > 0 && (
-            <Button variant="primary" refused={refused} onClick={() => setApproving(true)}>
+            <Button
+              variant={failed ? 'normal' : 'primary'}
+              refused={refused}
+              onClick={() => setApproving(true)}
+            >
               Approve {plural(waiting.length, 'waiting wave')}
             </Button>
           )
         }
       />
       <div className={styles.stack}>
-        {body && <p className={styles.message}>{body}</p>}
+        {body && !earlier && <p className={styles.message}>{body}</p>}
         <Blocked commit={commit} />
         {commit.commits && commit.commits.length > 1 && (
           <Panel title="Commits" note="synced together">
@@ -194,14 +214,11 @@ function Rollouts({ commit, rollouts, withoutRollout, stages = [] }: CommitDetai
             <RolloutList
               rollouts={rollouts}
               titled={false}
-              explained={stages
-                .filter(({ state }) => stageStatus(state).tone === 'failed')
-                .map(({ rolloutId }) => rolloutId)}
               details={(rollout) =>
                 rollouts.indexOf(rollout) < MAX_RESULTS && (
                   <>
                     {!rollout.finishedAt && <CanaryResult id={rollout.id} />}
-                    {listedStatus(rollout).tone === 'failed' &&
+                    {hasFailed(rollout) &&
                       !stages.some(({ fleetName }) => fleetName === rollout.fleetName) && (
                         <Undo fleet={rollout.fleetName} sha={commit.sha} />
                       )}

@@ -37,7 +37,8 @@ export function revisionWord(status: RevisionStatus): StatusWord {
 }
 
 /** The lines below an agent in a list: what is wrong with it, and why it is behind. */
-export function agentNotes({ cause, revisionStatus: status }: AgentSummary): string[] {
+export function agentNotes({ cause = '', state, revisionStatus: status }: AgentSummary): string[] {
   const behind = status && !status.well ? status.text : '';
-  return [cause && !behind.includes(cause) ? cause : '', behind].filter(Boolean).map(sentence);
+  const repeats = behind && (state === 'waiting' || behind.includes(cause));
+  return [repeats ? '' : cause, behind].filter(Boolean).map(sentence);
 }

@@ -76,7 +76,7 @@ function Warnings({ commit: { warnings, newWarnings = warnings } }: { commit: Co
   );
 }
 
-export function resultStatus({
+function resultStatus({
   status,
   regression,
   rollouts,

@@ -20,10 +20,7 @@ export function RolloutList({
   details,
   titled = true,
   ofOneFleet = false,
-  explained = [],
 }: {
-  /** The IDs of rollouts whose state the page explains elsewhere. */
-  explained?: readonly (string | undefined)[];
   /** On a fleet's page, where the change names each rollout. */
   ofOneFleet?: boolean;
   /** Shown below a rollout's line. */
@@ -40,12 +37,7 @@ export function RolloutList({
           key={rollout.id}
           className={classNames(styles.line, actions !== undefined && styles.withActions)}
         >
-          <RolloutLine
-            rollout={rollout}
-            titled={titled}
-            ofOneFleet={ofOneFleet}
-            brief={explained.includes(rollout.id)}
-          />
+          <RolloutLine rollout={rollout} titled={titled} ofOneFleet={ofOneFleet} />
           {details && <div className={styles.details}>{details(rollout)}</div>}
           {actions && <div className={styles.actions}>{actions(rollout)}</div>}
         </li>
@@ -59,9 +51,7 @@ function RolloutLine({
   rollout,
   titled,
   ofOneFleet,
-  brief,
 }: {
-  brief: boolean;
   rollout: RolloutSummary;
   titled: boolean;
   ofOneFleet: boolean;
@@ -114,12 +104,10 @@ function RolloutLine({
         />
       </div>
       <div className={styles.text}>
-        {!brief && (
-          <p>
-            {sentence(headline.text.replace(`${status.word}: `, ''))}
-            {headline.error && `. Most common error: ${headline.error}`}
-          </p>
-        )}
+        <p>
+          {sentence(headline.text.replace(`${status.word}: `, ''))}
+          {headline.error && `. Most common error: ${headline.error}`}
+        </p>
         <span>
           {headline.until ? <Countdown until={headline.until} /> : <Time at={headline.since} />}
         </span>
