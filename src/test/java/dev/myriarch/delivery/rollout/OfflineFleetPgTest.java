@@ -189,6 +189,44 @@ class OfflineFleetPgTest {
         assertThat(fleet.rollouts().live()).isEmpty();
     }
 
+    @Test
+    void aHostIsNotOfferedItsCatchUpAgainAfterARollback() {
+        returnDuringAFreeze();
+        after(24 * 60);
+        fleet.refused(7, "no");
+        after(0);
+
+        act(OperatorAction.ROLLBACK);
+        fleet.applied(7);
+        after(2);
+
+        assertThat(fleet.rollouts().live()).isEmpty();
+        assertThat(offered()).isEmpty();
+    }
+
+    @Test
+    void anAbortedCatchUpStaysAbortedWhileOtherHostsCatchUp() {
+        returnDuringAFreeze();
+
+        act(OperatorAction.ABORT);
+        assertThat(fleet.rollouts().live()).isEmpty();
+
+        after(24 * 60);
+        fleet.reconnect(3);
+        after(0);
+        assertThat(offered()).containsExactly(3);
+    }
+
+    private void returnDuringAFreeze() {
+        commitDuringOutage("maxConcurrent: 2", 60);
+        commit(
+                "r3",
+                "freezes: [{name: audit, from: '2026-05-01T13:30', to: '2026-05-02T00:00'}]",
+                "extensions: {zpages: {}}\n");
+        fleet.reconnect(7);
+        after(0);
+    }
+
     private List<Waiting.Code> waits() {
         RolloutRunner leader = fleet.replica();
         leader.plan();

@@ -126,8 +126,8 @@ public interface RolloutViews {
     /**
      * Of each agent of the fleet, the newest target that one of these completed rollouts skipped as
      * offline. It leaves out agents that are offered that configuration, that are offline and
-     * assigned another one, that a live rollout has as a target, or that got their configuration
-     * from a later rollout.
+     * assigned another one, that a live rollout has as a target, for which a later rollout of that
+     * configuration was stopped, or that got their configuration from a later rollout.
      */
     List<MissedTarget> missed(String fleet, List<RolloutId> rollouts);
 

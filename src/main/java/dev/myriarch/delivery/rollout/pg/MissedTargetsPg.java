@@ -29,6 +29,7 @@ final class MissedTargetsPg {
               AND (SELECT true FROM rollout_targets o JOIN rollouts later ON later.id = o.rollout_id
                 WHERE o.agent_id = s.agent_id AND o.created_at > s.created_at AND later.kind = 'config'
                   AND (later.status NOT IN ('completed', 'aborted', 'rolled_back', 'superseded')
+                    OR later.purpose <> 'restart' AND later.status IN ('aborted', 'rolled_back') AND o.to_ref = s.to_ref
                     OR later.purpose <> 'restart' AND o.attempt > 0 AND o.to_ref = a.desired_config_hash)
                 LIMIT 1) IS NULL
             ORDER BY s.agent_id
