@@ -41,7 +41,7 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
         Set<ComponentSignal> keys = seen.scope().keys(key);
         SeriesKey metric = SeriesKey.of(SeriesKey.Field.QUEUE, keys);
         Series queue = seen.after().series(metric);
-        Series run = risingRun(withoutIdleReports(seen.after(), metric));
+        Series run = risingRun(sinceRecovery(seen.after(), metric));
         if (run.points().size() < 2) {
             return Optional.empty();
         }
@@ -168,6 +168,24 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
                         fall.since(),
                         fall.chart())
                 : fall;
+    }
+
+    /** Leaves out a stall that has ended: its growth would count while the queue drains. */
+    private static Series sinceRecovery(AgentSeries reports, SeriesKey metric) {
+        List<Series.Point> queue = reports.series(metric).points();
+        List<Series.Point> items = reports.series(SeriesKey.items(metric.keys())).points();
+        Series all = withoutIdleReports(reports, metric);
+        for (int first = queue.size() - GROWTH_STEPS; first >= 2; first--) {
+            if (items.subList(first - 2, first).stream().allMatch(each -> each.amount() == 0)
+                    && queue.get(first - 1).value() > queue.get(first - 2).value()
+                    && items.subList(first, first + GROWTH_STEPS).stream()
+                            .allMatch(each -> each.amount() > 0)) {
+                long stalledUntil = queue.get(first - 1).to();
+                return new Series(
+                        all.points().stream().filter(each -> each.to() > stalledUntil).toList());
+            }
+        }
+        return all;
     }
 
     /** Between two jobs, a backlog that is not sent keeps its size; that ends no growth. */

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.marks;
 
+import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.CheckSample;
 import dev.myriarch.delivery.rollout.CheckState;
@@ -85,8 +86,22 @@ public record FailedChecks(
                             : Optional.of(
                                     "a rollout to %s in which check %s passes with data"
                                             .formatted(names(online), mark.failure().check()));
-            case DATA_FLOW, REGRESSION -> dataFlow(mark, failed, online, latest, now);
+            case DATA_FLOW, REGRESSION ->
+                    dataFlow(mark, failed, online, latestChange(revisions, mark), now);
         };
+    }
+
+    /** A catch-up brings no new change, so the analysis of the rollout before it still counts. */
+    private UUID latestChange(FleetRevisions revisions, Mark mark) {
+        return revisions.entries().reversed().stream()
+                .flatMap(each -> each.rollout().stream())
+                .filter(id ->
+                        id.equals(mark.rollout())
+                                || rollouts.find(new RolloutId(id))
+                                        .filter(CatchUpNote::isOn)
+                                        .isEmpty())
+                .findFirst()
+                .orElse(mark.rollout());
     }
 
     /** The hosts that showed the failure. New ones stand in only for those that will not return. */

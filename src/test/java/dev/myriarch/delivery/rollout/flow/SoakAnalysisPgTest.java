@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
 import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.rollout.promotion.Stage;
 import dev.myriarch.delivery.rollout.promotion.Stages;
+import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import java.time.Duration;
 import java.util.List;
@@ -141,14 +142,76 @@ final class SoakAnalysisPgTest {
         }
     }
 
+    @Test
+    void anOutagePausesTheSoakWhichThenContinuesWhereItWas() {
+        try (ReportingFleet fleet =
+                new ReportingFleet(
+                        1,
+                        "waves: [{name: all, percent: 100}]\nhealthWait: 30s",
+                        ReportingFleet.ON,
+                        Rates.HEALTHY)) {
+            soak(fleet, "8m", ReportingFleet.ON);
+            fleet.commit("good", ReportingFleet.ON);
+            fleet.plan();
+            fleet.add(2, Map.of("env", "production"));
+            fleet.exporter = ", timeout: 9s";
+            fleet.rollOut("good", Rates.HEALTHY);
+            run(fleet, 4);
+
+            fleet.rates = _ -> Rates.UNREACHABLE;
+            run(fleet, 6);
+            assertThat(reasons(fleet)).containsExactly(Stage.Reason.NO_EVIDENCE);
+
+            fleet.rates = _ -> Rates.draining(1);
+            run(fleet, 2);
+            assertThat(reasons(fleet)).containsExactly(Stage.Reason.SOAKING);
+            run(fleet, 4);
+            fleet.rates = _ -> Rates.HEALTHY;
+            run(fleet, 1);
+            assertThat(reasons(fleet)).isEmpty();
+            assertThat(fleet.database.revisions("f").marks()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCatchUpDoesNotEndARegressionThatAnotherHostStillHas() {
+        try (ReportingFleet fleet =
+                new ReportingFleet(
+                        3,
+                        "waves: [{name: all, percent: 100}]\nhealthWait: 30s\noneAtATime: true\nofflineGracePeriod: 1m",
+                        ReportingFleet.ON,
+                        Rates.HEALTHY)) {
+            Rates failing = new Rates("otlp_http/gateway", 100, 0, 0, 100, 0);
+            fleet.disconnect(3);
+            assertThat(fleet.rollOut("slow", Rates.HEALTHY).state().status())
+                    .isEqualTo(RolloutStatus.COMPLETED);
+            fleet.ownRates.put(1, failing);
+            run(fleet, 3);
+            assertThat(fleet.database.revisions("f").openMarks()).as("found").isNotEmpty();
+            fleet.ownRates.put(2, failing);
+            run(fleet, 3);
+
+            fleet.reconnect(3);
+            fleet.ownRates.remove(1);
+            run(fleet, 8);
+
+            assertThat(fleet.runs(3)).isEqualTo("slow");
+            assertThat(fleet.database.revisions("f").marks()).allMatch(Mark::isOpen);
+        }
+    }
+
     private static void soak(ReportingFleet fleet, String time) {
+        soak(fleet, time, "");
+    }
+
+    private static void soak(ReportingFleet fleet, String time, String more) {
         fleet.objects =
                 repository ->
                         repository.object(
                                 "Fleet",
                                 "production",
-                                "selector: {matchAttributes: {env: production}}\npriority: 1\nblueprint: b\nrollout: {after: {fleets: [f], soak: %s}}"
-                                        .formatted(time));
+                                "selector: {matchAttributes: {env: production}}\npriority: 1\nblueprint: b\nrollout: {after: {fleets: [f], soak: %s}}\n%s"
+                                        .formatted(time, more));
     }
 
     private static void run(ReportingFleet fleet, int minutes) {
