@@ -10,6 +10,7 @@ import dev.myriarch.fleet.dataflow.pg.OutageStorePg;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -21,17 +22,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
- * The leader's check for outages of destinations. While no exporter fails, it is one query.
- * Thread-safe.
+ * The leader's check for outages of destinations. While no exporter fails, it is one query of two
+ * empty tables. Thread-safe.
  */
 public final class OutageDetectorPg {
     private static final int PAGE = EndpointCachePg.MAX_LOADS;
 
-    private static final String IS_NEEDED =
+    /** Between checks while no failure is new. Well below {@link Outage#GRACE}. */
+    private static final Duration STEADY_INTERVAL = Duration.ofSeconds(15);
+
+    private static final String STATE =
             """
-            SELECT EXISTS (SELECT FROM destination_outages) OR (
-              SELECT count(DISTINCT (SELECT fleet_name FROM agents WHERE id = d.agent_id)) > 1
-              FROM agent_dropping d WHERE component_kind = 'exporter') AS is_needed
+            SELECT max(since) AS newest, EXISTS (SELECT FROM destination_outages) AS has_outages
+            FROM agent_dropping WHERE component_kind = 'exporter'
+            """;
+
+    private static final String SEVERAL_FLEETS =
+            """
+            SELECT count(DISTINCT (SELECT fleet_name FROM agents WHERE id = d.agent_id)) > 1 AS several
+            FROM agent_dropping d WHERE component_kind = 'exporter'
             """;
 
     /** An agent that runs something else than it was offered may send anywhere. */
@@ -44,6 +53,9 @@ public final class OutageDetectorPg {
 
     private final Database database;
     private final EndpointCachePg endpoints;
+    private volatile Instant checkedAt = Instant.EPOCH;
+
+    private record State(Optional<Instant> newestFailure, boolean hasOutages) {}
 
     /**
      * @param redaction removes known secrets from a text
@@ -56,8 +68,22 @@ public final class OutageDetectorPg {
     }
 
     public void check(Instant now) {
-        if (!database.one(IS_NEEDED, Jdbc.Binder.NONE, row -> row.bool("is_needed"))
-                .orElseThrow()) {
+        State state =
+                database.one(
+                                STATE,
+                                Jdbc.Binder.NONE,
+                                row ->
+                                        new State(
+                                                row.optionalInstant("newest"),
+                                                row.bool("has_outages")))
+                        .orElseThrow();
+        if (!isDue(state, now)) {
+            return;
+        }
+        checkedAt = now;
+        if (!state.hasOutages()
+                && !database.one(SEVERAL_FLEETS, Jdbc.Binder.NONE, row -> row.bool("several"))
+                        .orElseThrow()) {
             return;
         }
         Map<String, Outage> previous =
@@ -75,10 +101,23 @@ public final class OutageDetectorPg {
                                         now)
                                 .find(failures)
                                 .ifPresent(each -> found.put(each.outage(), each.agents())));
+        if (found.isEmpty() && !state.hasOutages()) {
+            return;
+        }
         database.inTransaction(transaction -> {
             new OutageStorePg(transaction).replace(found, now);
             return found.size();
         });
+    }
+
+    /** Only a new failure is urgent, because the analysis is about to judge it. */
+    private boolean isDue(State state, Instant now) {
+        return state.newestFailure()
+                .map(since ->
+                        now.isBefore(since.plus(Outage.GRACE))
+                                || Duration.between(checkedAt, now).abs().compareTo(STEADY_INTERVAL)
+                                        >= 0)
+                .orElse(state.hasOutages());
     }
 
     private Map<String, List<ExportFailure>> failures(Instant now) {

@@ -81,6 +81,16 @@ final class OutagePgTest {
         assertThat(outages()).isEmpty();
     }
 
+    @Test
+    void aLastingOutageIsCheckedLessOften() {
+        changeAndFail("own");
+        Instant checked = now();
+        fleet.step(ReportingFleet.STEP);
+        assertThat(outages()).map(Outage::confirmedAt).containsExactly(checked);
+        fleet.step(ReportingFleet.STEP);
+        assertThat(outages()).map(Outage::confirmedAt).containsExactly(now());
+    }
+
     private void changeAndFail(String otherBlueprint) {
         fleet.objects =
                 repository ->
