@@ -4452,6 +4452,7 @@ components:
           enum:
             [config_failed, several_fleets, config_error, no_fleet, config_differs, waiting, pending,
              applying, unmanaged, in_sync]
+        queued: {type: boolean, description: True if healthState is dropping_data because data waits in a queue and nothing is lost so far}
         rolloutStopped:
           type: boolean
           description: |

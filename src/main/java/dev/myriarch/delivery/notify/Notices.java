@@ -24,6 +24,9 @@ import java.util.Optional;
 
 /** The words of every notification: what happened, and what to do next. */
 public final class Notices {
+    private static final String LATER_LOSS =
+            "Data is lost, without a further message, once a queue is full or its retries run out (after 5 minutes by default).";
+
     private static final int SHOWN = 5;
 
     private Notices() {}
@@ -305,7 +308,8 @@ public final class Notices {
             DroppingFleet fleet, boolean isWidespread, Instant now) {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("Most common cause", fleet.cause());
-        fleet.queued().ifPresent(queued -> facts.put("Queued", queued.describe(now)));
+        fleet.queued()
+                .ifPresent(queued -> facts.put("Queued", queued.describe(now) + ". " + LATER_LOSS));
         fleet.error().ifPresent(error -> facts.put("Collector's error", error));
         return new Notification(
                 NotificationEvent.AGENT_DROPPING_DATA,
@@ -331,6 +335,9 @@ public final class Notices {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("Destination", outage.destination());
         facts.put("Fleets", String.join(", ", outage.fleets()));
+        if (outage.queued() > 0) {
+            facts.put("Queued", LATER_LOSS);
+        }
         outage.cause().ifPresent(cause -> facts.put("Collector's error", cause));
         return new Notification(
                 NotificationEvent.AGENT_DROPPING_DATA,

@@ -22,6 +22,7 @@ public record Queued(Optional<Instant> fullAt) {
     public static Optional<Queued> of(Dropping dropping, List<FlowSample> samples) {
         if (dropping.reason() != Dropping.Reason.QUEUE_STALLED
                 || samples.isEmpty()
+                || hasShrunkAtRestart(dropping, samples)
                 || samples.stream()
                         .filter(each -> !each.to().isBefore(dropping.since()))
                         .flatMap(each -> each.figures().components().values().stream())
@@ -34,6 +35,22 @@ public record Queued(Optional<Instant> fullAt) {
                         process.getLast().figures().components().keySet().stream()
                                 .flatMap(key -> whenFull(key, process).stream())
                                 .min(Comparator.naturalOrder())));
+    }
+
+    /** A collector that crashes does not report what its in-memory queue held. */
+    private static boolean hasShrunkAtRestart(Dropping dropping, List<FlowSample> samples) {
+        for (int index = 1; index < samples.size(); index++) {
+            FlowSample before = samples.get(index - 1);
+            FlowSample after = samples.get(index);
+            ComponentFigures exporter = after.figures().of(dropping.source());
+            if (after.to().isAfter(dropping.since())
+                    && !after.processStart().equals(before.processStart())
+                    && exporter.sent() == 0
+                    && exporter.queueSize() < before.figures().of(dropping.source()).queueSize()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Optional<Instant> whenFull(ComponentSignal key, List<FlowSample> process) {

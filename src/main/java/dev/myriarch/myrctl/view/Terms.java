@@ -10,7 +10,8 @@ public final class Terms {
     /** The health of an agent's summary. An older server sends no {@code healthState}. */
     public static String healthOf(Value agent) {
         String state = ResponseFields.text(agent, "healthState");
-        return words(state.isEmpty() ? ResponseFields.text(agent, "health") : state);
+        return words(state.isEmpty() ? ResponseFields.text(agent, "health") : state)
+                + (ResponseFields.text(agent, "queued").equals("true") ? " (queued, no loss)" : "");
     }
 
     /** The sync state of an agent's summary. An older server sends no {@code syncState}. */

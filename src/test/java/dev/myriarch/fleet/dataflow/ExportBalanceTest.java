@@ -55,6 +55,15 @@ class ExportBalanceTest {
         assertThat(dropping).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3600})
+    void aQueueIsSafeAfterARestartOnlyIfItWasKept(int kept) {
+        play("25 25 0 0 0, 50 25 0 900 1, 75 25 0 1800 1, 100 25 0 2700 1, 125 25 0 3600 1");
+        collector = new CountingCollector(26);
+        play("25 0 0 %d 1, 50 0 0 %d 1".formatted(kept + 900, kept + 1800));
+        assertThat(queued().isPresent()).isEqualTo(kept > 0);
+    }
+
     @Test
     void aQueueThatHasRefusedItemsIsNoLongerSafe() {
         play("25 25 0 0 0, 50 25 0 900 1, 75 25 0 1800 1");

@@ -25,6 +25,14 @@ class TermsTest {
     }
 
     @Test
+    void queuedDataIsNamedAfterTheReleasedHealth() {
+        Value agent =
+                new Value.Mapping(
+                        Map.of("healthState", Value.of("dropping_data"), "queued", Value.of(true)));
+        assertThat(Terms.healthOf(agent)).isEqualTo("dropping data (queued, no loss)");
+    }
+
+    @Test
     void prefersTheHealthAndSyncStates() {
         Value agent =
                 Value.ofTexts(

@@ -129,6 +129,7 @@ final class AgentBodies {
                 standing.state().text(),
                 standing.health().text(),
                 standing.sync().text(),
+                standing.isQueued() ? Optional.of(true) : Optional.empty(),
                 around.stopped().containsKey(agent.id()) ? Optional.of(true) : Optional.empty(),
                 standing.updater(),
                 agent.assignment().targetVersion(),

@@ -143,7 +143,10 @@ final class AgentCause {
 
     private static Optional<String> unhealthy(Agent agent, AgentStanding standing) {
         if (standing.health() == HealthState.DROPPING_DATA) {
-            return Optional.of("dropping data: " + standing.cause());
+            return Optional.of(
+                    standing.isQueued()
+                            ? standing.cause() + "; nothing is lost so far"
+                            : "dropping data: " + standing.cause());
         }
         if (standing.health() == HealthState.STARTING || agent.reported().healthy().orElse(true)) {
             return Optional.empty();

@@ -23,7 +23,9 @@ import java.util.UUID;
 final class AgentStandingsPg {
     private static final String OF =
             """
-            SELECT agent_id, state, cause, updater, %s AS health_state, %s AS sync_state
+            SELECT agent_id, state, cause, updater, %s AS health_state, %s AS sync_state,
+              (health = 'dropping_data' AND (SELECT f.is_queued AND d.reason = 'queue_stalled'
+                FROM agent_flows f JOIN agent_dropping d USING (agent_id) WHERE agent_id = listing.agent_id)) IS TRUE AS is_queued
             FROM agent_listing AS listing WHERE agent_id = ANY (?)
             """
                     .formatted(
@@ -79,7 +81,8 @@ final class AgentStandingsPg {
                 row.text("cause"),
                 row.text("updater"),
                 HealthState.of(row.text("health_state")),
-                SyncState.of(row.text("sync_state")));
+                SyncState.of(row.text("sync_state")),
+                row.bool("is_queued"));
     }
 
     List<SharedTrouble> troubles(int limit, FleetScope fleets) {

@@ -37,7 +37,7 @@ public final class FlowStorePg implements FlowStore {
     static final String CURRENT =
             """
             SELECT f.agent_id, a.host_name, coalesce(a.fleet_name, '') AS fleet, f.rates, f.errors,
-              f.is_queued AND d.agent_id IS NOT NULL AS is_queued, f.queue_full_at, %s
+              (f.is_queued AND d.reason = 'queue_stalled') IS TRUE AS is_queued, f.queue_full_at, %s
             FROM agent_flows f JOIN agents a ON a.id = f.agent_id
             LEFT JOIN agent_dropping d ON d.agent_id = f.agent_id
             """

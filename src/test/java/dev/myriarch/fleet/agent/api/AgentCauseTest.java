@@ -189,14 +189,16 @@ final class AgentCauseTest {
                         "no disk",
                         "failed",
                         HealthState.HEALTHY,
-                        SyncState.IN_SYNC);
+                        SyncState.IN_SYNC,
+                        false);
         AgentStanding back =
                 new AgentStanding(
                         AgentState.UPDATE_FAILED,
                         "",
                         "rolled_back",
                         HealthState.HEALTHY,
-                        SyncState.IN_SYNC);
+                        SyncState.IN_SYNC,
+                        false);
 
         assertThat(AgentCause.of(healthy(), failed, Optional.empty(), _ -> Optional.empty()))
                 .contains("update failed: no disk");

@@ -17,6 +17,7 @@ import dev.myriarch.fleet.dataflow.Dropping;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
@@ -81,7 +82,8 @@ class AgentStandingsPgTest {
                                 "no parameter",
                                 "none",
                                 HealthState.OFFLINE,
-                                SyncState.CONFIG_ERROR));
+                                SyncState.CONFIG_ERROR,
+                                false));
         set(agent, "fleet_name = NULL");
         assertThat(state(agent)).isEqualTo(AgentState.SEVERAL_FLEETS);
         set(agent, "failed_config_hash = '%1$s'");
@@ -167,7 +169,8 @@ class AgentStandingsPgTest {
                                 dropping.describe(),
                                 "none",
                                 HealthState.DROPPING_DATA,
-                                SyncState.WAITING));
+                                SyncState.WAITING,
+                                false));
         assertThat(STORE.troubles(20, FleetScope.EVERYTHING))
                 .singleElement()
                 .extracting(SharedTrouble::isDroppingData, SharedTrouble::agents)
@@ -179,6 +182,11 @@ class AgentStandingsPgTest {
                         new AgentFacets.Count("healthy", 1));
         assertThat(facets.dimensions().get("health"))
                 .containsExactly(new AgentFacets.Count("healthy", 3));
+
+        DATABASE.database().update("UPDATE agent_flows SET is_queued = true", Jdbc.Binder.NONE);
+        assertThat(standing(first).isQueued())
+                .as("an older replica leaves the flag set when the loss begins")
+                .isEqualTo(reason == Dropping.Reason.QUEUE_STALLED);
 
         set(first, "online = FALSE");
         assertThat(standing(first).health()).isEqualTo(HealthState.OFFLINE);
@@ -260,7 +268,8 @@ class AgentStandingsPgTest {
                                 "",
                                 "updating",
                                 HealthState.UNKNOWN,
-                                SyncState.UNMANAGED));
+                                SyncState.UNMANAGED,
+                                false));
         AgentReports.health(STORE, updater, true, update("rolled_back", "no disk"), NOW);
         assertThat(standing(collector))
                 .isEqualTo(
@@ -269,7 +278,8 @@ class AgentStandingsPgTest {
                                 "no disk",
                                 "rolled_back",
                                 HealthState.UNKNOWN,
-                                SyncState.UNMANAGED));
+                                SyncState.UNMANAGED,
+                                false));
         AgentReports.health(STORE, updater, true, update("succeeded", ""), NOW);
         assertThat(standing(collector))
                 .isEqualTo(
@@ -278,7 +288,8 @@ class AgentStandingsPgTest {
                                 "",
                                 "ready",
                                 HealthState.UNKNOWN,
-                                SyncState.UNMANAGED));
+                                SyncState.UNMANAGED,
+                                false));
 
         set(updater, "online = false");
         assertThat(STORE.delete(updater)).isTrue();
