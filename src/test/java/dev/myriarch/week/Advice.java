@@ -1,5 +1,7 @@
 package dev.myriarch.week;
 
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.remote.ResponseFields;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +14,19 @@ import java.util.regex.Pattern;
  */
 record Advice(FleetId fleet, String kind, String text, String command, List<String> fleets) {
     private static final Pattern WORD = Pattern.compile("'[^']*'|\"[^\"]*\"|\\S+");
+
+    /** The actions in the reason of a status or of a history entry. */
+    static List<Advice> of(FleetId fleet, Value status) {
+        return ResponseFields.list(status, "reason.actions").stream()
+                .map(action ->
+                        new Advice(
+                                fleet,
+                                ResponseFields.text(action, "kind"),
+                                ResponseFields.text(action, "text"),
+                                ResponseFields.text(action, "command"),
+                                action.at("fleets").textsOrEmpty()))
+                .toList();
+    }
 
     /** As a shell splits the command, without the program. */
     List<String> arguments() {

@@ -56,24 +56,6 @@ final class Leader implements AutoCloseable {
     private static final String API_TOKEN = "myra_" + "week".repeat(8);
     private static final String ENROLLMENT_TOKEN = "myre_" + "week".repeat(8);
 
-    /** Rate limits are high because a minute of the week passes within milliseconds. */
-    private static final String SETTINGS =
-            """
-            server:
-              metricsListenAddr: ""
-              publicUrl: https://myriarch.test
-              accessLog: false
-              tls: {terminatedUpstream: true}
-            database: {dsn: "postgres://unused:unused@database.test/unused?sslmode=verify-full"}
-            ha: {replicaId: %s}
-            opamp: {connectRatePerIp: 100000, connectRateLimit: 100000}
-            gitops: {repoUrl: "https://git.test/fleets.git"}
-            auth: {bootstrapAdmin: {enabled: true, apiTokenFile: "%s"}}
-            artifacts: {dir: "%s"}
-            releases: {enabled: false}
-            install: {enabled: false}
-            """;
-
     private final Lifecycle lifecycle = new Lifecycle();
     private final ManualJobs jobs = new ManualJobs();
     private final ManualExecutor checks = new ManualExecutor();
@@ -137,7 +119,24 @@ final class Leader implements AutoCloseable {
 
     private static Config config(Path directory) throws IOException {
         Path token = Files.writeString(directory.resolve("token"), API_TOKEN);
-        String text = SETTINGS.formatted(REPLICA, token, directory.resolve("artifacts"));
+        // Rate limits are high because a minute of the week passes within milliseconds.
+        String text =
+                """
+                server:
+                  metricsListenAddr: ""
+                  publicUrl: https://myriarch.test
+                  accessLog: false
+                  tls: {terminatedUpstream: true}
+                database: {dsn: "postgres://unused:unused@database.test/unused?sslmode=verify-full"}
+                ha: {replicaId: %s}
+                opamp: {connectRatePerIp: 100000, connectRateLimit: 100000}
+                gitops: {repoUrl: "https://git.test/fleets.git"}
+                auth: {bootstrapAdmin: {enabled: true, apiTokenFile: "%s"}}
+                artifacts: {dir: "%s"}
+                releases: {enabled: false}
+                install: {enabled: false}
+                """
+                        .formatted(REPLICA, token, directory.resolve("artifacts"));
         return new ConfigLoader(Mode.PRODUCTION, Map.of())
                 .load(Files.writeString(directory.resolve("myriarchd.yaml"), text));
     }

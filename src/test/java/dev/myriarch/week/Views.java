@@ -38,16 +38,7 @@ record Views(Value agents, Value fleets) {
      * a warning of a conflict.
      */
     List<Advice> advice(FleetId fleet) {
-        List<Advice> advice = new ArrayList<>();
-        for (Value action : list(revisionStatus(fleet), "reason.actions")) {
-            advice.add(
-                    new Advice(
-                            fleet,
-                            text(action, "kind"),
-                            text(action, "text"),
-                            text(action, "command"),
-                            action.at("fleets").textsOrEmpty()));
-        }
+        List<Advice> advice = new ArrayList<>(Advice.of(fleet, revisionStatus(fleet)));
         Value pin = status(fleet).at("pin");
         Value revert = pin.at("gitRevert");
         boolean warnsOfConflict =

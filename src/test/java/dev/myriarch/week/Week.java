@@ -1,12 +1,15 @@
 package dev.myriarch.week;
 
+import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
+import dev.myriarch.lib.base.Value;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Runs steps such as {@code push pay.queue=v1-drops}, and checks the invariants after each. A step
@@ -141,8 +144,15 @@ final class Week {
             world.push();
             world.settle();
         }
+        Value history = world.leader().get("/fleets/" + world.name(fleet) + "/history");
         List<Advice> printed =
-                check().advice(fleet).stream().filter(each -> !each.command().isEmpty()).toList();
+                Stream.concat(
+                                check().advice(fleet).stream(),
+                                list(history, "items").stream()
+                                        .flatMap(entry -> Advice.of(fleet, entry).stream()))
+                        .filter(each -> !each.command().isEmpty())
+                        .distinct()
+                        .toList();
         if (choice.matches("\\d+")) {
             if (!printed.isEmpty()) {
                 operator.follow(printed.get(Integer.parseInt(choice) % printed.size()));

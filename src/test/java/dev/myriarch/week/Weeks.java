@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class Weeks {
     private static final Path SEQUENCES = Path.of("src/test/resources/week/sequences.txt");
     private static final Path TRACES = Path.of("target/week");
-    private static final int SEEDS = 0;
+    private static final int SEEDS = 2;
     private static final int SHRINK_RUNS = 60;
 
     record Case(String name, List<String> steps, int shrinkRuns) {}
