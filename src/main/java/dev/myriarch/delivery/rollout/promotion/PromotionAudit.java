@@ -24,7 +24,13 @@ final class PromotionAudit {
                         before.revision().equals(Optional.of(step.revision()))
                                 && step.number()
                                         == before.steps().get(before.promotedIndex()).number())) {
-            reason = "the promoted change was reverted";
+            boolean hasFailed =
+                    next.pending().stream()
+                            .flatMap(step -> step.soaks().values().stream())
+                            .anyMatch(soak -> soak.notes().failure().isPresent());
+            reason =
+                    "the promoted change was reverted"
+                            + (hasFailed ? ", or has failed in an upstream fleet" : "");
         } else if (before.hotfixes().composed().isPresent()
                 && !before.promoted().equals(next.promoted())) {
             reason = "the hotfixes of the fleet, or the revision below them, have changed";

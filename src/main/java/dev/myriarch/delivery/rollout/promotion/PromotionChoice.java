@@ -49,9 +49,11 @@ public record PromotionChoice(
     public record Carried(String parent, Stage stage, boolean hasFailed) {}
 
     /**
+     * @param failed the revisions whose own rollout has an open failure in an upstream fleet
      * @throws MyriarchException when that revision does not wait
      */
-    static PromotionChoice of(Promotion promotion, Request request, HotfixCheck hotfixes) {
+    static PromotionChoice of(
+            Promotion promotion, Request request, HotfixCheck hotfixes, Set<String> failed) {
         int index = find(promotion, request.revision());
         String revision = promotion.steps().get(index).revision();
         if (request.isHotfix()) {
@@ -60,7 +62,7 @@ public record PromotionChoice(
                     revision,
                     true,
                     hotfixes.check(promotion, index),
-                    List.of(carried(promotion, index)));
+                    List.of(carried(promotion, index, failed)));
         }
         // Later revisions that wait only for these are promoted with them.
         Promotion next =
@@ -80,7 +82,7 @@ public record PromotionChoice(
                                         promotion.steps().get(last).source())),
                 IntStream.rangeClosed(promotion.promotedIndex() + 1, last)
                         .filter(each -> isWaiting(promotion, promotion.steps().get(each)))
-                        .mapToObj(each -> carried(promotion, each))
+                        .mapToObj(each -> carried(promotion, each, failed))
                         .toList());
     }
 
@@ -88,7 +90,7 @@ public record PromotionChoice(
         return !step.own().isEmpty() && HotfixRules.of(promotion, step).isEmpty();
     }
 
-    private static Carried carried(Promotion promotion, int index) {
+    private static Carried carried(Promotion promotion, int index, Set<String> failed) {
         Step step = promotion.steps().get(index);
         Stage stage = Stages.of(promotion, step.revision()).orElseThrow();
         boolean hasFailed =
@@ -96,12 +98,21 @@ public record PromotionChoice(
                                 .anyMatch(each ->
                                         each.revision().equals(step.revision())
                                                 && FAILURES.contains(each.reason()))
+                        || failed.contains(step.revision())
                         || step.soaks().values().stream()
                                 .anyMatch(soak ->
-                                        soak.state() == Soak.State.FAILED
+                                        (soak.state() == Soak.State.FAILED
+                                                        && !isInherited(promotion, index, soak))
                                                 || soak.notes().isFixed());
         return new Carried(
                 index == 0 ? "" : promotion.steps().get(index - 1).revision(), stage, hasFailed);
+    }
+
+    private static boolean isInherited(Promotion promotion, int index, Soak soak) {
+        return soak.notes()
+                .failure()
+                .filter(each -> promotion.indexOf(each.revision()) < index)
+                .isPresent();
     }
 
     private static Optional<String> refusal(Promotion promotion, int index) {

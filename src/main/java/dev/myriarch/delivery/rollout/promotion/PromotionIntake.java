@@ -49,6 +49,9 @@ record PromotionIntake(
                             upstream,
                             theirs.marks(),
                             theirs.good().map(FleetRevisions.Entry::revision));
+            if (!theirs.openMarks().isEmpty()) {
+                promotion = SoakRules.withoutFailed(promotion, upstream, history.of(fleet.name()));
+            }
         }
         return promotion;
     }

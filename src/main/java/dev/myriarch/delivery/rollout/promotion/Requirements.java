@@ -5,7 +5,6 @@ import static dev.myriarch.delivery.rollout.promotion.UpstreamValues.NEVER;
 import dev.myriarch.delivery.rollout.promotion.Requirement.Kind;
 import dev.myriarch.delivery.rollout.promotion.Soak.State;
 import dev.myriarch.delivery.rollout.promotion.UpstreamValues.Tracked;
-import dev.myriarch.fleet.assignment.FleetChange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * What each step of a promotion requires of one upstream fleet, and how far that has come. Numbers
@@ -24,6 +22,7 @@ final class Requirements {
     private final String upstream;
     private final Duration soakTime;
     private final UpstreamValues values;
+    private final PossibleFixes fixes;
     private final List<List<Requirement>> byStep = new ArrayList<>();
 
     /** By step, the most advanced soak from there on. */
@@ -37,6 +36,7 @@ final class Requirements {
         steps = promotion.steps();
         soakTime = promotion.after().soak();
         values = new UpstreamValues(steps, upstream);
+        fixes = new PossibleFixes(steps, upstream, own);
         best = mostAdvanced(_ -> true);
         bestOnTime = mostAdvanced(soak -> !soak.startedLate());
         RequiredValues required = new RequiredValues(steps, upstream, values, own);
@@ -120,7 +120,7 @@ final class Requirements {
                                 setAt,
                                 Kind.CLEARED_LATER,
                                 soak,
-                                clearedAt(setAt),
+                                fixes.clearedAt(setAt),
                                 NEVER,
                                 false));
     }
@@ -133,7 +133,7 @@ final class Requirements {
                 || (value.replacedAt() != NEVER && progress(soak(evidence)) == 0)) {
             return new Requirement(index, setAt, Kind.DROPPED, soak(setAt), NEVER, goneAt, true);
         }
-        int fixedAt = fixedAt(setAt);
+        int fixedAt = fixes.fixedAt(setAt);
         if (fixedAt == NEVER) {
             return new Requirement(
                     index, setAt, Kind.FIXED_UPSTREAM, soak(setAt), NEVER, goneAt, true);
@@ -183,34 +183,6 @@ final class Requirements {
                         .map(program -> mostAdvanced(each -> each.versions().containsKey(program)))
                         .orElse(bestOnTime)[setAt];
         return later < value.replacedAt() ? later : setAt;
-    }
-
-    /**
-     * If a failure of this step ended when only the upstream fleet changed other settings, the
-     * first step that changes one of them for the fleet too; otherwise 0.
-     */
-    private int fixedAt(int setAt) {
-        if (!soak(setAt).notes().isFixed()) {
-            return 0;
-        }
-        int cleared = clearedAt(setAt);
-        FleetChange fix = steps.get(cleared).change(upstream);
-        if (steps.get(cleared).isSharedWith(upstream)
-                || fix.touches(soak(setAt).change())
-                || steps.subList(0, cleared).stream()
-                        .anyMatch(each -> fix.isInverseOf(each.change(upstream)))) {
-            return 0;
-        }
-        return IntStream.range(cleared, steps.size())
-                .filter(index -> steps.get(index).own().touches(fix))
-                .findFirst()
-                .orElse(NEVER);
-    }
-
-    /** Recent steps have consecutive numbers, and only those have soaks. */
-    private int clearedAt(int index) {
-        long distance = soak(index).notes().clearedAt().orElseThrow() - steps.get(index).number();
-        return Math.clamp(index + distance, index, steps.size() - 1);
     }
 
     private Soak soak(int index) {

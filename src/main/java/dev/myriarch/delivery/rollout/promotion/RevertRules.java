@@ -99,6 +99,21 @@ final class RevertRules {
 
     /** The first step that the commit reverts entirely; -1 if it is no revert. */
     static int firstUndone(Promotion promotion, CommitRules.Commit commit) {
+        int first = firstRestored(promotion, commit);
+        if (first < 0) {
+            return -1;
+        }
+        OwnValues own = new OwnValues(promotion.steps());
+        // The upstream fleet has failed without what the commit takes away.
+        boolean undoesFix =
+                promotion.after().fleets().stream()
+                        .anyMatch(upstream ->
+                                new PossibleFixes(promotion.steps(), upstream, own)
+                                        .isUndoneBy(commit.own(), first));
+        return undoesFix ? -1 : first;
+    }
+
+    private static int firstRestored(Promotion promotion, CommitRules.Commit commit) {
         List<Step> steps = promotion.steps();
         if (commit.sameAs().isPresent()) {
             int same = promotion.lastIndex(step -> step.number() == commit.sameAs().get());

@@ -133,7 +133,11 @@ public record Soak(
                 change,
                 versions,
                 replacedEarly,
-                new Notes(notes.isSeparate(), Optional.empty(), Optional.of(step), isFixed));
+                new Notes(
+                        notes.isSeparate(),
+                        Optional.empty(),
+                        Optional.of(step),
+                        isFixed || notes.isFixed()));
     }
 
     Soak started(boolean isLate, Proof first) {

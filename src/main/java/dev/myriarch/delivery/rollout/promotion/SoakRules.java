@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.promotion;
 import dev.myriarch.delivery.rollout.promotion.Soak.State;
 import dev.myriarch.delivery.rollout.promotion.Upstream.Health;
 import dev.myriarch.fleet.assignment.FleetChange.Program;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,8 +66,37 @@ final class SoakRules {
                                     .isPresent()
                             || (index > completed && step.waitsFor().contains(upstream));
                 })
-                .mapToObj(index -> steps.get(index).seenAt())
-                .findFirst();
+                .boxed()
+                .findFirst()
+                .map(index -> steps.get(firstUnsoaked(promotion, upstream, index)).seenAt());
+    }
+
+    /**
+     * A later soak stands for the values that an earlier commit has left upstream, so a host that
+     * vanished with those still counts.
+     *
+     * @return at most {@code open}
+     */
+    private static int firstUnsoaked(Promotion promotion, String upstream, int open) {
+        List<Step> steps = promotion.steps();
+        int soaked =
+                promotion.lastIndex(step ->
+                        step.soak(upstream)
+                                .filter(soak -> soak.state() == State.SOAKED)
+                                .isPresent());
+        return IntStream.range(soaked + 1, open)
+                .filter(index ->
+                        steps.get(index)
+                                .soak(upstream)
+                                .filter(soak -> soak.state() == State.WAITING)
+                                .isPresent())
+                .filter(index ->
+                        steps.subList(index + 1, steps.size()).stream()
+                                .noneMatch(later ->
+                                        later.change(upstream)
+                                                .isInverseOf(steps.get(index).change(upstream))))
+                .findFirst()
+                .orElse(open);
     }
 
     /** The last step whose rollout in the fleet itself has completed. */
@@ -139,13 +170,43 @@ final class SoakRules {
         if (upstream.condition().stop() == Upstream.Stop.NONE) {
             return promotion;
         }
-        List<Step> steps = new ArrayList<>(promotion.steps());
         int position = position(promotion, upstream);
+        return withdrawn(promotion, name, good, each -> each.setAt() > position);
+    }
+
+    /**
+     * So does a failure that is found after the soak. It may be a false alarm, so it overrules no
+     * operator, ends no pin or stop of the fleet, and takes back no version, which may have
+     * completed.
+     */
+    static Promotion withoutFailed(Promotion promotion, String name, FleetRevisions own) {
+        Optional<String> good = own.good().map(FleetRevisions.Entry::revision);
+        List<Step> unfinished =
+                promotion
+                        .steps()
+                        .subList(completed(promotion, good) + 1, promotion.promotedIndex() + 1);
+        if (unfinished.isEmpty()
+                || own.pin().isPresent()
+                || !own.withheld().isEmpty()
+                || unfinished.stream()
+                        .anyMatch(step ->
+                                step.progress().skip().isPresent()
+                                        || !step.own().versions().isEmpty())) {
+            return promotion;
+        }
+        return withdrawn(promotion, name, good, each -> each.soak().notes().failure().isPresent());
+    }
+
+    private static Promotion withdrawn(
+            Promotion promotion,
+            String name,
+            Optional<String> good,
+            Predicate<Requirement> isLost) {
+        List<Step> steps = new ArrayList<>(promotion.steps());
         Requirements required = new Requirements(promotion, name, new OwnValues(steps));
         IntStream.rangeClosed(completed(promotion, good) + 1, promotion.promotedIndex())
                 .filter(index -> steps.get(index).progress().skip().isEmpty())
-                .filter(index ->
-                        required.of(index).stream().anyMatch(each -> each.setAt() > position))
+                .filter(index -> required.of(index).stream().anyMatch(isLost))
                 .boxed()
                 .findFirst()
                 .flatMap(index -> RevertRules.previous(promotion, index))

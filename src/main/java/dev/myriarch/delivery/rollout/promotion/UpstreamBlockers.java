@@ -100,7 +100,7 @@ final class UpstreamBlockers {
                     untimed(
                             Reason.FAILED,
                             revision,
-                            "it recovered with a change that only that fleet has; make the same change here");
+                            "it recovered after a change that only that fleet has; make the same change here, or revert it there");
             case FAILED -> failed(worst);
             case NOT_STARTED, NOT_RUN -> notStarted(worst);
             case UNCONFIRMED ->

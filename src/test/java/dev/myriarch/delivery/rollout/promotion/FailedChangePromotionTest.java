@@ -33,6 +33,134 @@ final class FailedChangePromotionTest {
         assertThat(run.minutes(LONG)).isEqualTo(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnrelatedSharedEditDoesNotHideThatOnlyStagingHasTheFix(boolean isSameSync) {
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.staging.put("other", "fix");
+        if (!isSameSync) {
+            run.commit();
+        }
+        run.list.add("unrelated");
+        run.commit();
+        run.clear(Mark.How.PASSED);
+        assertThat(run.minutes(LONG)).isZero();
+
+        run.commit(run.production, "other", "fix");
+        assertThat(run.minutes(LONG)).isEqualTo(run.head());
+    }
+
+    @Test
+    void aSharedFixThatProductionOverridesIsNoFixThere() {
+        run.commit(run.production, "other", "own");
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.commit(run.shared, "other", "fix");
+        run.clear(Mark.How.PASSED);
+        assertThat(run.minutes(LONG)).isEqualTo(1);
+
+        run.production.clear();
+        run.commit();
+        assertThat(run.minutes(LONG)).isEqualTo(4);
+    }
+
+    @Test
+    void aCopyOfTheFixThatIsRevertedReleasesNothing() {
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.commit(run.staging, "other", "fix");
+        run.clear(Mark.How.PASSED);
+        run.commit(run.production, "other", "fix");
+        run.production.clear();
+        run.commit();
+
+        assertThat(run.minutes(LONG)).isZero();
+    }
+
+    @Test
+    void aFixThatProductionHadFirstHoldsNothing() {
+        run.commit(run.production, "other", "fix");
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.commit(run.staging, "other", "fix");
+        run.clear(Mark.How.PASSED);
+
+        assertThat(run.minutes(LONG)).isEqualTo(3);
+    }
+
+    @Test
+    void aSoakWithoutTheChangeOfStagingAloneEndsTheHold() {
+        run.commit(run.shared, "plain", "new");
+        run.fail();
+        run.commit(run.staging, "other", "debug");
+        run.clear(Mark.How.PASSED);
+        run.minutes(LONG);
+        run.staging.clear();
+        run.commit();
+
+        assertThat(run.minutes(SOAK - 1)).isZero();
+        assertThat(run.minutes(2)).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {SOAK - 1, LONG})
+    void theRevertOfAFixThroughAnotherSettingSoaks(int minutesWithFix) {
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.commit(run.shared, "other", "fix");
+        run.clear(Mark.How.PASSED);
+        int promoted = run.minutes(minutesWithFix);
+        run.shared.remove("other");
+        run.commit();
+
+        assertThat(run.minutes(SOAK - 1)).isEqualTo(promoted);
+        assertThat(run.minutes(2)).isEqualTo(3);
+    }
+
+    @Test
+    void aReturnToARevisionThatFailedAfterItsPromotionSoaks() {
+        run.commit(run.shared, "plain", "bad");
+        run.minutes(LONG);
+        run.fail();
+        run.commit(run.shared, "plain", "fix");
+        run.clear(Mark.How.PASSED);
+        run.minutes(LONG);
+        run.commit(run.shared, "plain", "bad");
+
+        assertThat(run.minutes(SOAK - 1)).isEqualTo(2);
+    }
+
+    @Test
+    void aRevertDoesNotWaitWhenTheFailedValueIsGone() {
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.commit(run.shared, "other", "unrelated");
+        run.commit(run.shared, "plain", "fix");
+        run.clear(Mark.How.PASSED);
+        run.minutes(LONG);
+        run.shared.remove("other");
+        run.commit();
+
+        assertThat(run.minutes(0)).isEqualTo(4);
+    }
+
+    @Test
+    void aRegressionOfAVersionMarksItsCommitAndNotTheLatestOne() {
+        run.commit(run.shared, "plain", "new");
+        run.version = "0.140.0";
+        run.commit();
+        run.commit(run.shared, "other", "later");
+        run.fail(false);
+
+        assertThat(run.minutes(LONG)).isZero();
+        assertThat(run.stage(3).remedies().getFirst())
+                .isEqualTo(new Remedy(Remedy.Kind.UNDO, "production", "2"));
+
+        run.clear(Mark.How.ACCEPTED);
+        assertThat(run.minutes(LONG)).isEqualTo(3);
+    }
+
     @Test
     void aFixThroughAnotherSettingShipsTogetherWithTheFailedChange() {
         run.commit(run.shared, "plain", "uncompressed");

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetComparison;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.RevisionStore;
@@ -59,6 +60,9 @@ final class RenderedPromotion {
     final Map<String, String> oneHost = new TreeMap<>();
     final List<String> list = new ArrayList<>();
 
+    /** Of the collector in both fleets; empty for none. */
+    String version = "";
+
     Promotion promotion;
 
     private final List<Snapshot> revisions = new ArrayList<>();
@@ -85,7 +89,9 @@ final class RenderedPromotion {
                                 "{name: %s, type: string, default: %s}"
                                         .formatted(name, shared.getOrDefault(name, "first")))
                         .collect(Collectors.joining(", "));
-        String fleet = "selector: {matchAttributes: {env: %s}}\nblueprint: b\nparameters: %s";
+        String fleet =
+                "selector: {matchAttributes: {env: %s}}\nblueprint: b\nparameters: %s"
+                        + (version.isEmpty() ? "" : "\ncollector: {version: " + version + "}");
         TestRepository repository =
                 TestRepository.empty()
                         .object(
@@ -155,6 +161,10 @@ final class RenderedPromotion {
 
     /** Marks the latest revision in staging. */
     void fail() {
+        fail(true);
+    }
+
+    void fail(boolean isOfConfiguration) {
         marks.add(
                 new Mark(
                         "m" + marks.size(),
@@ -162,7 +172,7 @@ final class RenderedPromotion {
                                 "" + head(),
                                 new UUID(0, head()),
                                 now,
-                                true,
+                                isOfConfiguration,
                                 List.of("" + (head() - 1))),
                         new Mark.Failure(
                                 Mark.Kind.REGRESSION,
@@ -206,7 +216,7 @@ final class RenderedPromotion {
                         completed,
                         true,
                         Map.of(),
-                        Map.of(),
+                        Map.of(FleetChange.Program.COLLECTOR, version),
                         Set.of(),
                         Duration.ZERO,
                         List.of());

@@ -7,9 +7,14 @@ import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Mark;
+import dev.myriarch.fleet.assignment.RevisionStore;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +48,79 @@ final class UpstreamFailuresPgTest {
         lab.delete(3);
         lab.runFor(4);
         assertThat(lab.offered(2)).isEqualTo("b a a");
+    }
+
+    @Test
+    void aHostThatVanishedWithAValueOfStagingHoldsItsCopyUnderLaterCommits() {
+        lab.fleets.put("staging", "parameters: {own: big}");
+        lab.commit();
+        lab.vanish(3);
+        lab.runFor(4);
+        lab.fleets.put("production", PromotionLab.AFTER + "\nparameters: {own: big}");
+        lab.commit("b");
+        lab.runFor(4);
+        assertThat(lab.promotion("production").condition("staging").hosts())
+                .as(lab.stage("r3"))
+                .containsExactly("host-3");
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+
+        lab.delete(3);
+        lab.runFor(4);
+        assertThat(lab.offered(2)).isEqualTo("b a big");
+    }
+
+    @Test
+    void aRegressionWithdrawsAPromotionThatHasNotCompleted() {
+        lab.policy = "waves: [{name: all, percent: 100, requireApproval: true}]";
+        lab.fleets.put(
+                "production",
+                "rollout: {configPolicy: special, after: {fleets: [staging], soak: 3m}}");
+        lab.commit("b");
+        lab.runFor(4);
+        assertThat(lab.stage("r2")).isEqualTo("promoted");
+
+        regress();
+        assertThat(lab.stage("r2")).isEqualTo("held failed");
+        assertThat(lab.database.rollouts().findLive("production", RolloutKind.CONFIG)).isEmpty();
+        assertThat(lab.audit("fleet.promote"))
+                .last()
+                .asString()
+                .contains("failed in an upstream fleet");
+
+        lab.promote("r2", false);
+        lab.runFor(1);
+        act(OperatorAction.APPROVE);
+        assertThat(lab.offered(2)).isEqualTo("b a a");
+    }
+
+    @Test
+    void aRegressionNeitherTakesBackACompletedChangeNorEndsAPin() {
+        lab.commit("b");
+        lab.runFor(4);
+        regress();
+        assertThat(lab.offered(2)).isEqualTo("b a a");
+
+        lab.revert("production");
+        assertThat(lab.stage("r2")).isEqualTo("promoted");
+        assertThat(lab.database.revisions("production").pin()).isPresent();
+    }
+
+    @Test
+    void aPreviewBlamesOnlyCommitsWithAFailureOfTheirOwn() {
+        lab.commit("b");
+        regress();
+        lab.other = "x";
+        lab.commit();
+        lab.extensions = ", pprof/4: {}";
+        lab.commit();
+        regress();
+
+        assertThat(
+                        lab.skips()
+                                .preview("production", new PromotionChoice.Request("", false))
+                                .carried())
+                .extracting(PromotionChoice.Carried::hasFailed)
+                .containsExactly(true, false, true);
     }
 
     @Test
@@ -165,6 +243,42 @@ final class UpstreamFailuresPgTest {
                                 reply,
                                 Optional.of(before),
                                 ""));
+        lab.settle();
+    }
+
+    /** Marks what staging runs, with a failure that only an operator can end. */
+    private void regress() {
+        RevisionStore store = lab.skips().revisions();
+        RevisionStore.State read = store.read();
+        FleetRevisions staging = read.of("staging");
+        FleetRevisions.Entry entry = staging.entries().getLast();
+        Instant now = lab.database.clock().instant();
+        List<String> earlier =
+                staging.entries().stream()
+                        .map(FleetRevisions.Entry::revision)
+                        .filter(each -> !each.equals(entry.revision()))
+                        .toList();
+        List<Mark> marks = new ArrayList<>(staging.marks());
+        marks.add(
+                new Mark(
+                        entry.revision(),
+                        new Mark.Origin(
+                                entry.revision(),
+                                entry.rollout().orElseThrow(),
+                                entry.at(),
+                                true,
+                                earlier),
+                        new Mark.Failure(
+                                Mark.Kind.REGRESSION,
+                                "",
+                                "logs are dropped",
+                                List.of(),
+                                List.of(),
+                                now,
+                                ""),
+                        "",
+                        Optional.empty()));
+        assertThat(store.write(read, List.of(staging.withMarks(marks)), List.of(), now)).isTrue();
         lab.settle();
     }
 

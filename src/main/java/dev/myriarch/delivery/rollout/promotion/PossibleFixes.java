@@ -1,0 +1,152 @@
+package dev.myriarch.delivery.rollout.promotion;
+
+import static dev.myriarch.delivery.rollout.promotion.UpstreamValues.NEVER;
+
+import dev.myriarch.fleet.assignment.FleetChange;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The changes of an upstream fleet between a failed change and the passing of its check. Any of
+ * them may be the fix, so the failed change must not reach the fleet without them. Numbers are
+ * indexes of steps. Confined to one pass.
+ */
+final class PossibleFixes {
+    private final List<Step> steps;
+    private final String upstream;
+    private final OwnValues own;
+    private final Map<Integer, Integer> fixedAt = new HashMap<>();
+    private final Map<Integer, Set<Long>> upstreamOnly = new HashMap<>();
+    private final Map<Integer, Integer> matchedAt = new HashMap<>();
+
+    PossibleFixes(List<Step> steps, String upstream, OwnValues own) {
+        this.steps = steps;
+        this.upstream = upstream;
+        this.own = own;
+    }
+
+    /** The first step in which the fleet lacks no possible fix of this one; 0 if it needs none. */
+    int fixedAt(int failed) {
+        return isFixed(failed) ? fixedAt.computeIfAbsent(failed, this::findFixedAt) : 0;
+    }
+
+    /**
+     * Whether a revert of this step takes a possible fix from a failed change that stays or
+     * returns.
+     */
+    boolean isUndoneBy(FleetChange revert, int reverted) {
+        Set<Long> restored = revert.values();
+        return IntStream.range(0, reverted)
+                .filter(failed -> isFixed(failed) && reverted <= clearedAt(failed))
+                .anyMatch(failed ->
+                        steps.get(failed).own().settings().stream()
+                                .anyMatch(each ->
+                                        each.hasValue()
+                                                && (own.until(failed, each) == NEVER
+                                                        || restored.contains(each.to()))));
+    }
+
+    /** Recent steps have consecutive numbers, and only those have soaks. */
+    int clearedAt(int index) {
+        Step step = steps.get(index);
+        long distance =
+                step.soak(upstream).orElseThrow().notes().clearedAt().orElseThrow() - step.number();
+        return Math.clamp(index + distance, index, steps.size() - 1);
+    }
+
+    private boolean isFixed(int index) {
+        return steps.get(index).soak(upstream).filter(soak -> soak.notes().isFixed()).isPresent();
+    }
+
+    private int findFixedAt(int failed) {
+        Set<Long> failedPaths = change(failed).paths();
+        // Without agents, the fleet shows no override.
+        boolean isRendered =
+                !steps.get(failed).own().isOnlyForLaterAgents()
+                        && !steps.get(failed).own().isEmpty();
+        return IntStream.rangeClosed(failed + 1, clearedAt(failed))
+                .filter(fix ->
+                        isRendered
+                                || !steps.get(fix).own().isOnlyForLaterAgents()
+                                || !steps.get(fix).isSharedWith(upstream))
+                .filter(fix -> !upstreamOnly(fix).isEmpty())
+                // A value that was replaced upstream has its own hold.
+                .filter(fix -> Collections.disjoint(upstreamOnly(fix), failedPaths))
+                .map(fix -> matchedAt.computeIfAbsent(fix, this::findMatchedAt))
+                .max()
+                .orElse(0);
+    }
+
+    /** The paths that the step changes only upstream. */
+    private Set<Long> upstreamOnly(int index) {
+        return upstreamOnly.computeIfAbsent(
+                index,
+                _ -> {
+                    Step step = steps.get(index);
+                    Set<Long> paths = new HashSet<>(change(index).paths());
+                    if (step.isSharedWith(upstream) && !step.own().isOnlyForLaterAgents()) {
+                        Set<Long> ownPaths = step.own().paths();
+                        // One edit can have other paths in each fleet.
+                        if (!paths.containsAll(ownPaths)) {
+                            return Set.of();
+                        }
+                        paths.removeAll(ownPaths);
+                    }
+                    return paths;
+                });
+    }
+
+    /** The first step from which on the two fleets no longer differ by this change. */
+    private int findMatchedAt(int fix) {
+        if (IntStream.range(0, fix).anyMatch(earlier -> isMatchedBy(earlier, fix))) {
+            return 0;
+        }
+        int copy = NEVER;
+        for (int index = fix; index < steps.size(); index++) {
+            FleetChange ours = steps.get(index).own();
+            if (copy != NEVER && ours.isInverseOf(steps.get(copy).own())) {
+                copy = NEVER;
+            } else if (!Collections.disjoint(ours.paths(), upstreamOnly(fix))) {
+                copy = Math.min(copy, index);
+            }
+            if (change(index).isInverseOf(change(fix))) {
+                // A clean soak without it shows that it was not the fix.
+                return Math.min(copy, firstSoaked(index));
+            }
+        }
+        return copy;
+    }
+
+    /** Whether the fix reverts what the fleet never got, or copies what the fleet still has. */
+    private boolean isMatchedBy(int earlier, int fix) {
+        FleetChange ours = steps.get(earlier).own();
+        if (change(fix).isInverseOf(change(earlier)) && !ours.touches(change(fix))) {
+            return true;
+        }
+        return ours.settings().stream()
+                .anyMatch(each ->
+                        upstreamOnly(fix).contains(each.path())
+                                && own.until(earlier, each) == NEVER
+                                && change(fix).values().contains(each.to()));
+    }
+
+    private int firstSoaked(int from) {
+        return IntStream.range(from, steps.size())
+                .filter(index ->
+                        steps.get(index)
+                                .soak(upstream)
+                                .filter(soak -> soak.state() == Soak.State.SOAKED)
+                                .isPresent())
+                .findFirst()
+                .orElse(NEVER);
+    }
+
+    private FleetChange change(int index) {
+        return steps.get(index).change(upstream);
+    }
+}
