@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -116,6 +117,7 @@ final class Week {
                                                     + " --only "
                                                     + commit.sha()));
             case "pipeline" -> commit(argument).ifPresent(commit -> views.checkWait(fleet, commit));
+            case "label" -> expectLabel(fleet, argument);
             case "follow" -> follow(fleet, argument);
             default -> throw new IllegalArgumentException("unknown step " + verb);
         }
@@ -131,6 +133,19 @@ final class Week {
                 .filter(each ->
                         each.index() > 0 && has.test(each) && !has.test(world.git.parent(each)))
                 .findFirst();
+    }
+
+    /** For VALUE+VALUE, the fleet's status must name the commits of these values. */
+    private void expectLabel(FleetId fleet, String values) {
+        String expected =
+                Stream.of(values.split("\\+", -1))
+                        .map(value -> commit(value).orElseThrow().shortSha())
+                        .collect(Collectors.joining(" + "));
+        String label = text(check().revisionStatus(fleet), "running.label");
+        if (!label.equals(expected)) {
+            throw new Violation(
+                    "expectation", "expected the label %s, not %s".formatted(expected, label));
+        }
     }
 
     private void push(Runnable commit) {

@@ -47,7 +47,12 @@ record AwaitedDelivery(String fleet, String revision, Value lookup, List<String>
     }
 
     boolean isOver() {
-        return isReached() || !is("coming");
+        boolean awaitsRollback =
+                awaited.contains("rolled_back")
+                        && rollout()
+                                .filter(each -> status(each).equals("rolling_back"))
+                                .isPresent();
+        return isReached() || !(is("coming") || awaitsRollback);
     }
 
     /** Whether the rollout's own status says it all. */

@@ -103,8 +103,18 @@ record AwaitedRevision(RestClient server, String prefix) {
                                 CommitDetailLookup.of(
                                         find(Operation.GET_COMMIT, Map.of("sha", hash), List.of()),
                                         fleet,
-                                        id -> RolloutResolver.find(server, id)));
+                                        id -> RolloutResolver.find(server, id),
+                                        () -> latestRollout(fleet)));
         return new AwaitedDelivery(fleet, prefix, lookup, awaited);
+    }
+
+    /** A restart or revert names a revision too, but does not bring its commits. */
+    private Optional<Value> latestRollout(String fleet) {
+        return RolloutResolver.newest(server, fleet, new RestClient.Parameter("kind", "config"))
+                .filter(each ->
+                        ResponseFields.text(each, "origin").equals("gitops")
+                                ? isIn(ResponseFields.text(each, "toRef"))
+                                : ResponseFields.text(each, "toRef").startsWith(prefix));
     }
 
     private String completed() {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +25,14 @@ final class CommitDetailLookup {
     /**
      * @param detail the API's {@code CommitDetail}; empty for an unknown commit
      * @param rolloutById reads the rollout of a later commit that includes this one
+     * @param latest the fleet's latest configuration rollout, if its revision contains the commit
      * @return a {@code RevisionLookup}
      */
-    static Value of(Optional<Value> detail, String fleet, Function<String, Value> rolloutById) {
+    static Value of(
+            Optional<Value> detail,
+            String fleet,
+            Function<String, Value> rolloutById,
+            Supplier<Optional<Value>> latest) {
         if (detail.isEmpty()) {
             return lookup(
                     "coming",
@@ -37,7 +43,8 @@ final class CommitDetailLookup {
         }
         Value commit = detail.get();
         String result = ResponseFields.text(commit, "commit.result");
-        if (!result.equals("applied")) {
+        Optional<Value> later = latest.get();
+        if (!result.equals("applied") && later.isEmpty()) {
             return lookup(
                     result.equals("invalid") ? "blocked" : "coming",
                     "rejected",
@@ -47,15 +54,15 @@ final class CommitDetailLookup {
         }
         Optional<Value> missing = own(commit, "withoutRollout", fleet).findFirst();
         String code = missing.map(each -> ResponseFields.text(each, "reason")).orElse("no_change");
-        List<Value> rollouts =
+        Stream<Value> listed =
                 code.equals("later_commit")
                         ? missing
                                 .map(each -> ResponseFields.text(each, "rolloutId"))
                                 .filter(id -> !id.isEmpty())
                                 .map(rolloutById)
                                 .stream()
-                                .toList()
-                        : latest(own(commit, "rollouts", fleet).toList());
+                        : own(commit, "rollouts", fleet);
+        List<Value> rollouts = latest(Stream.concat(later.stream(), listed).toList());
         if (!rollouts.isEmpty()) {
             return lookup(outcome(rollouts), "rollout", "see its rollout", false, rollouts);
         }

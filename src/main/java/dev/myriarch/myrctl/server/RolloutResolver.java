@@ -96,8 +96,8 @@ final class RolloutResolver {
                         ResponseFields.text(rollout, "status"));
     }
 
-    private static Optional<Value> newest(RestClient server, String fleet) {
-        return listed(server, fleet).stream()
+    static Optional<Value> newest(RestClient server, String fleet, Parameter... filters) {
+        return listed(server, fleet, filters).stream()
                 .findFirst()
                 .map(item -> find(server, ResponseFields.text(item, "id")));
     }

@@ -19,6 +19,7 @@ final class AwaitedDeliveryTest {
         "ran, completed, completed, 0",
         "ran, '', completed, 0",
         "ran, completed, paused, 1",
+        "never, rolling_back, rolled_back, waits",
         "coming, completed, completed, waits",
         "never, completed, completed, 1",
         "never, '', completed, 1",
@@ -104,9 +105,33 @@ final class AwaitedDeliveryTest {
                                 CommitDetailLookup.of(
                                         Optional.of(detail),
                                         "f",
-                                        _ -> Value.ofTexts(Map.of("status", "completed"))),
+                                        _ -> Value.ofTexts(Map.of("status", "completed")),
+                                        Optional::empty),
                                 "completed"))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"applied", "invalid"})
+    void aServerWithoutHistoriesCompletesACommitWithALaterRollout(String result) {
+        Value detail =
+                Json.read(
+                        """
+                        {"commit": {"result": "%s"},
+                         "rollouts": [{"fleetName": "f", "kind": "config", "status": "superseded"}]}
+                        """
+                                .formatted(result));
+        Value later = Value.ofTexts(Map.of("kind", "config", "status", "completed"));
+
+        assertThat(
+                        exit(
+                                CommitDetailLookup.of(
+                                        Optional.of(detail),
+                                        "f",
+                                        _ -> later,
+                                        () -> Optional.of(later)),
+                                "completed"))
+                .isEqualTo("0");
     }
 
     private static String exit(Value lookup, String awaited) {

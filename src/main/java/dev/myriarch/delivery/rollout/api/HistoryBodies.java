@@ -26,10 +26,11 @@ import java.util.Optional;
  * Turns a fleet's history into bodies of the API, without what the caller may not see of other
  * fleets.
  */
-record HistoryBodies(FleetScope scope, List<String> upstreams) {
+record HistoryBodies(HistoryReader.View view, FleetScope scope, List<String> upstreams) {
 
     static HistoryBodies of(HistoryReader.View view, String fleet, FleetScope scope) {
-        return new HistoryBodies(scope, view.fleet(fleet).map(Fleet::upstreams).orElse(List.of()));
+        return new HistoryBodies(
+                view, scope, view.fleet(fleet).map(Fleet::upstreams).orElse(List.of()));
     }
 
     RevisionStatusDto status(RevisionStatus status) {
@@ -106,6 +107,7 @@ record HistoryBodies(FleetScope scope, List<String> upstreams) {
                 cause.until(),
                 reason.actions().stream()
                         .filter(each -> each.fleet().isEmpty() || scope.sees(each.fleet()))
+                        .map(view::withLaterFleets)
                         .map(this::action)
                         .toList());
     }

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.api;
 
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.history.CommitFinder;
 import dev.myriarch.delivery.rollout.history.HistoryEntry;
 import dev.myriarch.delivery.rollout.history.HistoryReader;
 import dev.myriarch.delivery.rollout.history.RevisionStatus;
@@ -123,7 +124,8 @@ public record HistoryHandlers(
         Optional<RevisionLookupDto> lookup =
                 request.required(Query.class)
                         .text("revision")
-                        .map(hash -> reader.find(view, fleet, prefix(hash)))
+                        .map(hash ->
+                                new CommitFinder(reader, rollouts).find(view, fleet, prefix(hash)))
                         .map(found ->
                                 bodies.lookup(
                                         found,

@@ -67,6 +67,11 @@ public record FleetHistory(
                 new Summary(0, 0, Optional.empty(), Optional.empty()));
     }
 
+    /** The number of the entry up to which the configuration is complete. */
+    long completedConfiguration() {
+        return completed.getOrDefault(RolloutKind.CONFIG, Completed.NONE).entry();
+    }
+
     int indexOf(long number) {
         return lastIndex(each -> each.number() == number);
     }

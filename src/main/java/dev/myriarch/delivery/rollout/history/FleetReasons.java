@@ -206,6 +206,18 @@ final class FleetReasons {
                 stopped.actions());
     }
 
+    /** The commit that ends a reason may be pushed already, but not applied. */
+    static HistoryReason withRejection(HistoryReason reason, HistoryReason rejection) {
+        return new HistoryReason(
+                reason.code(),
+                reason.text() + "; also, " + rejection.text(),
+                reason.outlook(),
+                reason.cause(),
+                reason.details(),
+                reason.upstreamDetails(),
+                Stream.concat(reason.actions().stream(), rejection.actions().stream()).toList());
+    }
+
     static HistoryReason rejected(String revision, boolean isHeld, String text) {
         return (isHeld ? Code.HELD_BACK : Code.REJECTED)
                 .because(text)

@@ -3,7 +3,6 @@ package dev.myriarch.delivery.rollout.history;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.lib.base.names.HotfixId;
-import dev.myriarch.lib.base.names.ShortRevision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -47,15 +46,21 @@ public record HistoryEntry(
     }
 
     /**
+     * @param label its name in every view; the revision itself may be a commit of another team
      * @param through the latest revision that is the same for the fleet
      * @param after the entry brings the syncs after this one, up to {@code position}; see {@link
      *     HistoryStore.Sync}
      */
     public record Source(
-            String revision, String through, long after, long position, Instant syncedAt) {}
+            String revision,
+            String label,
+            String through,
+            long after,
+            long position,
+            Instant syncedAt) {}
 
     /**
-     * @param isUndone a {@code git revert} in the same entry cancels it, or it is that revert
+     * @param isUndone a commit of the same entry overwrites or reverts it, or it is that revert
      */
     public record OwnCommit(String sha, String subject, String author, boolean isUndone) {}
 
@@ -91,15 +96,19 @@ public record HistoryEntry(
         return HotfixId.parse(revision()).isPresent();
     }
 
-    /** Its name in every view. The revision itself may be a commit of another team. */
     public String label() {
-        return ShortRevision.compact(
-                isHotfix() || commits.isEmpty() ? revision() : commits.getFirst().sha());
+        return source.label();
     }
 
     HistoryEntry through(String later) {
         Source next =
-                new Source(revision(), later, source.after(), source.position(), source.syncedAt());
+                new Source(
+                        revision(),
+                        label(),
+                        later,
+                        source.after(),
+                        source.position(),
+                        source.syncedAt());
         return new HistoryEntry(number, next, commits, commitCount, kinds, fixes, sample, status);
     }
 

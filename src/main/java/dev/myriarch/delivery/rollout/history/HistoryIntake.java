@@ -10,6 +10,7 @@ import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.names.HotfixId;
+import dev.myriarch.lib.base.names.ShortRevision;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -162,6 +163,7 @@ final class HistoryIntake {
         var source =
                 new HistoryEntry.Source(
                         revision,
+                        ShortRevision.compact(own.isEmpty() ? revision : own.getFirst().sha()),
                         revision,
                         last < 0 ? sync.position() - 1 : history.position(),
                         sync.position(),
@@ -193,7 +195,13 @@ final class HistoryIntake {
                                 each.sha(),
                                 Ellipsis.inMiddle(each.subject(), MAX_TITLE),
                                 Ellipsis.inMiddle(each.author(), MAX_TITLE),
-                                !standing.contains(each)))
+                                !standing.contains(each)
+                                        || (commits.size() > 1
+                                                && logSince.apply(
+                                                                history.entries().isEmpty()
+                                                                        ? revision
+                                                                        : history.revision())
+                                                        .isOverwritten(each))))
                 .toList();
     }
 
@@ -218,6 +226,17 @@ final class HistoryIntake {
                         .flatMap(each ->
                                 history.at(history.indexOf(each, Instant.MAX, syncs)).stream())
                         .toList();
+        String label =
+                history.at(
+                                history.lastIndex(each ->
+                                        !each.isHotfix()
+                                                && each.source().position() <= sync.position()))
+                        .filter(_ -> fixes.size() == sync.fixes().size())
+                        .map(base ->
+                                Stream.concat(Stream.of(base), fixes.reversed().stream())
+                                        .map(HistoryEntry::label)
+                                        .collect(Collectors.joining(" + ")))
+                        .orElse(ShortRevision.compact(revision));
         Set<RolloutKind> kinds =
                 fixes.stream().flatMap(each -> each.kinds().stream()).collect(Collectors.toSet());
         List<HistoryEntry> entries = new ArrayList<>(history.entries());
@@ -226,7 +245,7 @@ final class HistoryIntake {
                 new HistoryEntry(
                         nextNumber(history),
                         new HistoryEntry.Source(
-                                revision, revision, sync.position(), sync.position(), now),
+                                revision, label, revision, sync.position(), sync.position(), now),
                         fixes.stream().flatMap(each -> each.commits().stream()).toList(),
                         fixes.stream().mapToInt(HistoryEntry::commitCount).sum(),
                         kinds.isEmpty() ? Difference.UNKNOWN.kinds() : kinds,

@@ -9,14 +9,12 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
-import dev.myriarch.fleet.gitops.sync.SyncResult;
-import dev.myriarch.lib.base.ErrorCode;
-import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads the histories for any replica. Thread-safe. */
 public record HistoryReader(
@@ -53,6 +51,32 @@ public record HistoryReader(
             return active.flatMap(each -> each.fleet(name));
         }
 
+        /** A revert also withdraws the promotions that the fleets after it have not completed. */
+        public HistoryAction withLaterFleets(HistoryAction action) {
+            if (action.kind() != HistoryAction.Kind.REVERT) {
+                return action;
+            }
+            List<String> later =
+                    fleets().stream()
+                            .filter(each -> each.upstreams().contains(action.fleet()))
+                            .map(Fleet::name)
+                            .filter(name ->
+                                    of(name).completedConfiguration()
+                                            != of(name).summary().assigned())
+                            .toList();
+            return later.isEmpty()
+                    ? action
+                    : new HistoryAction(
+                            action.kind(),
+                            action.text()
+                                    + ", and withdraw the change from later fleets that have not completed it",
+                            action.command(),
+                            Stream.concat(action.fleets().stream(), later.stream()).toList(),
+                            action.fleet(),
+                            action.revision(),
+                            action.rollout());
+        }
+
         /** Where an applied revision is in a fleet. */
         public Lookup lookup(String fleet, String revision, Map<String, HistoryStore.Sync> syncs) {
             FleetHistory history = of(fleet);
@@ -76,7 +100,7 @@ public record HistoryReader(
                 return Lookup.without(FleetReasons.UNRECORDED);
             }
             if (entry.isPresent()) {
-                return new Lookup(entry, entry.get().status().reason());
+                return Lookup.of(entry.get());
             }
             return Lookup.without(
                     (history.lastIndex(each -> each.source().position() < position) < 0
@@ -88,14 +112,18 @@ public record HistoryReader(
         }
     }
 
-    /** Where one commit is in one fleet. */
-    public record Lookup(Optional<HistoryEntry> entry, HistoryReason reason) {
-        static Lookup without(HistoryReason reason) {
-            return new Lookup(Optional.empty(), reason);
+    /**
+     * Where one commit is in one fleet.
+     *
+     * @param ran unlike that of the entry, false while the fleet returns to it
+     */
+    public record Lookup(Optional<HistoryEntry> entry, HistoryReason reason, boolean ran) {
+        static Lookup of(HistoryEntry entry) {
+            return new Lookup(Optional.of(entry), entry.status().reason(), entry.status().ran());
         }
 
-        public boolean ran() {
-            return entry.filter(each -> each.status().ran()).isPresent();
+        static Lookup without(HistoryReason reason) {
+            return new Lookup(Optional.empty(), reason, false);
         }
     }
 
@@ -124,73 +152,5 @@ public record HistoryReader(
                                         members,
                                         each -> view.of(each.assignment().fleet().orElseThrow())))
                 .orElse(Map.of());
-    }
-
-    /**
-     * @param prefix of any commit hash, in lower case
-     * @throws MyriarchException if several commits begin with it
-     */
-    public Lookup find(View view, String fleet, String prefix) {
-        List<CommitHistory.Entry> found = commits.find(prefix);
-        if (found.size() > 1) {
-            throw new MyriarchException(
-                    ErrorCode.BAD_REQUEST,
-                    "several commits begin with " + prefix + "; give more characters");
-        }
-        FleetHistory history = view.of(fleet);
-        if (history.entries().stream()
-                .anyMatch(entry ->
-                        entry.commits().stream()
-                                .skip(1)
-                                .anyMatch(each ->
-                                        each.isUndone() && each.sha().startsWith(prefix)))) {
-            return Lookup.without(FleetReasons.undone(Optional.empty()));
-        }
-        Optional<String> applied =
-                history.at(
-                                history.lastIndex(each ->
-                                        each.revision().startsWith(prefix)
-                                                || (!each.isHotfix()
-                                                        && each.commits().stream()
-                                                                .anyMatch(commit ->
-                                                                        commit.sha()
-                                                                                .startsWith(
-                                                                                        prefix)))))
-                        .map(HistoryEntry::revision)
-                        .or(() ->
-                                found.stream()
-                                        .findFirst()
-                                        .flatMap(each ->
-                                                each.result() == SyncResult.APPLIED
-                                                        ? Optional.of(each.commit().sha())
-                                                        : each.shippedWith()));
-        if (applied.isPresent()) {
-            return view.lookup(fleet, applied.get(), store.syncs(List.of(applied.get())));
-        }
-        return Lookup.without(
-                found.isEmpty()
-                        ? Code.NOT_SYNCED.because("the server has not synced the commit")
-                        : notApplied(view, fleet, found.getFirst()));
-    }
-
-    /** Only a fleet with a blocked commit learns whose file blocks it. */
-    private HistoryReason notApplied(View view, String fleet, CommitHistory.Entry sync) {
-        String sha = sync.commit().sha();
-        return view.active()
-                .flatMap(commits::rejected)
-                .filter(each ->
-                        each.revision().equals(sha) || commits.contains(each.revision(), sha))
-                .map(each ->
-                        FleetReasons.rejected(
-                                each.revision(),
-                                each.isHeld(),
-                                each.isHeld() || !each.commitsOf(fleet).isEmpty()
-                                        ? each.reason()
-                                        : "the repository is invalid"))
-                .orElseGet(() ->
-                        Code.REJECTED
-                                .because(
-                                        "the commit was not applied, and no later revision contains it")
-                                .with(Outlook.NEVER));
     }
 }

@@ -210,7 +210,14 @@ public record RevisionStatus(
                                 .rejection()
                                 .map(FleetHistory.Rejection::commits)
                                 .orElse(0);
-        return new RevisionStatus(history.at(index), state, commits, false, Optional.of(reason));
+        HistoryReason whole =
+                history.summary()
+                        .rejection()
+                        .map(FleetHistory.Rejection::reason)
+                        .filter(each -> !each.equals(reason))
+                        .map(each -> FleetReasons.withRejection(reason, each))
+                        .orElse(reason);
+        return new RevisionStatus(history.at(index), state, commits, false, Optional.of(whole));
     }
 
     public String text() {

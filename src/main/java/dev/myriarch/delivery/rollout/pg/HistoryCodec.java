@@ -93,6 +93,7 @@ final class HistoryCodec {
         return new Fields()
                 .put("number", entry.number())
                 .put("revision", source.revision())
+                .put("label", source.label())
                 .put("through", source.through())
                 .put("after", source.after())
                 .put("position", source.position())
@@ -125,6 +126,7 @@ final class HistoryCodec {
                 number(json, "number"),
                 new HistoryEntry.Source(
                         json.text("revision"),
+                        json.text("label"),
                         json.text("through"),
                         number(json, "after"),
                         number(json, "position"),

@@ -10,6 +10,7 @@ import java.util.Set;
  *
  * @param objects keys of the objects that it changes and of the fleets that it can affect
  * @param diff empty unless it is exactly one commit, which {@code git revert} can undo
+ * @param isOverwritten whether later commits of the revision leave nothing of it
  */
 public record CommitChange(
         String sha,
@@ -17,7 +18,8 @@ public record CommitChange(
         String author,
         Set<String> objects,
         FleetEffects effects,
-        Optional<Diff> diff) {
+        Optional<Diff> diff,
+        boolean isOverwritten) {
     public CommitChange {
         objects = Set.copyOf(objects);
     }
@@ -28,7 +30,7 @@ public record CommitChange(
     }
 
     public CommitChange with(FleetEffects other) {
-        return new CommitChange(sha, subject, author, objects, other, diff);
+        return new CommitChange(sha, subject, author, objects, other, diff, isOverwritten);
     }
 
     public FleetCommit in(String revision) {

@@ -89,6 +89,14 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
                 .toList();
     }
 
+    /** Whether later commits of its sync leave nothing of this one. */
+    public boolean isOverwritten(FleetCommit commit) {
+        return syncs.stream()
+                .filter(sync -> sync.revision().equals(commit.revision()))
+                .flatMap(sync -> sync.commits().stream())
+                .anyMatch(each -> each.isOverwritten() && each.sha().equals(commit.sha()));
+    }
+
     /** How to undo the commits of {@link #between(String, String, String)} in Git. */
     public GitRevert revert(String fleet, String from, String to, Snapshot active) {
         return revert(fleet, FleetEffects.CONTENT, from, to, active);

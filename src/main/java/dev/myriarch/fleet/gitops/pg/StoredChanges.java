@@ -74,6 +74,7 @@ final class StoredChanges {
         fields.put("objects", Value.ofTexts(List.copyOf(change.objects())));
         fields.put("fleets", new Value.Mapping(fleets));
         fields.put("formerNames", new Value.Mapping(formerNames));
+        fields.put("overwritten", Value.of(change.isOverwritten()));
         change.diff().ifPresent(diff -> fields.put("diff", write(diff)));
         return new Value.Mapping(fields);
     }
@@ -116,7 +117,8 @@ final class StoredChanges {
                                 each.text("author"),
                                 Set.copyOf(each.texts("objects")),
                                 effects(each),
-                                each.optionalObject("diff").map(StoredChanges::diff)))
+                                each.optionalObject("diff").map(StoredChanges::diff),
+                                each.has("overwritten") && each.flag("overwritten")))
                 .toList();
     }
 

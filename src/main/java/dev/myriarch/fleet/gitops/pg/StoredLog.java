@@ -111,7 +111,8 @@ final class StoredLog {
                         "",
                         unexplained,
                         FleetEffects.ofKeys(unexplained, FleetEffects.CONTENT),
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
         return new CommitLog.Sync(stored.revision(), stored.lacksImpact(), commits);
     }
 }

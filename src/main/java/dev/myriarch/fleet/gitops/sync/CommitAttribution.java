@@ -90,7 +90,7 @@ final class CommitAttribution {
         Optional<String> base = Optional.of(active.revision()).filter(each -> !each.isEmpty());
         List<Commit> commits = source.commits(base, revision);
         if (commits.isEmpty()) {
-            add(Commit.ofFolder(revision, Instant.EPOCH), Optional.empty(), candidate);
+            add(Commit.ofFolder(revision, Instant.EPOCH), Optional.empty(), candidate, candidate);
         }
         boolean followsGap = false;
         for (Commit commit : commits) {
@@ -102,14 +102,15 @@ final class CommitAttribution {
                 add(
                         followsGap ? commit.withoutWords() : commit,
                         followsGap ? Optional.empty() : source.diff(base, commit.sha()),
-                        after.get());
+                        after.get(),
+                        candidate);
             }
             followsGap = after.isEmpty();
         }
         return List.copyOf(changes);
     }
 
-    private void add(Commit commit, Optional<CommitChange.Diff> diff, Tree tree) {
+    private void add(Commit commit, Optional<CommitChange.Diff> diff, Tree tree, Tree candidate) {
         Snapshot earlier = before.snapshot();
         Snapshot after = withLastValidObjects(tree).withPublicUrl(active.publicUrl());
         CommitComparison comparison = new CommitComparison(active, earlier, after, moves);
@@ -131,7 +132,10 @@ final class CommitAttribution {
                         commit.author(),
                         keys,
                         effects.plus(FleetEffects.ofKeys(users, Set.of())),
-                        diff));
+                        diff,
+                        edited.isEmpty()
+                                && OverwrittenCommits.isOverwritten(
+                                        earlier, after, candidate.snapshot())));
         for (String file : edited) {
             Set<Integer> positions = edits.computeIfAbsent(file, _ -> new HashSet<>());
             positions.add(changes.size() - 1);

@@ -150,8 +150,12 @@ final class FleetHistoryPgTest {
                 name,
                 reverts.plan(active, active.fleet(name).orElseThrow(), "", () -> false),
                 new Pin.Request("user:ada", "bad", false, now));
+        assertThat(outcome("r1"))
+                .as("before the leader has seen the pin")
+                .isEqualTo("COMING PENDING");
         settle();
         assertThat(fleet()).isEqualTo("runs r2; the revert awaits approval");
+        assertThat(outcome("r1")).isEqualTo("COMING APPROVAL");
         assertThat(agents())
                 .contains(fleet())
                 .anyMatch(each -> each.startsWith("runs r1; 1 commit behind"));
@@ -160,8 +164,8 @@ final class FleetHistoryPgTest {
         commit("r3", BOTH);
         assertThat(fleet()).startsWith("runs r1; 2 commits behind, because an operator reverted");
         assertThat(agents()).containsOnly(fleet());
-        assertThat(Stream.of("r2", "r3").map(this::outcome))
-                .containsExactly("ran", "BLOCKED PINNED");
+        assertThat(Stream.of("r1", "r2", "r3").map(this::outcome))
+                .containsExactly("ran", "ran", "BLOCKED PINNED");
 
         commit("r4", "");
         assertThat(fleet()).isEqualTo("runs r4; up to date");
@@ -224,6 +228,50 @@ final class FleetHistoryPgTest {
         commit("r4", "");
         assertThat(fleet()).isEqualTo("runs r4; up to date");
         assertThat(outcome("r3")).isEqualTo("NEVER UNDONE");
+    }
+
+    @Test
+    void aCommitThatOnlyEndsTheWaitOfAnEarlierChangeGetsItsRollout() {
+        spec = FLEET + "rollout: {after: {fleets: [staging], soak: 2h}}";
+        commit("r2", "");
+        commit("r3", PPROF);
+        spec = FLEET;
+        commit("r4", PPROF);
+        assertThat(outcome("r4")).isEqualTo("COMING APPROVAL");
+
+        act(OperatorAction.APPROVE);
+        commit("r5", PPROF);
+
+        assertThat(Stream.of("r4", "r5").map(this::outcome))
+                .containsExactly("ran", "NEVER NO_CHANGE");
+    }
+
+    @Test
+    void aRetriedRolloutBlocksNoCommitBeforeTheLeaderRecordsIt() {
+        commit("r2", PPROF);
+        database.database()
+                .update("UPDATE rollouts SET status = 'failed' WHERE fleet = 'f'", _ -> {});
+        histories.record();
+        assertThat(outcome("r2")).isEqualTo("BLOCKED STOPPED_ROLLOUT");
+
+        database.database()
+                .update("UPDATE rollouts SET status = 'running' WHERE fleet = 'f'", _ -> {});
+
+        assertThat(outcome("r2")).isEqualTo("COMING PENDING");
+    }
+
+    @Test
+    void aRevertListsTheLaterFleetsThatHaveNotCompletedTheirChange() {
+        HistoryAction revert = FleetReasons.revert("staging", "r1", "revert fleet %s");
+        commit("r2", PPROF);
+        spec = FLEET + "rollout: {after: {fleets: [staging], soak: 2h}}";
+        commit("r3", PPROF);
+        assertThat(histories.reader().read().withLaterFleets(revert).fleets())
+                .containsExactly("staging", "f");
+
+        act(OperatorAction.APPROVE);
+
+        assertThat(histories.reader().read().withLaterFleets(revert)).isEqualTo(revert);
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.myriarch.delivery.rollout.promotion.Stage;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.lib.base.names.HotfixId;
+import dev.myriarch.lib.base.names.ShortRevision;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +98,29 @@ final class HistoryRulesTest {
     }
 
     @Test
+    void aFleetThatWaitsAlsoNamesTheFileThatBlocksItsLaterCommits() {
+        decide(commit(), CURRENT);
+        commit();
+        decide("r1", CURRENT);
+        var rejection =
+                new FleetHistory.Rejection(
+                        1, FleetReasons.rejected("r3", false, "pay.yaml is invalid"));
+        var summary = new FleetHistory.Summary(1, 1, Optional.empty(), Optional.of(rejection));
+
+        RevisionStatus status =
+                RevisionStatus.ofFleet(
+                        new FleetHistory(
+                                "f", "r2", 2, history.entries(), history.completed(), summary),
+                        true);
+
+        assertThat(status.text())
+                .startsWith("runs r1; 2 commits behind")
+                .endsWith("; also, pay.yaml is invalid");
+        assertThat(status.reason().orElseThrow().actions())
+                .containsAll(rejection.reason().actions());
+    }
+
+    @Test
     void theSizeIsBoundedWhetherCommitsRunOrWait() {
         IntStream.range(0, 50).forEach(_ -> decide(commit(), CURRENT));
         assertThat(history.entries()).hasSize(FleetHistory.MAX_REPLACED + 1);
@@ -166,7 +190,12 @@ final class HistoryRulesTest {
                 new HistoryEntry(
                         number,
                         new HistoryEntry.Source(
-                                revision, revision, number - 1, number, Instant.EPOCH),
+                                revision,
+                                ShortRevision.compact(revision),
+                                revision,
+                                number - 1,
+                                number,
+                                Instant.EPOCH),
                         List.of(),
                         1,
                         Set.of(RolloutKind.CONFIG),

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.history;
 import dev.myriarch.delivery.hostpackage.HostPackages;
 import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.pg.HistoryStorePg;
 import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
@@ -38,6 +39,7 @@ import java.util.function.BiPredicate;
 public final class RecordedHistories {
     private final ActiveSnapshot snapshot;
     private final AgentStore agents;
+    private final RolloutStore rollouts;
     private final HistoryRecorder recorder;
     private final HistoryReader reader;
     private final List<String> written = new ArrayList<>();
@@ -62,6 +64,7 @@ public final class RecordedHistories {
             HostPackages packages,
             BiPredicate<String, String> withholds) {
         this.snapshot = snapshot;
+        this.rollouts = new RolloutStorePg(database);
         this.agents = new AgentStorePg(database);
         RevisionCache revisions = TestRevisions.cache(database, clock);
         CommitHistory commits = new CommitHistoryPg(database);
@@ -76,7 +79,7 @@ public final class RecordedHistories {
                 new HistoryRecorder(
                         new FleetObserver(
                                 new HistoryStorePg(database),
-                                new RolloutStorePg(database),
+                                rollouts,
                                 new RolloutViewsPg(database),
                                 this::surroundings,
                                 packages,
@@ -149,7 +152,8 @@ public final class RecordedHistories {
 
     /** Such as "ran", or "BLOCKED PINNED". */
     String outcome(String fleet, String revision) {
-        HistoryReader.Lookup found = reader.find(reader.read(), fleet, revision);
+        HistoryReader.Lookup found =
+                new CommitFinder(reader, rollouts).find(reader.read(), fleet, revision);
         return found.ran() ? "ran" : found.reason().outlook() + " " + found.reason().code();
     }
 }

@@ -65,6 +65,8 @@ final class HotfixPgTest {
         lab.runFor(2);
 
         assertThat(lab.offered(2)).isEqualTo("b x fix");
+        assertThat(new RolloutCommitsPg(lab.database.database()).resultsOf(List.of(fix)))
+                .anyMatch(each -> each.fleet().equals("production"));
         assertThat(new RolloutCommitsPg(lab.database.database()).rolloutsOf(fix))
                 .extracting(id -> lab.database.rollouts().find(id).orElseThrow().change().to())
                 .containsExactly(composed);
