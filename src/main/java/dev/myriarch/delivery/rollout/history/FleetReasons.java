@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.promotion.Stage;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.FleetScope;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -145,7 +146,7 @@ final class FleetReasons {
         return HistoryAction.ofFleet(Kind.REVERT, text.replace("%s", fleet), fleet, "--to", to);
     }
 
-    static HistoryReason promotion(Stage stage, FleetFacts facts) {
+    static HistoryReason promotion(Stage stage, FleetHistory history, FleetFacts facts) {
         boolean hasFailed =
                 stage.waits().stream()
                         .anyMatch(wait ->
@@ -168,7 +169,7 @@ final class FleetReasons {
                         .orElse(Cause.NONE);
         return new HistoryReason(
                 Code.PROMOTION,
-                sentence(stage),
+                withOwnCommit(sentence(stage), cause.revision(), history),
                 hasFailed ? Outlook.BLOCKED : otherwise,
                 cause,
                 stage.details(own),
@@ -189,6 +190,16 @@ final class FleetReasons {
                                         && wait.reason() != Stage.Reason.ROLLING_OUT)
                         .isPresent();
         return (hasSubject ? "" : "it is ") + stage.sentence();
+    }
+
+    /** A stage names the last commit of a sync, which may be that of another team. */
+    private static String withOwnCommit(String sentence, String revision, FleetHistory history) {
+        String name = "revision " + ShortRevision.of(revision);
+        return history.at(history.lastIndex(each -> each.revision().equals(revision)))
+                .map(HistoryEntry::label)
+                .filter(label -> !revision.startsWith(label))
+                .map(label -> sentence.replace(name, "%s (commit %s)".formatted(name, label)))
+                .orElse(sentence);
     }
 
     /** The fix of a stopped change may be committed already. */

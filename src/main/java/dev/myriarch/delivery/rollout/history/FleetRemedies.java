@@ -140,7 +140,13 @@ final class FleetRemedies implements FleetFacts.Remedies {
         String revision = remedy.revision();
         int index = history.lastIndex(each -> each.revision().equals(revision));
         String name =
-                history.at(index).map(HistoryEntry::label).orElse(ShortRevision.compact(revision));
+                history.at(index)
+                        .map(HistoryEntry::label)
+                        .filter(label -> !revision.startsWith(label))
+                        .map(label ->
+                                "%s (synced as revision %s)"
+                                        .formatted(label, ShortRevision.compact(revision)))
+                        .orElse(ShortRevision.compact(revision));
         return switch (remedy.kind()) {
             case UNDO -> Optional.of(undo(history.revisionBefore(index), revision));
             case ACCEPT -> accept(fleet);

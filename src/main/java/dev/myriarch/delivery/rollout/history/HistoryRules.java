@@ -154,7 +154,7 @@ final class HistoryRules {
     private HistoryReason awaitedPromotion(int index) {
         // An entry that cannot be promoted alone goes with the next one that can.
         return Optional.ofNullable(stages.ceilingEntry(index))
-                .map(each -> FleetReasons.promotion(each.getValue(), facts))
+                .map(each -> FleetReasons.promotion(each.getValue(), history, facts))
                 .orElse(FleetReasons.UNPLANNED);
     }
 
@@ -253,7 +253,7 @@ final class HistoryRules {
         HistoryReason whole =
                 state == State.STOPPED && next != null
                         ? FleetReasons.withLaterCommit(
-                                reason, FleetReasons.promotion(next.getValue(), facts))
+                                reason, FleetReasons.promotion(next.getValue(), history, facts))
                         : reason;
         return new Status(
                 state, whole, ran || entry(index).status().ran(), failure(index), rollouts);

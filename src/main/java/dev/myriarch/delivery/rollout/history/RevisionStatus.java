@@ -214,7 +214,7 @@ public record RevisionStatus(
                 history.summary()
                         .rejection()
                         .map(FleetHistory.Rejection::reason)
-                        .filter(each -> !each.equals(reason))
+                        .filter(each -> !each.equals(reason) && reason.code() != Code.UNAVAILABLE)
                         .map(each -> FleetReasons.withRejection(reason, each))
                         .orElse(reason);
         return new RevisionStatus(history.at(index), state, commits, false, Optional.of(whole));

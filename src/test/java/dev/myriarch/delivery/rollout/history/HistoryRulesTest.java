@@ -31,6 +31,8 @@ final class HistoryRulesTest {
     private FleetRevisions revisions = FleetRevisions.none("f");
     private Optional<FleetHistory.Rejection> rejection = Optional.empty();
     private long commits;
+    private Map<String, String> labels = Map.of();
+    private List<Stage> stages = List.of();
 
     @Test
     void aMarkedEntryAndItsSuccessorsAreNotWell() {
@@ -101,23 +103,37 @@ final class HistoryRulesTest {
     void aFleetThatWaitsAlsoNamesTheFileThatBlocksItsLaterCommits() {
         decide(commit(), CURRENT);
         commit();
-        decide("r1", CURRENT);
-        var rejection =
-                new FleetHistory.Rejection(
-                        1, FleetReasons.rejected("r3", false, "pay.yaml is invalid"));
-        var summary = new FleetHistory.Summary(1, 1, Optional.empty(), Optional.of(rejection));
+        HistoryReason invalid = FleetReasons.rejected("r3", false, "pay.yaml is invalid");
+        rejection = Optional.of(new FleetHistory.Rejection(1, invalid));
 
-        RevisionStatus status =
-                RevisionStatus.ofFleet(
-                        new FleetHistory(
-                                "f", "r2", 2, history.entries(), history.completed(), summary),
-                        true);
+        RevisionStatus status = decide("r1", CURRENT);
 
         assertThat(status.text())
                 .startsWith("runs r1; 2 commits behind")
                 .endsWith("; also, pay.yaml is invalid");
-        assertThat(status.reason().orElseThrow().actions())
-                .containsAll(rejection.reason().actions());
+        assertThat(status.reason().orElseThrow().actions()).containsAll(invalid.actions());
+    }
+
+    @Test
+    void aBlockingRevisionOfAnotherTeamIsNamedWithTheOwnCommit() {
+        decide(commit(), CURRENT);
+        labels = Map.of("r2", "own");
+        var wait = new Stage.Wait("staging", Stage.Reason.FAILED, commit(), "", Optional.empty());
+        stages =
+                List.of(
+                        new Stage(
+                                commit(),
+                                Stage.State.HELD,
+                                true,
+                                List.of(wait),
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of(),
+                                Optional.empty(),
+                                List.of()));
+
+        assertThat(decide("r1", CURRENT).text())
+                .endsWith("blocked by revision r2 (commit own), which failed in fleet staging");
     }
 
     @Test
@@ -191,7 +207,7 @@ final class HistoryRulesTest {
                         number,
                         new HistoryEntry.Source(
                                 revision,
-                                ShortRevision.compact(revision),
+                                labels.getOrDefault(revision, ShortRevision.compact(revision)),
                                 revision,
                                 number - 1,
                                 number,
@@ -210,8 +226,7 @@ final class HistoryRulesTest {
                 HistoryRules.decide(
                         history,
                         new FleetFacts(
-                                new FleetFacts.Followed(
-                                        followed, true, List.of(), false, rejection),
+                                new FleetFacts.Followed(followed, true, stages, false, rejection),
                                 revisions,
                                 List.of(),
                                 Map.of(),
