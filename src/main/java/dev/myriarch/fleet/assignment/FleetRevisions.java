@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 public record FleetRevisions(
         String fleet, List<Entry> entries, Optional<Pin> pin, List<Mark> marks) {
     private static final int MAX_ROLLOUTS = 10;
+    private static final int MAX_ENTRIES = 200;
 
     public FleetRevisions {
         entries = List.copyOf(entries);
@@ -376,13 +377,14 @@ public record FleetRevisions(
      */
     private FleetRevisions plus(List<Entry> earlier, Entry entry) {
         List<Entry> all = Stream.concat(earlier.stream(), Stream.of(entry)).toList();
-        int first =
-                all.reversed().stream()
-                        .filter(each -> each.rollout().isPresent())
-                        .skip(MAX_ROLLOUTS - 1)
-                        .findFirst()
-                        .map(all::indexOf)
-                        .orElse(0);
+        int first = all.size();
+        for (int rollouts = 0;
+                first > Math.max(0, all.size() - MAX_ENTRIES) && rollouts < MAX_ROLLOUTS; ) {
+            Entry each = all.get(--first);
+            // A catch-up repeats the good revision, and must not displace the targets of a revert.
+            boolean repeats = first > 0 && all.get(first - 1).ran(each.revision());
+            rollouts += each.rollout().isPresent() && !repeats ? 1 : 0;
+        }
         FleetRevisions old = new FleetRevisions(fleet, all.subList(0, first), pin, marks);
         Optional<Entry> failing =
                 old.sinceGood().stream().filter(each -> each.state() == State.FAILING).findFirst();

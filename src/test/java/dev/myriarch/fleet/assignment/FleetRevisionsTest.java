@@ -52,6 +52,24 @@ class FleetRevisionsTest {
     }
 
     @Test
+    void catchUpRolloutsDoNotDisplaceTheTargetOfARevert() {
+        FleetRevisions fleet = after("GOOD");
+        for (int number = 3; number < 50; number++) {
+            fleet =
+                    fleet.decided(
+                            new UUID(0, number),
+                            "r2",
+                            Instant.ofEpochSecond(number),
+                            State.GOOD,
+                            () -> false);
+        }
+
+        assertThat(fleet.replacements())
+                .extracting(each -> each.earlier().revision())
+                .containsExactly("r1");
+    }
+
+    @Test
     void anyHistoryIsBoundedRepeatableAndKeepsRevertedRevisionsBad() {
         Random random = new Random(55);
         List<String> steps =
