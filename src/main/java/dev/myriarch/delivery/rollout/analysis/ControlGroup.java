@@ -25,7 +25,7 @@ final class ControlGroup {
     /** With this share of comparable agents, a problem is not the fault of one host. */
     static final double COMMON = 0.25;
 
-    static final String NO_CONTROL = "no unchanged agent is left to tell an outage from the change";
+    static final String NO_CONTROL = "the fleet has no unchanged agent to compare with";
 
     /** Half intervals between two changes after which their effects can be told apart. */
     private static final int APART = 4;
