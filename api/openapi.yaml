@@ -5121,7 +5121,7 @@ components:
       properties:
         destination: {type: string, description: Host and port}
         since: {type: string, format: date-time}
-        fleets: {type: array, items: {type: string}}
+        fleets: {type: array, items: {type: string}, description: Fleets that cannot deliver}
         agents: {type: integer, description: Agents that cannot deliver}
         agentsQueued: {type: integer, description: Those of them that have lost nothing}
         fullAt: {type: string, format: date-time, description: "When the first queue is full at its present growth; absent if none grows"}
@@ -5989,7 +5989,7 @@ components:
         kind: {type: string, description: "The check that failed: health, wave_check, data_flow or regression"}
         revision: {type: string, description: The revision that failed; later ones inherit the failure}
         rolloutId: {type: string, format: uuid}
-        text: {type: string}
+        text: {type: string, description: What the check found}
         hosts: {type: array, items: {type: string}, description: Up to five of those that showed it}
         foundAt: {type: string, format: date-time}
         waitsFor: {type: string, description: The evidence that would end it}

@@ -113,7 +113,7 @@ final class CommitAttribution {
     private void add(Commit commit, Optional<CommitChange.Diff> diff, Tree tree, Tree candidate) {
         Snapshot earlier = before.snapshot();
         Snapshot after = withLastValidObjects(tree).withPublicUrl(active.publicUrl());
-        CommitComparison comparison = new CommitComparison(active, earlier, after, moves);
+        CommitObjectDiff comparison = new CommitObjectDiff(active, earlier, after, moves);
         FleetEffects effects =
                 comparison.effects(fleets -> agents.renderingAlike(earlier, after, fleets, time));
         Set<String> edited = new HashSet<>(tree.broken().keySet());

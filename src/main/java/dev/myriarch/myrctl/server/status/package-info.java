@@ -1,4 +1,4 @@
-/** {@code myrctl status}. */
+/** {@code myrctl status}: see {@link FleetStatusCommand}. */
 @NullMarked
 package dev.myriarch.myrctl.server.status;
 

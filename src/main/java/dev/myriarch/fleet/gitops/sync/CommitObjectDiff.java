@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param active the applied revision, which unlike the other two is known to be valid
  * @param moves of the whole sync
  */
-record CommitComparison(Snapshot active, Snapshot before, Snapshot after, AgentMoves moves) {
+record CommitObjectDiff(Snapshot active, Snapshot before, Snapshot after, AgentMoves moves) {
     private static final String FLEET = ObjectMeta.key(ObjectKind.FLEET, "");
 
     /** See {@link CommitChange#objects}. */
