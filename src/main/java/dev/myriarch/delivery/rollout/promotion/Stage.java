@@ -56,8 +56,8 @@ public record Stage(
                 "waiting for the change to complete in fleet %s",
                 "which has not completed in fleet %s"),
         NO_EVIDENCE(
-                "the soak is paused, because there is no current evidence from fleet %s",
-                "whose soak is paused, because there is no current evidence from fleet %s"),
+                "the soak is paused while there is no current evidence from fleet %s",
+                "whose soak is paused while there is no current evidence from fleet %s"),
         NO_AGENTS(
                 "fleet %s has no online agents, so it proves nothing",
                 "which cannot soak, because fleet %s has no online agents"),
