@@ -55,7 +55,8 @@ final class UpstreamFailuresPgTest {
         lab.fleets.put("staging", "parameters: {own: big}");
         lab.commit();
         lab.vanish(3);
-        lab.runFor(4);
+        lab.database.clock().advance(Duration.ofDays(2));
+        lab.runFor(1);
         lab.fleets.put("production", PromotionLab.AFTER + "\nparameters: {own: big}");
         lab.commit("b");
         lab.runFor(4);
