@@ -31,6 +31,9 @@ export function ActionButton({ action, first }: Props) {
       return rolloutId && <RollBack id={rolloutId} action={action} first={first} />;
     case 'git_revert':
       return <UndoInGit action={action} first={first} />;
+    case 'commit':
+      // With a revision, it is an undo for which the server has no safe command.
+      return revision && <UndoInGit action={action} first={first} />;
     case 'accept':
       return fleet && <AcceptButton fleet={fleet} />;
     case 'promote':

@@ -13,6 +13,7 @@ import { renderPage } from '../../../test-support/render';
 import { get } from '../api/client';
 import { rememberCsrfToken } from '../api/session';
 import { AcceptButton } from './AcceptButton';
+import { ActionButton } from './ActionButton';
 import { PromoteButton } from './PromoteButton';
 
 async function signIn() {
@@ -96,4 +97,15 @@ it('accepts only the selected failures', async () => {
   fireEvent.click(memory);
   await submit('Accept');
   expect(api.bodies).toEqual([{ failures: ['00000001'], reason: '' }]);
+});
+
+it('offers the undo also when it has no command', async () => {
+  await signIn();
+  const text = 'commit an edit that undoes a1b2c3d';
+  renderPage(
+    <ActionButton action={{ kind: 'commit', text, fleets: [], revision: BAD.sha }} first />,
+    '/',
+  );
+  fireEvent.click(await usableButton('Undo in Git…'));
+  expect((await screen.findByRole('dialog')).textContent).toContain('undoes a1b2c3d');
 });

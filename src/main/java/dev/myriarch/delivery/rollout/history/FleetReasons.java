@@ -93,9 +93,11 @@ final class FleetReasons {
     }
 
     /**
-     * @param before the revision before the one of the first mark
+     * @param index of the first mark's entry
      */
-    static HistoryReason failure(List<Mark> marks, String before, FleetFacts facts) {
+    static HistoryReason failure(
+            List<Mark> marks, FleetHistory history, int index, FleetFacts facts) {
+        String since = history.at(index).map(each -> " since " + each.label()).orElse("");
         Mark first = marks.getFirst();
         FleetRevisions own = facts.revisions();
         List<HistoryAction> actions = new ArrayList<>();
@@ -110,7 +112,11 @@ final class FleetReasons {
                                             own.fleet(),
                                             good.revision(),
                                             "revert fleet %s to its last revision without a failure"))
-                            .orElseGet(() -> facts.remedies().undo(before, first.revision())));
+                            .orElseGet(() ->
+                                    facts.remedies()
+                                            .undo(
+                                                    history.revisionBefore(index),
+                                                    first.revision())));
         } else {
             actions.add(
                     HistoryAction.manual(
@@ -120,8 +126,8 @@ final class FleetReasons {
         return Code.REGRESSION
                 .because(
                         first.kind() == Mark.Kind.REGRESSION
-                                ? "a regression is unresolved"
-                                : "a failed check is unresolved")
+                                ? "a regression is unresolved" + since
+                                : "a failed check is unresolved" + since)
                 .with(
                         new Cause(
                                 "",

@@ -58,10 +58,7 @@ final class FleetRemedies implements FleetFacts.Remedies {
                     if (from.isEmpty()
                             || revert.command().isEmpty()
                             || !revert.conflicts().isEmpty()) {
-                        return HistoryAction.manual(
-                                Kind.COMMIT,
-                                "commit an edit that undoes the change of revision "
-                                        + ShortRevision.compact(to));
+                        return undoByEdit(history.fleet(), to, revert);
                     }
                     String text =
                             Stream.concat(
@@ -79,6 +76,28 @@ final class FleetRemedies implements FleetFacts.Remedies {
                             to,
                             Optional.empty());
                 });
+    }
+
+    /** The revision itself may be a commit of another team, which must stay. */
+    static HistoryAction undoByEdit(String fleet, String revision, GitRevert revert) {
+        List<FleetCommit> commits = revert.commits();
+        String change =
+                !commits.isEmpty() && commits.stream().allMatch(FleetCommit::hasTitle)
+                        ? titles(commits)
+                        : "what changed in fleet %s with revision %s"
+                                .formatted(fleet, ShortRevision.compact(revision));
+        String warning =
+                revert.conflicts().isEmpty()
+                        ? ""
+                        : "; git revert may conflict with later commits to the same files";
+        return new HistoryAction(
+                Kind.COMMIT,
+                "commit an edit that undoes " + change + warning,
+                "",
+                List.of(),
+                "",
+                revision,
+                Optional.empty());
     }
 
     private static String titles(List<FleetCommit> commits) {

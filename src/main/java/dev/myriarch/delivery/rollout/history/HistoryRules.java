@@ -287,9 +287,7 @@ final class HistoryRules {
             return Optional.empty();
         }
         Mark first = marks.getFirst();
-        return Optional.of(
-                FleetReasons.failure(
-                        marks, history.revisionBefore(indexOf(first.revision())), facts));
+        return Optional.of(FleetReasons.failure(marks, history, indexOf(first.revision()), facts));
     }
 
     private Optional<HistoryReason> catchUp() {

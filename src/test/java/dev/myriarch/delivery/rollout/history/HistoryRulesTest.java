@@ -10,6 +10,8 @@ import dev.myriarch.delivery.rollout.history.HistoryStore.LackingHost;
 import dev.myriarch.delivery.rollout.promotion.Stage;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.GitRevert;
 import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.time.Instant;
@@ -62,7 +64,7 @@ final class HistoryRulesTest {
 
         RevisionStatus status = decide(commit(), CURRENT);
 
-        assertThat(status.text()).isEqualTo("runs r3; a regression is unresolved");
+        assertThat(status.text()).isEqualTo("runs r3; a regression is unresolved since r2");
         assertThat(status.reason().orElseThrow().actions().getFirst().text()).isEqualTo("r1..r2");
         assertThat(history.entries())
                 .extracting(each -> each.status().failure().isPresent())
@@ -134,6 +136,23 @@ final class HistoryRulesTest {
 
         assertThat(decide("r1", CURRENT).text())
                 .endsWith("blocked by revision r2 (commit own), which failed in fleet staging");
+    }
+
+    @Test
+    void anUndoWithoutACommandNamesTheOwnCommitsAndNotTheirSync() {
+        var own = new FleetCommit("web", "Batch more", "ada", "pay", List.of("f"));
+        var later = new FleetCommit("later", "Retry", "ada", "later", List.of("f"));
+        var revert =
+                new GitRevert(
+                        Optional.empty(),
+                        "",
+                        List.of(own),
+                        List.of("f"),
+                        List.of(later),
+                        List.of());
+
+        assertThat(FleetRemedies.undoByEdit("f", "pay", revert).text())
+                .startsWith("commit an edit that undoes web (Batch more); git revert may conflict");
     }
 
     @Test
