@@ -5,10 +5,14 @@ import dev.myriarch.delivery.rollout.promotion.Stage.Reason;
 import dev.myriarch.delivery.rollout.promotion.Stage.Remedy;
 import dev.myriarch.delivery.rollout.promotion.Stage.State;
 import dev.myriarch.delivery.rollout.promotion.Stage.Wait;
+import dev.myriarch.fleet.assignment.FleetChange;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,6 +22,7 @@ final class StageBuilder {
     private final Promotion promotion;
     private final Remarks remarks;
     private final int floor;
+    private final Map<String, String> origins = new HashMap<>();
 
     /** The upstream fleets with a failure that an operator can accept. */
     private final Set<String> marked = new HashSet<>();
@@ -149,7 +154,8 @@ final class StageBuilder {
                         && (blocker.reason() == Reason.FAILING
                                 || blocker.reason() == Reason.FAILED);
         if (isMarked || blocker.reason() == Reason.FAILED || blocker.reason() == Reason.REVERTED) {
-            remedies.add(new Remedy(Remedy.Kind.UNDO, promotion.fleet(), blocker.revision()));
+            remedies.add(
+                    new Remedy(Remedy.Kind.UNDO, promotion.fleet(), origin(blocker.revision())));
         }
         // Accepting a failure does not start a stopped rollout again.
         if (isMarked && promotion.condition(blocker.upstream()).stop() == Upstream.Stop.NONE) {
@@ -166,6 +172,33 @@ final class StageBuilder {
                         promotion.fleet(),
                         promotion.steps().get(target).revision()));
         return remedies;
+    }
+
+    /**
+     * A revert is held for the waiting value that it restores. Undoing the revert would go in a
+     * circle, so this finds the revision that first set the value.
+     */
+    private String origin(String blocker) {
+        return origins.computeIfAbsent(
+                blocker,
+                _ -> {
+                    int index = promotion.indexOf(blocker);
+                    if (index <= promotion.promotedIndex()) {
+                        return blocker;
+                    }
+                    FleetChange change = promotion.steps().get(index).own();
+                    List<Step> earlier =
+                            promotion.steps().subList(promotion.promotedIndex() + 1, index);
+                    if (earlier.stream().noneMatch(step -> change.isInverseOf(step.own()))) {
+                        return blocker;
+                    }
+                    Set<Long> restored = change.values();
+                    return earlier.stream()
+                            .filter(step -> !Collections.disjoint(restored, step.own().values()))
+                            .map(Step::revision)
+                            .findFirst()
+                            .orElse(blocker);
+                });
     }
 
     private boolean waitsOnlyForOthers(int index) {
