@@ -5,6 +5,7 @@ import dev.myriarch.myrctl.remote.ResponseFields;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * An action that the product offers for a fleet.
@@ -25,6 +26,13 @@ record Advice(FleetId fleet, String kind, String text, String command, List<Stri
                                 ResponseFields.text(action, "text"),
                                 ResponseFields.text(action, "command"),
                                 action.at("fleets").textsOrEmpty()))
+                .toList();
+    }
+
+    /** One for each command of a chain with {@code &&}. */
+    List<Advice> parts() {
+        return Stream.of(command.split(" && ", -1))
+                .map(part -> new Advice(fleet, kind, text, part, fleets))
                 .toList();
     }
 

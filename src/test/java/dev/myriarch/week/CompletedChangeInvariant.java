@@ -88,10 +88,15 @@ final class CompletedChangeInvariant {
                         .findFirst()
                         .orElse(sources.getFirst())
                         .index();
-        return Stream.concat(
-                world.git.applied().stream()
-                        .filter(each -> each.index() > since)
-                        .map(each -> each.tree().settings(fleet)),
-                requested.getOrDefault(fleet, List.of()).stream());
+        List<Settings> asked = new ArrayList<>();
+        world.git.applied().stream()
+                .filter(each -> each.index() > since)
+                .forEach(each -> asked.add(each.tree().settings(fleet)));
+        // A commit that takes a hotfix back uncovers the value below it.
+        if (asked.stream().anyMatch(each -> !each.get(key).equals(value))) {
+            sources.forEach(each -> asked.add(each.tree().settings(fleet)));
+        }
+        asked.addAll(requested.getOrDefault(fleet, List.of()));
+        return asked.stream();
     }
 }

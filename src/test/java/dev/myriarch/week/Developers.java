@@ -16,7 +16,7 @@ final class Developers {
     }
 
     /** Each edit is FILE.KEY=VALUE; an empty value removes the key. */
-    void edit(List<String> edits) {
+    boolean edit(List<String> edits) {
         Tree tree = git.head().tree();
         for (String edit : edits) {
             String[] parts = edit.split("[.=]", 3);
@@ -27,7 +27,7 @@ final class Developers {
                             parts[1],
                             isAfter ? tree.name(FleetId.of(parts[0]).staging()) : parts[2]);
         }
-        commit(tree, edits.getFirst().substring(0, 3), String.join(" ", edits));
+        return commit(tree, edits.getFirst().substring(0, 3), String.join(" ", edits));
     }
 
     /** Gives the fleet another name, or its first one again. */
@@ -47,11 +47,7 @@ final class Developers {
         for (String file : List.of("all", fleet.team, fleet.toString())) {
             for (Map.Entry<String, String> each : tree.values(file).entrySet()) {
                 if (faulty.contains(each.getValue())) {
-                    tree =
-                            tree.with(
-                                    file,
-                                    each.getKey(),
-                                    each.getValue().replaceFirst("-.*", "-fixed"));
+                    tree = tree.with(file, each.getKey(), fixed(each.getValue()));
                 }
             }
         }
@@ -59,25 +55,27 @@ final class Developers {
         return !faulty.isEmpty();
     }
 
-    /** Gives the fleet the settings that it had in an earlier tree; false if it has them. */
+    /**
+     * Gives the fleet the settings that it had in an earlier tree, without their faults; false if
+     * it has them.
+     */
     boolean restore(FleetId fleet, Tree earlier) {
         Tree tree = git.head().tree();
         List<String> keys = tree.settings(fleet).keysThatDifferFrom(earlier.settings(fleet));
         for (String file : List.of("all", fleet.team, fleet.toString())) {
             for (String key : keys) {
-                String value = earlier.values(file).getOrDefault(key, "");
+                String value = fixed(earlier.values(file).getOrDefault(key, ""));
                 if (!value.equals(tree.values(file).getOrDefault(key, ""))) {
                     tree = tree.with(file, key, value);
                 }
             }
         }
-        commit(tree, fleet.team, "Undo the changes of " + fleet);
-        return !keys.isEmpty();
+        return commit(tree, fleet.team, "Undo the changes of " + fleet);
     }
 
     /** Any harmless change of the fleet. */
-    void touch(FleetId fleet) {
-        edit(List.of(fleet + ".retry=v-again" + git.head().index()));
+    boolean touch(FleetId fleet) {
+        return edit(List.of(fleet + ".retry=v-again" + git.head().index()));
     }
 
     /** For one to two minutes. */
@@ -102,9 +100,15 @@ final class Developers {
         commit(tree, "all", "Correct typos");
     }
 
-    private void commit(Tree tree, String team, String subject) {
-        if (!tree.equals(git.head().tree())) {
-            git.commit(tree, team, subject);
+    private static String fixed(String value) {
+        return Fault.isFaulty(value) ? value.replaceFirst("-.*", "-fixed") : value;
+    }
+
+    private boolean commit(Tree tree, String team, String subject) {
+        if (tree.equals(git.head().tree())) {
+            return false;
         }
+        git.commit(tree, team, subject);
+        return true;
     }
 }

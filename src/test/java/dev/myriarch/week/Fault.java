@@ -1,6 +1,7 @@
 package dev.myriarch.week;
 
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * What a value such as {@code v3-drops} does to a host. With {@code -late}, it starts at the next
@@ -24,6 +25,10 @@ enum Fault {
 
     boolean isIn(String value) {
         return value.contains(suffix());
+    }
+
+    static boolean isFaulty(String value) {
+        return Stream.of(values()).anyMatch(fault -> fault.isIn(value));
     }
 
     static boolean isLate(String value) {

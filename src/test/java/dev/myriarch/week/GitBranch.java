@@ -115,6 +115,10 @@ final class GitBranch implements AutoCloseable {
         return commits.get(commit.index() - 1);
     }
 
+    Entry appliedBefore(Entry commit) {
+        return applied.stream().filter(each -> each.index() < commit.index()).toList().getLast();
+    }
+
     Entry find(String prefix) {
         return commits.stream()
                 .filter(each -> !prefix.isEmpty() && each.sha().startsWith(prefix))

@@ -89,8 +89,10 @@ final class Operator {
             return;
         }
         int known = world.deliveries(0).size();
-        CommandRun run = myrctl(advice);
-        require(run.exitCode() == 0, "command fails", advice, run.transcript());
+        for (Advice part : advice.parts()) {
+            CommandRun run = myrctl(part);
+            require(run.exitCode() == 0, "command fails", part, run.transcript());
+        }
         for (World.Delivery each : world.deliveries(known)) {
             require(
                     advice.announces(each.host().fleet),

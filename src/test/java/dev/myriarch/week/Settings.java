@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The values of {@link Tree#KEYS} in one configuration. */
 record Settings(Map<String, String> values) {
@@ -53,10 +52,7 @@ record Settings(Map<String, String> values) {
     List<String> faulty() {
         return values.values().stream().anyMatch(value -> value.endsWith("-cures"))
                 ? List.of()
-                : values.values().stream()
-                        .filter(value ->
-                                Stream.of(Fault.values()).anyMatch(fault -> fault.isIn(value)))
-                        .toList();
+                : values.values().stream().filter(Fault::isFaulty).toList();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.myriarch.week;
 
+import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import dev.myriarch.lib.base.Value;
@@ -8,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Invariant 5: whatever waits has a reason, and following that reason ends the wait. */
@@ -26,9 +29,12 @@ final class WaitInvariant {
     /** The codes of reasons that promise to end without an action. */
     private static final Set<String> TRANSIENT = Set.of("rollout", "rolling_out", "soaking");
 
+    private static final Pattern UNDO = Pattern.compile("undoes .*\\b([0-9a-f]{7,})\\b");
+
     private final World world;
     private final Operator operator;
     private final Developers developers;
+    private final Map<FleetId, List<Advice>> previous = new EnumMap<>(FleetId.class);
 
     WaitInvariant(World world, Operator operator, Developers developers) {
         this.world = world;
@@ -68,7 +74,6 @@ final class WaitInvariant {
      * what Git declares.
      */
     void followReasons(Runnable tick, Supplier<Views> check) {
-        Map<FleetId, List<Advice>> previous = new EnumMap<>(FleetId.class);
         int end = world.ticks() + MAX_TICKS;
         int progressAt = world.ticks();
         while (true) {
@@ -88,23 +93,11 @@ final class WaitInvariant {
                 Value status = views.revisionStatus(waiting.getFirst());
                 throw new Violation(
                         5,
-                        "wait does not end: %s %s"
-                                .formatted(
-                                        text(status, "reason.code"),
-                                        text(status, "reason.detailCode"))
-                                .strip(),
+                        "wait does not end: " + text(status, "reason.code"),
                         waiting.getFirst() + " " + text(status, "text"));
             }
             int deliveries = world.deliveries(0).size();
-            boolean hasActed = false;
-            for (FleetId fleet : waiting) {
-                Value reason = views.revisionStatus(fleet).at("reason");
-                List<Advice> advice = isTransient(reason) ? List.of() : views.advice(fleet);
-                if (advice.equals(previous.put(fleet, advice)) && !advice.isEmpty() && !hasActed) {
-                    hasActed = follow(advice, views.status(fleet));
-                    previous.remove(fleet);
-                }
-            }
+            boolean hasActed = followOneReason(waiting, views);
             for (int i = 0; i < REACTION_TICKS; i++) {
                 tick.run();
             }
@@ -114,34 +107,41 @@ final class WaitInvariant {
         }
     }
 
-    private void commit(Advice advice, Value status) {
-        String pinned = text(status, "pin.revision");
-        String earlier =
-                pinned.isEmpty() ? text(status, "revisionStatus.running.revision") : pinned;
-        boolean isDone =
-                (pinned.isEmpty()
-                                && (developers.fix(advice.fleet())
-                                        || developers.fix(advice.fleet().staging())))
-                        || developers.restore(advice.fleet(), world.git.tree(earlier));
-        if (!isDone) {
-            developers.touch(advice.fleet());
+    /** Only one, because it outdates the others. */
+    private boolean followOneReason(List<FleetId> waiting, Views views) {
+        boolean hasActed = false;
+        for (FleetId fleet : waiting) {
+            Value cause = views.revisionStatus(fleet);
+            if (text(cause, "reason.text").contains("a later commit awaits its promotion")) {
+                cause =
+                        list(world.history(fleet), "items").stream()
+                                .filter(entry -> text(entry, "reason.code").equals("promotion"))
+                                .findFirst()
+                                .orElse(cause);
+            }
+            boolean isTransient =
+                    TRANSIENT.contains(text(cause, "reason.code"))
+                            || TRANSIENT.contains(text(cause, "reason.detailCode"));
+            List<Advice> actions = isTransient ? List.of() : Advice.of(fleet, cause);
+            if (actions.equals(previous.put(fleet, actions)) && !hasActed) {
+                hasActed = follow(actions, views.status(fleet), text(cause, "reason.code"));
+                previous.remove(fleet);
+            }
         }
-    }
-
-    private static boolean isTransient(Value reason) {
-        return TRANSIENT.contains(text(reason, "code"))
-                || TRANSIENT.contains(text(reason, "detailCode"));
+        return hasActed;
     }
 
     /** Takes the first action that is possible: a command, or a commit. */
-    private boolean follow(List<Advice> actions, Value status) {
+    private boolean follow(List<Advice> actions, Value status, String code) {
         for (Advice advice : actions) {
             if (!advice.command().isEmpty()) {
                 operator.follow(advice);
                 return true;
             }
-            if (advice.kind().equals("commit")) {
-                commit(advice, status);
+            if (advice.kind().equals("commit")
+                    && (fixOrUndo(advice, status, code)
+                            || (advice.equals(actions.getLast())
+                                    && developers.touch(advice.fleet())))) {
                 world.log("  " + advice.fleet() + ": " + advice.text());
                 world.push();
                 world.settle();
@@ -149,5 +149,24 @@ final class WaitInvariant {
             }
         }
         return false;
+    }
+
+    private boolean fixOrUndo(Advice advice, Value status, String code) {
+        FleetId fleet = advice.fleet();
+        if (developers.fix(fleet) || developers.fix(fleet.staging())) {
+            return true;
+        }
+        Matcher named = UNDO.matcher(advice.text());
+        if (code.equals("promotion") && named.find()) {
+            return developers.restore(
+                    fleet, world.git.appliedBefore(world.git.find(named.group(1))).tree());
+        }
+        String pinned = text(status, "pin.revision");
+        return developers.restore(
+                fleet,
+                world.git.tree(
+                        pinned.isEmpty()
+                                ? text(status, "revisionStatus.running.revision")
+                                : pinned));
     }
 }

@@ -159,7 +159,7 @@ final class Week {
             world.push();
             world.settle();
         }
-        Value history = world.leader().get("/fleets/" + world.name(fleet) + "/history");
+        Value history = world.history(fleet);
         List<Advice> printed =
                 Stream.concat(
                                 check().advice(fleet).stream(),

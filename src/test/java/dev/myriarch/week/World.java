@@ -3,6 +3,7 @@ package dev.myriarch.week;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import dev.myriarch.fleet.gitops.sync.RepositorySource;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.PooledDatabase;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.domain.AgentId;
@@ -86,6 +87,10 @@ final class World implements AutoCloseable {
     /** Empty for a fleet without an upstream fleet. */
     String promoted(FleetId fleet) {
         return text(leader.get("/fleets/" + name(fleet) + "/promotion"), "revision");
+    }
+
+    Value history(FleetId fleet) {
+        return leader.get("/fleets/" + name(fleet) + "/history");
     }
 
     List<Host> hosts() {
