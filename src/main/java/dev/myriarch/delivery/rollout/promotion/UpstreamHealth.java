@@ -64,10 +64,21 @@ record UpstreamHealth(
                     store.unhealthy(fleet.name(), since));
         }
         List<PromotionStore.LostHost> lost =
-                agents.online() == 0 || EphemeralNote.isEphemeral(fleet)
-                        ? List.of()
-                        : store.lost(fleet.name(), since);
-        return lost.isEmpty() ? health(agents, reports, analyzed) : vanished(lost);
+                EphemeralNote.isEphemeral(fleet) ? List.of() : store.lost(fleet.name(), since);
+        if (lost.isEmpty()) {
+            return health(agents, reports, analyzed);
+        }
+        Condition vanished = vanished(lost);
+        // Deleting the last agents would not end the wait, so there is no command.
+        return agents.online() > 0
+                ? vanished
+                : new Condition(
+                        health(agents, reports, analyzed).health(),
+                        Stop.NONE,
+                        "",
+                        vanished.detail(),
+                        vanished.hosts(),
+                        List.of());
     }
 
     /**

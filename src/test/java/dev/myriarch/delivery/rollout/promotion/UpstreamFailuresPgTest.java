@@ -51,6 +51,19 @@ final class UpstreamFailuresPgTest {
     }
 
     @Test
+    void theHostsAreNamedAlsoWhenNoneIsLeft() {
+        lab.commit("b");
+        lab.vanish(1);
+        lab.vanish(3);
+        lab.runFor(4);
+
+        Upstream.Condition staging = lab.promotion("production").condition("staging");
+        assertThat(lab.stage("r2")).isEqualTo("held no_agents");
+        assertThat(staging.hosts()).containsExactly("host-1", "host-3");
+        assertThat(staging.commands()).isEmpty();
+    }
+
+    @Test
     void aHostThatVanishedWithAValueOfStagingHoldsItsCopyUnderLaterCommits() {
         lab.fleets.put("staging", "parameters: {own: big}");
         lab.commit();
