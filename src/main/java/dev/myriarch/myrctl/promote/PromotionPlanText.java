@@ -33,13 +33,22 @@ public record PromotionPlanText(Function<Value, String> diff) {
                 .forEach(each ->
                         out.append(
                                 "! revision %s has failed: %s\n"
-                                        .formatted(
-                                                ShortRevision.compact(plain(each, "revision")),
-                                                plain(each, "message"))));
+                                        .formatted(label(each), plain(each, "message"))));
+        if (!revisions.isEmpty() && revisions.stream().noneMatch(PromotionPlanText::hasFailed)) {
+            Value last = revisions.getLast();
+            out.append("why %s waits: %s\n".formatted(label(last), plain(last, "message")));
+        }
         plan.at("warnings")
                 .textsOrEmpty()
                 .forEach(each -> out.append("! ").append(OutputText.plain(each)).append('\n'));
         return out + (plain(plan, "to").isEmpty() ? "" : summary(plan));
+    }
+
+    /** The fleet's latest commit in it: the revision itself can be another team's commit. */
+    private static String label(Value revision) {
+        List<Value> commits = ResponseFields.list(revision, "commits");
+        return ShortRevision.compact(
+                commits.isEmpty() ? plain(revision, "revision") : plain(commits.getLast(), "sha"));
     }
 
     private static String commits(Value revision) {

@@ -24,7 +24,7 @@ public final class HistoryDescription {
                             label,
                             fleet ->
                                     entry(fleet, revision)
-                                            .map(HistoryDescription::state)
+                                            .map(entry -> cell(entry, label))
                                             .orElse("-")));
             fleets.stream()
                     .flatMap(fleet -> entry(fleet, revision).stream())
@@ -39,6 +39,12 @@ public final class HistoryDescription {
         }
         legend.addFirst(List.of("REVISION", "COMMIT"));
         return table + "\n" + TextTable.of(legend);
+    }
+
+    /** One sync can bring the commits of several teams, and the heading names only one. */
+    private static String cell(Value entry, String heading) {
+        String own = ResponseFields.text(entry, "title.label");
+        return own.isEmpty() || own.equals(heading) ? state(entry) : state(entry) + " " + own;
     }
 
     private static Optional<Value> entry(Value fleet, Value revision) {

@@ -27,7 +27,7 @@ final class HistoryDescriptionTest {
     void overviewHasEachFleetsStateAndAllCommitsOfARevision() {
         String overview =
                 """
-                {"revisions": [{"revision": "r3", "label": "r3"}, {"revision": "r2", "label": "r2"}], "fleets": [%s,
+                {"revisions": [{"revision": "r3", "label": "r3"}, {"revision": "r2", "label": "c2"}], "fleets": [%s,
                   {"fleet": "db", "revisionStatus": {"text": "runs d3"}, "items": [{"title": {"revision": "r3"},
                     "state": "running", "well": true, "commits": [{"sha": "d3", "subject": "Queue", "author": "Db"}]}]}]}
                 """
@@ -36,9 +36,9 @@ final class HistoryDescriptionTest {
         assertThat(HistoryDescription.ofAll(Json.read(overview)))
                 .startsWith(
                         """
-                        FLEET  r3       r2                    STATUS
-                        web    waiting  running (regression)  runs c2; 1 commit behind
-                        db     running  -                     runs d3
+                        FLEET  r3          c2                    STATUS
+                        web    waiting c3  running (regression)  runs c2; 1 commit behind
+                        db     running     -                     runs d3
                         """)
                 .contains("c3 Filter", "d3 Queue (Db)")
                 .doesNotContain("\033");

@@ -1,0 +1,31 @@
+package dev.myriarch.myrctl.promote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.json.Json;
+import org.junit.jupiter.api.Test;
+
+final class PromotionPlanTextTest {
+    private static String text(boolean failed, String message) {
+        String plan =
+                """
+                {"revisions": [{"revision": "ccccccc", "state": "held", "failed": %s, "message": "%s",
+                  "commits": [{"sha": "aaaaaaa"}, {"sha": "bbbbbbb"}]}]}
+                """
+                        .formatted(failed, message);
+        return new PromotionPlanText(_ -> "").of(Json.read(plan));
+    }
+
+    @Test
+    void aFailureNamesTheFleetsOwnCommit() {
+        assertThat(text(true, "logs are dropped"))
+                .endsWith("! revision bbbbbbb has failed: logs are dropped\n")
+                .doesNotContain("ccccccc");
+    }
+
+    @Test
+    void withoutAFailureItSaysWhichWaitIsSkipped() {
+        assertThat(text(false, "web-1 went offline"))
+                .endsWith("why bbbbbbb waits: web-1 went offline\n");
+    }
+}
