@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -53,6 +54,27 @@ public record FleetEffects(Map<String, Set<Part>> parts, Map<String, String> for
         return wanted.isEmpty()
                 ? parts.containsKey(fleet)
                 : !Collections.disjoint(parts.getOrDefault(fleet, Set.of()), wanted);
+    }
+
+    /** The same parts under the fleets' names after the renames of that commit. */
+    public FleetEffects after(FleetEffects commit) {
+        Map<String, String> newNames = new HashMap<>();
+        commit.formerNames.forEach((name, former) -> newNames.put(former, name));
+        return renamed(newNames);
+    }
+
+    /** The same parts under the fleets' names before the renames of that commit. */
+    public FleetEffects before(FleetEffects commit) {
+        return renamed(commit.formerNames);
+    }
+
+    private FleetEffects renamed(Map<String, String> names) {
+        Map<String, Set<Part>> kept = new HashMap<>(parts);
+        kept.keySet().removeAll(names.keySet());
+        Map<String, Set<Part>> moved = new HashMap<>();
+        names.forEach((from, to) ->
+                Optional.ofNullable(parts.get(from)).ifPresent(own -> moved.put(to, own)));
+        return new FleetEffects(kept, Map.of()).plus(new FleetEffects(moved, Map.of()));
     }
 
     /** Adds the parts of the other effects, but not their renames. */

@@ -152,11 +152,19 @@ final class CommitAttribution {
      * edit between them is part of that change, but what it does in other files stays its own.
      */
     private void join(Set<Integer> positions) {
-        FleetEffects all =
-                changes.get(Collections.min(positions)).effects().plus(changes.getLast().effects());
-        for (int position : positions) {
+        int first = Collections.min(positions);
+        FleetEffects all = changes.get(first).effects();
+        // Each commit has the names that the fleets had then.
+        for (CommitChange later : changes.subList(first + 1, changes.size())) {
+            all = all.after(later.effects());
+        }
+        all = all.plus(changes.getLast().effects());
+        for (int position = changes.size() - 1; position >= first; position--) {
             CommitChange change = changes.get(position);
-            changes.set(position, change.with(change.effects().plus(all)));
+            if (positions.contains(position)) {
+                changes.set(position, change.with(change.effects().plus(all)));
+            }
+            all = all.before(change.effects());
         }
     }
 
