@@ -31,6 +31,8 @@ final class WaitInvariant {
 
     private static final Pattern UNDO = Pattern.compile("undoes .*\\b([0-9a-f]{7,})\\b");
 
+    private static final Pattern ACCEPT = Pattern.compile("myrctl rollout accept-finding [^#\\n]+");
+
     private final World world;
     private final Operator operator;
     private final Developers developers;
@@ -134,6 +136,9 @@ final class WaitInvariant {
     /** Takes the first action that is possible: a command, or a commit. */
     private boolean follow(List<Advice> actions, Value status, String code) {
         for (Advice advice : actions) {
+            if (advice.kind().equals("rollback") && acceptFindingOfFix(advice.fleet(), status)) {
+                return true;
+            }
             if (!advice.command().isEmpty()) {
                 operator.follow(advice);
                 return true;
@@ -151,9 +156,37 @@ final class WaitInvariant {
         return false;
     }
 
+    /**
+     * Removing a faulty filter raises the volume, which pauses the rollout. The operator knows that
+     * it is intended.
+     */
+    private boolean acceptFindingOfFix(FleetId fleet, Value status) {
+        if (!world.declared(fleet).faulty().isEmpty()) {
+            return false;
+        }
+        String shown =
+                world.leader()
+                        .myrctl(
+                                List.of(
+                                        "rollout",
+                                        "show",
+                                        text(status, "revisionStatus.reason.rolloutId")))
+                        .out();
+        Matcher command = ACCEPT.matcher(shown);
+        if (!command.find()) {
+            return false;
+        }
+        operator.follow(
+                new Advice(
+                        fleet, "accept", "accept the finding", command.group().strip(), List.of()));
+        return true;
+    }
+
     private boolean fixOrUndo(Advice advice, Value status, String code) {
         FleetId fleet = advice.fleet();
-        if (developers.fix(fleet) || developers.fix(fleet.staging())) {
+        // A fix cannot pass staging while that has a fault of its own.
+        boolean hasFixedStaging = developers.fix(fleet.staging());
+        if (developers.fix(fleet) || hasFixedStaging) {
             return true;
         }
         Matcher named = UNDO.matcher(advice.text());
