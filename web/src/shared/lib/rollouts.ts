@@ -360,7 +360,8 @@ export function rolloutTitle(rollout: RolloutSummary | Rollout): string {
     return `${HOST_PACKAGE_TITLES[rollout.hostPackage]} ${packageVersion(toRef)}`;
   if (kind === 'version') return `Version ${toRef}`;
   const commit = commitName(causedBy ?? { sha: toRef, subject: '' });
-  // Only an unpin gives the rollout of a commit a reason.
+  // Only a catch-up and an unpin give the rollout of a commit a reason, which the server writes.
+  if (rollout.requestReason?.includes('catch up')) return `Catch-up of offline agents: ${commit}`;
   return rollout.requestReason ? `Unpin, with all changes up to: ${commit}` : commit;
 }
 
