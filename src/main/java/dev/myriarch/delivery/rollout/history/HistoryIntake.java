@@ -79,6 +79,12 @@ final class HistoryIntake {
         List<String> unseen =
                 Stream.concat(
                                 named.stream()
+                                        // A hotfix takes its name from the entries of its fixes.
+                                        .flatMap(each ->
+                                                Stream.concat(
+                                                        Stream.of(each),
+                                                        syncOf.apply(each).fixes().stream()))
+                                        .distinct()
                                         .filter(each ->
                                                 !each.equals(active)
                                                         && HotfixId.parse(each).isEmpty())

@@ -11,6 +11,9 @@ import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.history.FleetHistory;
+import dev.myriarch.delivery.rollout.history.HistoryEntry;
+import dev.myriarch.delivery.rollout.history.RecordedHistories;
 import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.delivery.rollout.hotfix.PromotionOutcome;
 import dev.myriarch.delivery.rollout.pg.HotfixRevisionsPg;
@@ -73,6 +76,21 @@ final class HotfixPgTest {
         assertThat(lab.promotion("production").hotfixes()).isEqualTo(Hotfixes.NONE);
         assertThat(HotfixRevisionsPg.sources(lab.database.database(), composed))
                 .containsExactly("r1", "r4");
+    }
+
+    @Test
+    void aRebuiltHistoryNamesAnEndedHotfixAfterItsOwnCommit() {
+        startWithHotfix();
+        lab.promote(lab.commit("c"), false);
+        lab.runFor(4);
+        RecordedHistories histories = new RecordedHistories(lab.database);
+        histories.record();
+
+        assertThat(histories.reader().read().histories().values())
+                .flatExtracting(FleetHistory::entries)
+                .filteredOn(HistoryEntry::isHotfix)
+                .extracting(HistoryEntry::label)
+                .containsExactly("r1 + r3");
     }
 
     @Test
