@@ -158,6 +158,14 @@ final class FleetReasons {
                         .anyMatch(wait ->
                                 wait.reason() == Stage.Reason.FAILED
                                         || wait.reason() == Stage.Reason.REVERTED);
+        // A failure that can be accepted also ends when its check passes, as it does after a fix.
+        List<String> recheck =
+                stage.remedies().stream()
+                        .filter(each -> hasFailed && each.kind() == Stage.Remedy.Kind.ACCEPT)
+                        .map(each ->
+                                "if fleet %s already runs a fix, the failure ends when its check passes; that fleet's status names the missing evidence"
+                                        .formatted(each.fleet()))
+                        .toList();
         Outlook otherwise = stage.state() == Stage.State.HELD ? Outlook.HELD : Outlook.COMING;
         FleetScope own =
                 new FleetScope(Optional.of(Set.of(facts.revisions().fleet())), Optional.empty());
@@ -176,10 +184,11 @@ final class FleetReasons {
         return new HistoryReason(
                 Code.PROMOTION,
                 withOwnCommit(sentence(stage), cause.revision(), history),
-                hasFailed ? Outlook.BLOCKED : otherwise,
+                hasFailed && recheck.isEmpty() ? Outlook.BLOCKED : otherwise,
                 cause,
-                stage.details(own),
-                stage.details(FleetScope.EVERYTHING),
+                Stream.concat(stage.details(own).stream(), recheck.stream()).toList(),
+                Stream.concat(stage.details(FleetScope.EVERYTHING).stream(), recheck.stream())
+                        .toList(),
                 facts.remedies().of(stage));
     }
 

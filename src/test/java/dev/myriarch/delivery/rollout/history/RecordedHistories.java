@@ -151,7 +151,7 @@ public final class RecordedHistories {
     }
 
     /** Such as "ran", or "BLOCKED PINNED". */
-    String outcome(String fleet, String revision) {
+    public String outcome(String fleet, String revision) {
         HistoryReader.Lookup found =
                 new CommitFinder(reader, rollouts).find(reader.read(), fleet, revision);
         return found.ran() ? "ran" : found.reason().outlook() + " " + found.reason().code();

@@ -10,6 +10,7 @@ import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.history.RecordedHistories;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.RevisionStore;
@@ -117,6 +118,21 @@ final class UpstreamFailuresPgTest {
         lab.revert("production");
         assertThat(lab.stage("r2")).isEqualTo("promoted");
         assertThat(lab.database.revisions("production").pin()).isPresent();
+    }
+
+    @Test
+    void aFixCanStillComeWhileTheFailedCheckIsRepeated() {
+        RecordedHistories histories = new RecordedHistories(lab.database);
+        lab.commit("b");
+        regress();
+        String fix = lab.commit("c");
+        histories.record();
+        assertThat(lab.stage(fix)).isEqualTo("held failed");
+        assertThat(histories.outcome("production", fix)).isEqualTo("HELD PROMOTION");
+
+        lab.revert("staging");
+        histories.record();
+        assertThat(histories.outcome("production", fix)).isEqualTo("BLOCKED PROMOTION");
     }
 
     @Test
