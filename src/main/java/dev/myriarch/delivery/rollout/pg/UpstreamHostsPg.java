@@ -50,7 +50,7 @@ final class UpstreamHostsPg {
                     ORDER BY is_old, host LIMIT 5
                     """;
 
-    /** A new agent replaces one with its host name, and a new pod any pod. */
+    /** A new agent replaces one with its host name, or else one pod. */
     private static final String LOST =
             MEMBERS.formatted(
                             """
@@ -62,7 +62,10 @@ final class UpstreamHostsPg {
                       AND (t.started_at <= a.disconnected_at OR a.remote_config_at > changed_at AND a.remote_config_hash = a.desired_config_hash)
                       AND NOT EXISTS (SELECT FROM agents n WHERE n.fleet_name = given.fleet AND n.online AND n.kind = 'collector'
                         AND n.created_at > GREATEST(a.created_at, changed_at) AND (n.host_name = NULLIF(a.host_name, '')
-                          OR (a.identifying || a.non_identifying) -> 'k8s.pod.name' IS NOT NULL))
+                          OR (a.identifying || a.non_identifying) -> 'k8s.pod.name' IS NOT NULL AND (
+                          SELECT count(*) FILTER (WHERE o.created_at > GREATEST(a.created_at, changed_at))
+                            >= count(*) FILTER (WHERE NOT o.online AND o.disconnect_cause <> 'agent' AND o.disconnected_at >= a.disconnected_at)
+                          FROM agents o WHERE o.fleet_name = given.fleet AND o.kind = 'collector')))
                     ORDER BY a.disconnected_at, host LIMIT 10
                     """;
 

@@ -154,6 +154,26 @@ final class UpstreamFailuresPgTest {
     }
 
     @Test
+    void oneNewPodDoesNotReplaceTwoThatVanished() {
+        lab.commit("b");
+        for (int pod : List.of(4, 5)) {
+            lab.database.connect(pod, Map.of("env", "staging", "k8s.pod.name", "pod-" + pod));
+            lab.database.applied(pod);
+        }
+        lab.database.vanish(4);
+        lab.database.vanish(5);
+        lab.settle();
+
+        lab.enroll(6, "staging");
+        lab.runFor(4);
+        assertThat(lab.offered(2)).as(lab.stage("r2")).isEqualTo("a a a");
+
+        lab.enroll(7, "staging");
+        lab.runFor(4);
+        assertThat(lab.offered(2)).as(lab.stage("r2")).isEqualTo("b a a");
+    }
+
+    @Test
     void aPlannedStopAReplacedPodAndAHostThatWasGoneBeforeHoldNothing() {
         lab.enroll(4, "staging");
         lab.vanish(4);
