@@ -90,12 +90,7 @@ final class PossibleFixes {
                     Step step = steps.get(index);
                     Set<Long> paths = new HashSet<>(change(index).paths());
                     if (step.isSharedWith(upstream) && !step.own().isOnlyForLaterAgents()) {
-                        Set<Long> ownPaths = step.own().paths();
-                        // One edit can have other paths in each fleet.
-                        if (!paths.containsAll(ownPaths)) {
-                            return Set.of();
-                        }
-                        paths.removeAll(ownPaths);
+                        paths.removeAll(step.own().paths());
                     }
                     return paths;
                 });
@@ -103,36 +98,41 @@ final class PossibleFixes {
 
     /** The first step from which on the two fleets no longer differ by this change. */
     private int findMatchedAt(int fix) {
-        if (IntStream.range(0, fix).anyMatch(earlier -> isMatchedBy(earlier, fix))) {
+        if (IntStream.range(0, fix).anyMatch(earlier -> revertsUpstreamOnly(fix, earlier))) {
             return 0;
         }
-        int copy = NEVER;
-        for (int index = fix; index < steps.size(); index++) {
-            FleetChange ours = steps.get(index).own();
-            if (copy != NEVER && ours.isInverseOf(steps.get(copy).own())) {
-                copy = NEVER;
-            } else if (!Collections.disjoint(ours.paths(), upstreamOnly(fix))) {
-                copy = Math.min(copy, index);
-            }
-            if (change(index).isInverseOf(change(fix))) {
-                // A clean soak without it shows that it was not the fix.
-                return Math.min(copy, firstSoaked(index));
-            }
-        }
-        return copy;
+        int copied =
+                upstreamOnly(fix).stream().mapToInt(path -> copiedAt(fix, path)).max().orElse(0);
+        // A clean soak without it shows that it was not the fix.
+        int disproved =
+                IntStream.range(fix, steps.size())
+                        .filter(index -> change(index).isInverseOf(change(fix)))
+                        .map(this::firstSoaked)
+                        .findFirst()
+                        .orElse(NEVER);
+        return Math.min(copied, disproved);
     }
 
-    /** Whether the fix reverts what the fleet never got, or copies what the fleet still has. */
-    private boolean isMatchedBy(int earlier, int fix) {
-        FleetChange ours = steps.get(earlier).own();
-        if (change(fix).isInverseOf(change(earlier)) && !ours.touches(change(fix))) {
-            return true;
-        }
-        return ours.settings().stream()
-                .anyMatch(each ->
-                        upstreamOnly(fix).contains(each.path())
-                                && own.until(earlier, each) == NEVER
-                                && change(fix).values().contains(each.to()));
+    private boolean revertsUpstreamOnly(int fix, int earlier) {
+        return change(fix).isInverseOf(change(earlier))
+                && !steps.get(earlier).own().touches(change(fix));
+    }
+
+    /**
+     * The step that gives the fleet the value of the fix at this path, unless a later one replaces
+     * it.
+     */
+    private int copiedAt(int fix, long path) {
+        Set<Long> values = change(fix).values();
+        return IntStream.range(0, steps.size())
+                .filter(index ->
+                        steps.get(index).own().settings().stream()
+                                .anyMatch(each ->
+                                        each.path() == path
+                                                && values.contains(each.to())
+                                                && own.until(index, each) == NEVER))
+                .findFirst()
+                .orElse(NEVER);
     }
 
     private int firstSoaked(int from) {

@@ -79,6 +79,36 @@ final class FailedChangePromotionTest {
     }
 
     @Test
+    void productionNeedsEveryValueOfAFixOfStagingAlone() {
+        run.commit(run.shared, "inList", "bad");
+        run.fail();
+        run.staging.put("plain", "fix");
+        run.commit(run.staging, "other", "fix");
+        run.clear(Mark.How.PASSED);
+
+        run.commit(run.production, "plain", "fix");
+        run.commit(run.production, "other", "different");
+        assertThat(run.minutes(LONG)).isZero();
+
+        run.commit(run.production, "other", "fix");
+        assertThat(run.minutes(LONG)).isEqualTo(5);
+        run.commit(run.production, "other", "tuned");
+        assertThat(run.minutes(LONG)).isEqualTo(6);
+    }
+
+    @Test
+    void aSyncWithEditsOfBothFleetsDoesNotHideThatOnlyStagingHasTheFix() {
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.list.add("unrelated");
+        run.production.put("inList", "own");
+        run.commit(run.staging, "other", "fix");
+        run.clear(Mark.How.PASSED);
+
+        assertThat(run.minutes(LONG)).isZero();
+    }
+
+    @Test
     void aFixThatProductionHadFirstHoldsNothing() {
         run.commit(run.production, "other", "fix");
         run.commit(run.shared, "plain", "bad");
