@@ -162,7 +162,11 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
                                 : part.exporters());
         keys.addAll(part.exporters().isEmpty() ? part.receivers() : Set.of());
         for (Symptom each : symptoms) {
-            if (each.isSilence() || (isLoss(each) && each.isAbout(keys))) {
+            boolean isDown =
+                    each.subject().code() == FindingCode.CRASH_LOOP
+                            && each.isExcused()
+                            && !seen.isCurrent(round);
+            if (each.isSilence() || isDown || (isLoss(each) && each.isAbout(keys))) {
                 return Optional.of(group(seen, released(each), each.text()));
             }
         }

@@ -114,6 +114,13 @@ record Observation(
         return DroppingRule.heldShare(figures) == 0 && AgentSeries.backlog(figures) <= inFlight;
     }
 
+    /** Whether it has reported with the change in the last two intervals. */
+    boolean isCurrent(RoundInput round) {
+        return !history.isEmpty()
+                && !round.now()
+                        .isAfter(history.getLast().to().plus(round.intervals(2)).plus(STORE_DELAY));
+    }
+
     /** Whether its current process has reported for this long. */
     boolean covers(long millis) {
         return !after.isEmpty() && after.series(SeriesKey.CPU).covers(millis);

@@ -154,7 +154,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
         AnalyzedTarget target = seen.target();
         Instant heard =
                 seen.history().isEmpty() ? target.verifiedAt() : seen.history().getLast().to();
-        if (!seen.history().isEmpty() && !isOverdue(heard, 2)) {
+        if (seen.isCurrent(round)) {
             return Optional.empty();
         }
         Subject subject = Subject.of(FindingCode.REPORTS_STOPPED, "");

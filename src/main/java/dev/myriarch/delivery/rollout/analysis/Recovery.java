@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 
 /**
  * Decides which open findings have ended. That takes an affected agent that measures as normal
- * again: one that is offline, deleted or has just restarted shows nothing. Confined to one round.
+ * again: one that is offline, deleted, down or has just restarted shows nothing. Confined to one
+ * round.
  */
 final class Recovery {
     private final RoundInput round;
@@ -193,6 +194,6 @@ final class Recovery {
                 isSameProcess && !seen.target().startedAt().isAfter(since)
                         ? round.intervals(Judge.EVIDENCE)
                         : took.plus(round.intervals(Judge.EVIDENCE + Judge.SUSPICION));
-        return !round.now().isBefore(processStart.plus(needed));
+        return seen.isCurrent(round) && !round.now().isBefore(processStart.plus(needed));
     }
 }
