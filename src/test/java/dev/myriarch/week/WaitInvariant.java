@@ -29,7 +29,7 @@ final class WaitInvariant {
     /** The codes of reasons that promise to end without an action. */
     private static final Set<String> TRANSIENT = Set.of("rollout", "rolling_out", "soaking");
 
-    private static final Pattern UNDO = Pattern.compile("undoes .*\\b([0-9a-f]{7,})\\b");
+    private static final Pattern UNDO = Pattern.compile("undoes .*\\b([0-9a-f]{7,})\\b(?!\\))");
 
     private static final Pattern ACCEPT = Pattern.compile("myrctl rollout accept-finding [^#\\n]+");
 

@@ -54,6 +54,12 @@ final class FleetRemedies implements FleetFacts.Remedies {
                     GitRevert revert =
                             logSince.apply(from.isEmpty() ? to : from)
                                     .revert(history.fleet(), from, to, assignments.evaluated());
+                    if (restoresFailure(revert)) {
+                        return edit(
+                                titles(revert.commits())
+                                        + ", except for what it fixes; git revert could restore a change that has failed",
+                                to);
+                    }
                     // Without an earlier revision, the command would delete the fleet.
                     if (from.isEmpty()
                             || revert.command().isEmpty()
@@ -78,6 +84,36 @@ final class FleetRemedies implements FleetFacts.Remedies {
                 });
     }
 
+    /**
+     * Whether the commits have ended a failure in any fleet, or revert its latest failed change.
+     */
+    private boolean restoresFailure(GitRevert revert) {
+        List<String> revisions = revert.commits().stream().map(FleetCommit::revision).toList();
+        for (String fleet : revert.fleets()) {
+            List<Mark> failures =
+                    assignments.of(fleet).marks().stream()
+                            .filter(mark -> mark.isOpen() || isFixed(mark.end().orElseThrow()))
+                            // The command undoes these too.
+                            .filter(mark -> !revisions.contains(mark.revision()))
+                            .toList();
+            if (failures.isEmpty()) {
+                continue;
+            }
+            String latest = failures.getLast().revision();
+            if (failures.stream()
+                            .flatMap(mark -> mark.end().stream())
+                            .anyMatch(end -> revisions.contains(end.revision()))
+                    || logSince.apply(latest).reverts(revert.commits(), fleet, latest)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isFixed(Mark.End end) {
+        return end.how() != Mark.How.ACCEPTED && !end.replaced().isEmpty();
+    }
+
     /** The revision itself may be a commit of another team, which must stay. */
     static HistoryAction undoByEdit(String fleet, String revision, GitRevert revert) {
         List<FleetCommit> commits = revert.commits();
@@ -90,9 +126,13 @@ final class FleetRemedies implements FleetFacts.Remedies {
                 revert.conflicts().isEmpty()
                         ? ""
                         : "; git revert may conflict with later commits to the same files";
+        return edit(change + warning, revision);
+    }
+
+    private static HistoryAction edit(String change, String revision) {
         return new HistoryAction(
                 Kind.COMMIT,
-                "commit an edit that undoes " + change + warning,
+                "commit an edit that undoes " + change,
                 "",
                 List.of(),
                 "",

@@ -97,6 +97,24 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
                 .anyMatch(each -> each.isOverwritten() && each.sha().equals(commit.sha()));
     }
 
+    /**
+     * Whether one of these commits exactly reverts a commit with which the revision changed the
+     * fleet.
+     */
+    public boolean reverts(List<FleetCommit> commits, String fleet, String revision) {
+        List<Item> items = walk(fleet, FleetEffects.CONTENT, "", revision).items();
+        List<CommitChange.Diff> own =
+                items.stream()
+                        .filter(Item::isOwn)
+                        .flatMap(each -> each.change().diff().stream())
+                        .toList();
+        return items.stream()
+                .takeWhile(each -> !each.isOwn())
+                .filter(each -> commits.contains(each.commit()))
+                .flatMap(each -> each.change().diff().stream())
+                .anyMatch(diff -> own.stream().anyMatch(diff::undoes));
+    }
+
     /** How to undo the commits of {@link #between(String, String, String)} in Git. */
     public GitRevert revert(String fleet, String from, String to, Snapshot active) {
         return revert(fleet, FleetEffects.CONTENT, from, to, active);
