@@ -44,7 +44,7 @@ final class DataFlowCheckTest {
         Rollout during = runIntoAnOutage(fleet, 1);
 
         assertThat(during.state().status()).isEqualTo(PAUSED);
-        assertThat(during.state().reason()).contains("no unchanged agent is left");
+        assertThat(during.state().reason()).contains("has no unchanged agent");
         assertThat(during.counts().of(TargetStatus.FAILED)).isZero();
 
         fleet.rates = _ -> HEALTHY;
