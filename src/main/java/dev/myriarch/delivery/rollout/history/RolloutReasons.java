@@ -14,6 +14,7 @@ import dev.myriarch.delivery.rollout.history.HistoryReason.Outlook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The reasons that come from a rollout. They have no counts, which would change with each host.
@@ -37,8 +38,17 @@ final class RolloutReasons {
                     case PENDING, RUNNING, COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED ->
                             Code.ROLLOUT.because(text);
                 };
+        Stream<String> failures =
+                facts.revisions().openMarks().stream()
+                        .filter(mark ->
+                                mark.rollout().equals(rollout.id().uuid())
+                                        && !mark.hosts().isEmpty())
+                        .map(mark ->
+                                "it failed on %s: %s"
+                                        .formatted(String.join(", ", mark.hosts()), mark.text()));
+        String progress = wait.map(Waiting::text).orElse(rollout.state().reason());
         return reason.with(cause(rollout, wait))
-                .withDetails(List.of(wait.map(Waiting::text).orElse(rollout.state().reason())))
+                .withDetails(Stream.concat(Stream.of(progress), failures).toList())
                 .withActions(actions(rollout, wait));
     }
 

@@ -81,6 +81,21 @@ final class FleetHistoryPgTest {
     }
 
     @Test
+    void aPausedRolloutNamesTheHostOnWhichItFailed() {
+        online.clear();
+        commit("r2", PPROF);
+        int canary =
+                database.assignment(1).desired().equals(database.assignment(1).assigned()) ? 1 : 2;
+        database.refused(canary, "no");
+        settle();
+
+        assertThat(fleet()).endsWith("because the rollout is paused");
+        assertThat(histories.ofFleet(name).reason().orElseThrow().details())
+                .anyMatch(each ->
+                        each.startsWith("it failed on host-" + canary + ": 1 agent failed"));
+    }
+
+    @Test
     void aCommitThatReturnsToARolledBackChangeDoesNotWaitForARollout() {
         commit("r2", PPROF);
         act(OperatorAction.ROLLBACK);
