@@ -186,6 +186,15 @@ record Provers(
         if (isBusy && !isTried) {
             return Optional.of(List.of());
         }
+        if (!isTried && available.isEmpty()) {
+            // A host that keeps crashing may be connected only between two rounds.
+            return Optional.of(
+                    waiting.stream()
+                            .filter(each ->
+                                    each.status() == TargetStatus.PENDING
+                                            && !each.presence().isReplaced())
+                            .toList());
+        }
         long wentAlone =
                 members.stream()
                         .filter(each ->

@@ -32,12 +32,24 @@ final class ProversTest {
         assertThat(releaseAfter(4).throughWave()).isZero();
     }
 
+    @Test
+    void oneHostMayStartOnItsReturnIfAllAreOffline() {
+        StartPermit permit = releaseAfter(0, false);
+
+        assertThat(permit.throughWave()).isEqualTo(-1);
+        assertThat(permit.agents()).hasSize(1);
+    }
+
+    private static StartPermit releaseAfter(int count) {
+        return releaseAfter(count, true);
+    }
+
     /** In a wave of ten, so many have succeeded without proving anything. */
-    private static StartPermit releaseAfter(int succeeded) {
+    private static StartPermit releaseAfter(int succeeded, boolean areOnline) {
         AnalysisSource source =
                 new SilentFleet(
                         IntStream.range(0, 10)
-                                .mapToObj(host -> target(host, host < succeeded))
+                                .mapToObj(host -> target(host, host < succeeded, areOnline))
                                 .toList());
         DistinctChanges changes = new DistinctChanges(source::config, false);
         changes.sort(source.targets().stream().map(AnalyzedTarget::configs).toList());
@@ -56,7 +68,7 @@ final class ProversTest {
                 .release(source.targets());
     }
 
-    private static AnalyzedTarget target(int host, boolean hasSucceeded) {
+    private static AnalyzedTarget target(int host, boolean hasSucceeded, boolean isOnline) {
         Optional<Instant> at = Optional.of(NOW).filter(_ -> hasSucceeded);
         return new AnalyzedTarget(
                 new AgentId(new UUID(0, host)),
@@ -73,7 +85,7 @@ final class ProversTest {
                         at,
                         at),
                 new AnalyzedTarget.Presence(
-                        true,
+                        isOnline,
                         false,
                         false,
                         false,
