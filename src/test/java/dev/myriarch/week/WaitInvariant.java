@@ -133,9 +133,12 @@ final class WaitInvariant {
         return hasActed;
     }
 
-    /** Takes the first action that is possible: a command, or a commit. */
+    /** Takes the first action that is possible: a wait, a command, or a commit. */
     private boolean follow(List<Advice> actions, Value status, String code) {
         for (Advice advice : actions) {
+            if (advice.text().startsWith("wait for the collectors")) {
+                return true;
+            }
             if (advice.kind().equals("rollback") && acceptFindingOfFix(advice.fleet(), status)) {
                 return true;
             }

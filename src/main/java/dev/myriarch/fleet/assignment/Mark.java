@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
  * @param waitsFor the evidence that is missing, as a phrase; may be empty
  */
 public record Mark(String id, Origin origin, Failure failure, String waitsFor, Optional<End> end) {
+    /** Ends {@link #waitsFor} while the fault does not show, but could still return. */
+    public static final String MORE_UPTIME = " to run for longer than the fault took to show";
+
     /** The check that failed. */
     public enum Kind {
         HEALTH,
@@ -92,6 +95,10 @@ public record Mark(String id, Origin origin, Failure failure, String waitsFor, O
 
     public boolean isOpen() {
         return end.isEmpty();
+    }
+
+    public boolean needsOnlyUptime() {
+        return waitsFor.endsWith(MORE_UPTIME);
     }
 
     public String revision() {

@@ -175,6 +175,9 @@ final class FleetRemedies implements FleetFacts.Remedies {
     @Override
     public List<HistoryAction> of(Stage stage) {
         List<HistoryAction> actions = new ArrayList<>();
+        stage.remedies().stream()
+                .filter(remedy -> remedy.kind() == Stage.Remedy.Kind.ACCEPT)
+                .forEach(remedy -> awaitUptime(remedy.fleet()).ifPresent(actions::add));
         stage.remedies().forEach(remedy -> of(remedy).ifPresent(actions::add));
         stage.blocker()
                 .filter(wait -> !wait.commands().isEmpty())
@@ -192,6 +195,24 @@ final class FleetRemedies implements FleetFacts.Remedies {
                                         "",
                                         Optional.empty())));
         return actions;
+    }
+
+    /** Comes before the undo, which would restart the collectors and so this wait. */
+    private Optional<HistoryAction> awaitUptime(String upstream) {
+        List<Mark> open = assignments.of(upstream).openMarks();
+        if (open.isEmpty() || !open.stream().allMatch(Mark::needsOnlyUptime)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new HistoryAction(
+                        Kind.OTHER,
+                        "wait for the collectors of fleet %s%s; it does not show now, and each change restarts this wait"
+                                .formatted(upstream, Mark.MORE_UPTIME),
+                        "",
+                        List.of(),
+                        upstream,
+                        "",
+                        Optional.empty()));
     }
 
     private Optional<HistoryAction> of(Stage.Remedy remedy) {

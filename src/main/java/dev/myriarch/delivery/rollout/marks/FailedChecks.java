@@ -207,11 +207,7 @@ public record FailedChecks(
                     isStillFound
                             ? Optional.of("the regression to end on all agents")
                             : Optional.empty();
-            case TOO_EARLY ->
-                    Optional.of(
-                            "the collector on "
-                                    + names
-                                    + " to run for longer than the fault took to show");
+            case TOO_EARLY -> Optional.of("the collector on " + names + Mark.MORE_UPTIME);
             case NO_DATA -> Optional.of("self-telemetry with traffic from " + names);
             case NO_BASELINE -> Optional.of(UNMEASURABLE);
         };

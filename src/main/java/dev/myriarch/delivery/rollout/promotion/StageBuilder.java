@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Turns a pass into the stage of each step. Confined to one call. */
 final class StageBuilder {
@@ -23,6 +24,7 @@ final class StageBuilder {
     private final Remarks remarks;
     private final int floor;
     private final Map<String, String> origins = new HashMap<>();
+    private final Map<String, Boolean> reverts = new HashMap<>();
 
     /** The upstream fleets with a failure that an operator can accept. */
     private final Set<String> marked = new HashSet<>();
@@ -153,7 +155,9 @@ final class StageBuilder {
                 marked.contains(blocker.upstream())
                         && (blocker.reason() == Reason.FAILING
                                 || blocker.reason() == Reason.FAILED);
-        if (isMarked || blocker.reason() == Reason.FAILED || blocker.reason() == Reason.REVERTED) {
+        if (isMarked
+                || blocker.reason() == Reason.FAILED
+                || (blocker.reason() == Reason.REVERTED && !isRevert(origin(blocker.revision())))) {
             remedies.add(
                     new Remedy(Remedy.Kind.UNDO, promotion.fleet(), origin(blocker.revision())));
         }
@@ -183,21 +187,32 @@ final class StageBuilder {
                 blocker,
                 _ -> {
                     int index = promotion.indexOf(blocker);
-                    if (index <= promotion.promotedIndex()) {
+                    if (!isRevert(blocker)) {
                         return blocker;
                     }
                     FleetChange change = promotion.steps().get(index).own();
                     List<Step> earlier =
                             promotion.steps().subList(promotion.promotedIndex() + 1, index);
-                    if (earlier.stream().noneMatch(step -> change.isInverseOf(step.own()))) {
-                        return blocker;
-                    }
+
                     Set<Long> restored = change.values();
                     return earlier.stream()
                             .filter(step -> !Collections.disjoint(restored, step.own().values()))
                             .map(Step::revision)
                             .findFirst()
                             .orElse(blocker);
+                });
+    }
+
+    /** Whether it reverts a waiting step, which its undo would bring back. */
+    private boolean isRevert(String revision) {
+        return reverts.computeIfAbsent(
+                revision,
+                _ -> {
+                    List<Step> steps = promotion.steps();
+                    int index = promotion.indexOf(revision);
+                    return IntStream.range(promotion.promotedIndex() + 1, index)
+                            .anyMatch(each ->
+                                    steps.get(index).own().isInverseOf(steps.get(each).own()));
                 });
     }
 
