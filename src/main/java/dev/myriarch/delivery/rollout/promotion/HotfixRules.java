@@ -2,13 +2,19 @@ package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.delivery.rollout.hotfix.Hotfix;
 import dev.myriarch.delivery.rollout.hotfix.HotfixSources;
+import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.lib.base.names.HotfixId;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What hotfixes mean for the steps of a promotion. The step of a hotfix stays pending and soaks as
@@ -94,7 +100,7 @@ public final class HotfixRules {
         return promotion.hotfixes().reverted().stream()
                 .filter(_ -> !promotion.after().fleets().isEmpty())
                 .map(fix -> indexOf(promotion, fix))
-                .filter(first -> first <= index)
+                .filter(first -> first <= index && !isUndoneAt(promotion, first, index))
                 .sorted()
                 .map(promotion.steps()::get)
                 .filter(step -> step.isPending() && step.progress().skip().isEmpty())
@@ -106,6 +112,34 @@ public final class HotfixRules {
                                 step.revision(),
                                 "an operator reverted this hotfix, and Git still has it",
                                 Optional.empty()));
+    }
+
+    /**
+     * Whether each setting of the first step has its earlier value again, whatever else has
+     * changed.
+     */
+    private static boolean isUndoneAt(Promotion promotion, int first, int index) {
+        FleetChange fix = promotion.steps().get(first).own();
+        Map<Long, List<FleetChange.Setting>> latest = new HashMap<>();
+        Set<Long> retained = new HashSet<>();
+        for (Step step : promotion.steps().subList(first, index + 1)) {
+            if (step.own().isIncomplete()) {
+                return false;
+            }
+            latest.putAll(UpstreamValues.byPath(step.own()));
+            retained.addAll(step.own().retained());
+        }
+        Set<Long> values =
+                latest.values().stream()
+                        .flatMap(List::stream)
+                        .map(FleetChange.Setting::to)
+                        .collect(Collectors.toSet());
+        return !fix.isEmpty()
+                && fix.settings().stream()
+                        .allMatch(each ->
+                                values.contains(each.from())
+                                        && !values.contains(each.to())
+                                        && !retained.contains(each.to()));
     }
 
     /** See {@link Hotfix#lastRevert}. */
