@@ -207,7 +207,7 @@ final class HistoryIntake {
                                                                 history.entries().isEmpty()
                                                                         ? revision
                                                                         : history.revision())
-                                                        .isOverwritten(each))))
+                                                        .isOverwritten(each, history.fleet()))))
                 .toList();
     }
 

@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * @param objects keys of the objects that it changes and of the fleets that it can affect
  * @param diff empty unless it is exactly one commit, which {@code git revert} can undo
- * @param isOverwritten whether later commits of the revision leave nothing of it
+ * @param overwrittenIn the fleets in which later commits of the revision leave nothing of it
  */
 public record CommitChange(
         String sha,
@@ -19,9 +19,10 @@ public record CommitChange(
         Set<String> objects,
         FleetEffects effects,
         Optional<Diff> diff,
-        boolean isOverwritten) {
+        Set<String> overwrittenIn) {
     public CommitChange {
         objects = Set.copyOf(objects);
+        overwrittenIn = Set.copyOf(overwrittenIn);
     }
 
     /** Whether it is a single commit of which the author is known. */
@@ -30,7 +31,7 @@ public record CommitChange(
     }
 
     public CommitChange with(FleetEffects other) {
-        return new CommitChange(sha, subject, author, objects, other, diff, isOverwritten);
+        return new CommitChange(sha, subject, author, objects, other, diff, overwrittenIn);
     }
 
     public FleetCommit in(String revision) {

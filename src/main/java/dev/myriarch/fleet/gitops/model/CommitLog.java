@@ -89,12 +89,13 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
                 .toList();
     }
 
-    /** Whether later commits of its sync leave nothing of this one. */
-    public boolean isOverwritten(FleetCommit commit) {
+    /** Whether later commits of its sync leave nothing of this one in the fleet. */
+    public boolean isOverwritten(FleetCommit commit, String fleet) {
         return syncs.stream()
                 .filter(sync -> sync.revision().equals(commit.revision()))
                 .flatMap(sync -> sync.commits().stream())
-                .anyMatch(each -> each.isOverwritten() && each.sha().equals(commit.sha()));
+                .anyMatch(each ->
+                        each.overwrittenIn().contains(fleet) && each.sha().equals(commit.sha()));
     }
 
     /**

@@ -74,7 +74,7 @@ final class StoredChanges {
         fields.put("objects", Value.ofTexts(List.copyOf(change.objects())));
         fields.put("fleets", new Value.Mapping(fleets));
         fields.put("formerNames", new Value.Mapping(formerNames));
-        fields.put("overwritten", Value.of(change.isOverwritten()));
+        fields.put("overwrittenIn", Value.ofTexts(List.copyOf(change.overwrittenIn())));
         change.diff().ifPresent(diff -> fields.put("diff", write(diff)));
         return new Value.Mapping(fields);
     }
@@ -118,7 +118,9 @@ final class StoredChanges {
                                 Set.copyOf(each.texts("objects")),
                                 effects(each),
                                 each.optionalObject("diff").map(StoredChanges::diff),
-                                each.has("overwritten") && each.flag("overwritten")))
+                                each.has("overwrittenIn")
+                                        ? Set.copyOf(each.texts("overwrittenIn"))
+                                        : Set.of()))
                 .toList();
     }
 

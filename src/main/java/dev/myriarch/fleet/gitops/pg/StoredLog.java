@@ -112,7 +112,7 @@ final class StoredLog {
                         unexplained,
                         FleetEffects.ofKeys(unexplained, FleetEffects.CONTENT),
                         Optional.empty(),
-                        false));
+                        Set.of()));
         return new CommitLog.Sync(stored.revision(), stored.lacksImpact(), commits);
     }
 }

@@ -134,8 +134,13 @@ final class CommitAttribution {
                         effects.plus(FleetEffects.ofKeys(users, Set.of())),
                         diff,
                         edited.isEmpty()
-                                && OverwrittenCommits.isOverwritten(
-                                        earlier, after, candidate.snapshot())));
+                                ? OverwrittenCommits.fleets(
+                                        earlier,
+                                        after,
+                                        candidate.snapshot(),
+                                        effects.parts().keySet(),
+                                        time)
+                                : Set.of()));
         for (String file : edited) {
             Set<Integer> positions = edits.computeIfAbsent(file, _ -> new HashSet<>());
             positions.add(changes.size() - 1);

@@ -1,12 +1,18 @@
 package dev.myriarch.fleet.gitops.sync;
 
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.ObjectKind;
+import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.RepositoryObject;
 import dev.myriarch.fleet.gitops.model.RevisionImpact;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.lib.base.Value;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds a commit of which the later commits of its sync leave nothing, so that no host ever gets
@@ -27,9 +33,73 @@ final class OverwrittenCommits {
         if (own.isEmpty() || !later.containsAll(own)) {
             return false;
         }
-        Set<Setting> had = settings(before, later);
-        Set<Setting> has = settings(after, later);
-        Set<Setting> left = settings(synced, later);
+        return isOverwritten(
+                settings(before, later), settings(after, later), settings(synced, later));
+    }
+
+    /**
+     * The fleets that get nothing of the commit, also because they override the rest of it.
+     *
+     * @param touched the fleets that the commit changes
+     */
+    static Set<String> fleets(
+            Snapshot before,
+            Snapshot after,
+            Snapshot synced,
+            Set<String> touched,
+            TimeBudget time) {
+        if (isOverwritten(before, after, synced)) {
+            // A later commit may have renamed one.
+            return synced.fleets().stream()
+                    .map(Fleet::name)
+                    .filter(name -> touched.contains(name) || after.fleet(name).isEmpty())
+                    .collect(Collectors.toSet());
+        }
+        // The settings lack the entries of inventories.
+        if (RevisionImpact.changedKeys(after, synced).isEmpty()
+                || RevisionImpact.changedKeys(before, after).stream()
+                        .anyMatch(
+                                key -> key.startsWith(ObjectMeta.key(ObjectKind.INVENTORY, "")))) {
+            return Set.of();
+        }
+        return touched.stream()
+                .takeWhile(_ -> !time.isExceeded())
+                .filter(name ->
+                        Stream.of(before, after, synced)
+                                .allMatch(each -> each.fleet(name).isPresent()))
+                .filter(name ->
+                        isOverwritten(
+                                ofFleet(before, name), ofFleet(after, name), ofFleet(synced, name)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Of the fleet, and of its blueprints without what a child replaces. */
+    private static Set<Setting> ofFleet(Snapshot snapshot, String name) {
+        Fleet fleet = snapshot.fleet(name).orElseThrow();
+        Set<Setting> all = settings(snapshot, Set.of(fleet.meta().key()));
+        List<String> leafFirst =
+                snapshot.blueprints().chain(fleet.blueprint()).stream()
+                        .flatMap(chain -> chain.layers().reversed().stream())
+                        .map(layer -> ObjectMeta.key(ObjectKind.BLUEPRINT, layer.name()))
+                        .toList();
+        Set<String> replaced = new HashSet<>();
+        for (String key : leafFirst) {
+            Set<String> paths = new HashSet<>();
+            for (Setting each : settings(snapshot, Set.of(key))) {
+                String path = each.path().substring(key.length());
+                if (!path.startsWith("::spec::config::")) {
+                    all.add(each);
+                } else if (!replaced.contains(path)) {
+                    all.add(new Setting(path, each.value()));
+                    paths.add(path);
+                }
+            }
+            replaced.addAll(paths);
+        }
+        return all;
+    }
+
+    private static boolean isOverwritten(Set<Setting> had, Set<Setting> has, Set<Setting> left) {
         Set<Setting> added = without(has, had);
         Set<String> edited = added.stream().map(Setting::path).collect(Collectors.toSet());
         Set<Value> arrived =

@@ -3,7 +3,10 @@ package dev.myriarch.fleet.gitops.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.model.TimeBudget;
 import dev.myriarch.testing.TestRepository;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +29,29 @@ final class OverwrittenCommitsTest {
             String before, String after, String synced, boolean expected) {
         assertThat(OverwrittenCommits.isOverwritten(with(before), with(after), with(synced)))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void aFleetThatOverridesTheRestGetsNothingOfTheCommit() {
+        assertThat(
+                        OverwrittenCommits.fleets(
+                                withFleets("{a: 1, b: 1}"),
+                                withFleets("{a: 2, b: 3}"),
+                                withFleets("{a: 4, b: 3}"),
+                                Set.of("b", "child"),
+                                TimeBudget.UNLIMITED))
+                .containsExactly("child");
+    }
+
+    private static Snapshot withFleets(String settings) {
+        return TestRepository.empty()
+                .blueprint(
+                        "b",
+                        TestRepository.MINIMAL_CONFIG + "extensions: {pprof: " + settings + "}\n")
+                .object("Blueprint", "child", "{extends: b, config: {extensions: {pprof: {b: 9}}}}")
+                .object("Fleet", "b", "{blueprint: b, selector: {matchAttributes: {g: b}}}")
+                .object("Fleet", "child", "{blueprint: child, selector: {matchAttributes: {g: c}}}")
+                .snapshot();
     }
 
     private static Snapshot with(String settings) {
