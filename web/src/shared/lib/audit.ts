@@ -66,6 +66,7 @@ export const WORDS: Record<string, Words> = {
   ],
   'fleet.connection.change': ['changed the connection of', 'change the connection of', 'a fleet'],
   'fleet.connection.clear': ['cleared the connection request of', 'clear the request of', ''],
+  'fleet.accept': ['accepted a failure of', 'accept a failure of', 'a fleet'],
   'fleet.approve_moves': ['approved agent moves from', 'approve agent moves from', 'a fleet'],
   'fleet.revert': ['reverted', 'revert', 'a fleet'],
   'fleet.promote': ['promoted a revision to', 'promote a revision to', 'a fleet'],
