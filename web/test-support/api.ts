@@ -24,6 +24,8 @@ export async function startApi(
   options: { scenario?: 'full' | 'fresh'; user?: 'admin' | 'viewer' | 'nobody' } = {},
 ): Promise<TestApi> {
   const fake = createFakeApi({ scenario: options.scenario ?? 'full' });
+  // A slow query blocks this process. After five seconds, the server would close a connection that fetch reuses.
+  fake.server.keepAliveTimeout = 0;
   await new Promise<void>((done) => {
     fake.server.listen(0, '127.0.0.1', done);
   });
