@@ -228,7 +228,15 @@ final class FleetRemedies implements FleetFacts.Remedies {
                                         .formatted(label, ShortRevision.compact(revision)))
                         .orElse(ShortRevision.compact(revision));
         return switch (remedy.kind()) {
-            case UNDO -> Optional.of(undo(history.revisionBefore(index), revision));
+            // Without an entry, the revision changes nothing in this fleet.
+            case UNDO ->
+                    Optional.of(
+                            index < 0
+                                    ? edit(
+                                            "what changed in the upstream fleet with revision "
+                                                    + name,
+                                            revision)
+                                    : undo(history.revisionBefore(index), revision));
             case ACCEPT -> accept(fleet);
             case HOTFIX ->
                     index >= history.entries().size() - MAX_HOTFIX_CHECKS
