@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.history;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.history.HistoryEntry.State;
@@ -112,7 +113,8 @@ final class KindProgress {
         }
         Optional<Delivery> own = latest(index);
         if (own.filter(Delivery::wasStopped).isPresent()) {
-            return false;
+            // A revert that has reached every host cannot be repeated.
+            return own.get().rollout().purpose() == RolloutPurpose.REVERT && hosts.lacking() == 0;
         }
         return hosts.lacking() == 0
                 || (hosts.current() > 0
