@@ -26,6 +26,9 @@ final class CompletedChangeInvariant {
     /** What operators have asked each fleet to return to. */
     private final Map<FleetId, List<Settings>> requested = new EnumMap<>(FleetId.class);
 
+    private final Map<FleetId, String> completedRollouts = new EnumMap<>(FleetId.class);
+    private final Set<World.Delivery> rollbacks = new HashSet<>();
+
     CompletedChangeInvariant(World world) {
         this.world = world;
     }
@@ -39,7 +42,34 @@ final class CompletedChangeInvariant {
                 FleetId fleet = FleetId.of(text(rollout, "fleetName"));
                 completed.put(fleet, text(rollout, "toRef"));
                 requested.remove(fleet);
+                completedRollouts.put(fleet, text(rollout, "id"));
+                rollbacks.removeIf(each -> each.host().fleet == fleet);
             }
+        }
+    }
+
+    /**
+     * A host that the completed rollout skipped gets its change with the next one. An operator who
+     * rolls that back asks for exactly what the host had before.
+     */
+    void allowRollback(FleetId fleet) {
+        String rollout = completedRollouts.get(fleet);
+        if (rollout == null) {
+            return;
+        }
+        for (Value target :
+                list(
+                        world.leader().get("/rollouts/" + rollout + "/targets?status=skipped"),
+                        "items")) {
+            world.deliveries(0).reversed().stream()
+                    .filter(each -> each.host().id.toString().equals(text(target, "agentId")))
+                    .findFirst()
+                    .ifPresent(last ->
+                            rollbacks.add(
+                                    new World.Delivery(
+                                            last.host(),
+                                            /* before= */ last.offered(),
+                                            /* offered= */ last.before())));
         }
     }
 
@@ -53,7 +83,7 @@ final class CompletedChangeInvariant {
     void check(World.Delivery delivery) {
         Host host = delivery.host();
         String revision = completed.get(host.fleet);
-        if (revision == null) {
+        if (revision == null || rollbacks.remove(delivery)) {
             return;
         }
         Settings kept = world.git.tree(revision).settings(host.fleet).on(host);

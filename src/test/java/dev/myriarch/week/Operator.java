@@ -134,6 +134,7 @@ final class Operator {
         switch (verb) {
             case "fleet promote" -> checkPromotion(advice, fleet, promoted, run.out() + run.err());
             case "fleet revert" -> checkPin(advice, fleet);
+            case "rollout rollback" -> changes.allowRollback(fleet);
             case "fleet unpin" ->
                     require(pin(fleet).isEmpty(), "unpin", advice, "the fleet is still pinned");
             case "fleet accept", "rollout accept-finding", "agent delete" ->
