@@ -89,17 +89,24 @@ final class Operator {
             return;
         }
         int known = world.deliveries(0).size();
+        Views before = Views.read(world.leader());
         for (Advice part : advice.parts()) {
             CommandRun run = myrctl(part);
             require(run.exitCode() == 0, "command fails", part, run.transcript());
         }
         for (World.Delivery each : world.deliveries(known)) {
             require(
-                    advice.announces(each.host().fleet),
+                    advice.announces(each.host().fleet) || wasDue(before, each.host()),
                     "command changes an unlisted fleet",
                     advice,
                     "it changes " + each.host().name());
         }
+    }
+
+    /** The next planning starts such a catch-up, with or without the command. */
+    private static boolean wasDue(Views views, Host host) {
+        return text(views.agent(host).orElseThrow(), "revisionStatus.reason.text")
+                .endsWith("has not been offered the change yet");
     }
 
     /** Runs a command of the operator's own, which the server may reject. */
