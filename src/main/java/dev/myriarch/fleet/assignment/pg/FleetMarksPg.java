@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /** The table {@code fleet_marks}, on behalf of {@link FleetRevisionsPg}. */
 final class FleetMarksPg {
     private static final String SELECT =
-            "SELECT fleet, rollout_id, mark::text AS mark FROM fleet_marks %s ORDER BY fleet, position";
+            "SELECT fleet, rollout_id, mark::text AS mark FROM fleet_marks ";
     private static final String DELETE = "DELETE FROM fleet_marks WHERE fleet = ANY (?)";
     private static final String INSERT =
             "INSERT INTO fleet_marks (fleet, position, rollout_id, ended_at, mark) VALUES (?, ?, ?, ?, ?)";
@@ -29,7 +29,7 @@ final class FleetMarksPg {
     static Map<String, List<Mark>> read(Jdbc jdbc, String filter, Jdbc.Binder binder) {
         return jdbc
                 .list(
-                        SELECT.formatted(filter),
+                        SELECT + filter + " ORDER BY fleet, position",
                         binder,
                         row -> Map.entry(row.text("fleet"), mark(row)))
                 .stream()
