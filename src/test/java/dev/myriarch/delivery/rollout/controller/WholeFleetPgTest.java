@@ -114,7 +114,9 @@ final class WholeFleetPgTest {
     void offersOutsideOfRolloutsAreWrittenInPieces() {
         fill(501);
         runner.plan();
-        execute("UPDATE rollout_targets SET status = 'skipped', reason = 'offline'");
+        // The concurrency limit does not apply to a missed revert.
+        execute(
+                "UPDATE rollout_targets SET status = 'skipped', reason = 'offline', from_ref = to_ref");
         runner.tick();
         WatchedDatabase watched = new WatchedDatabase(fleet.database());
         fleet.replica(watched).plan();
