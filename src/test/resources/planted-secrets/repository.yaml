@@ -55,6 +55,16 @@ spec:
   temporaryChanges: {tap: true, debugLog: true}
 ---
 apiVersion: myriarch.dev/v1alpha1
+kind: Fleet
+metadata: {name: later}
+spec:
+  selector: {matchAttributes: {host.name: later-1}}
+  priority: 10
+  blueprint: base
+  parameters: {account: "<fleet-VERSION>"}
+  rollout: {configPolicy: careful, after: {fleets: [shop], soak: 1h}}
+---
+apiVersion: myriarch.dev/v1alpha1
 kind: RolloutPolicy
 metadata: {name: careful}
 spec: {waves: [{name: all, percent: 100}]}
@@ -64,6 +74,9 @@ kind: Inventory
 metadata: {name: hosts}
 spec:
   entries:
+    - match: {host.name: later-1}
+      labels: {login: "<label-input-VERSION>"}
+      parameters: {store: "<inventory-VERSION>"}
     - match: {host.name: shop-1}
       labels:
         site: north

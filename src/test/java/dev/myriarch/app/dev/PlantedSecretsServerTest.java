@@ -183,7 +183,9 @@ final class PlantedSecretsServerTest {
                                 stream -> stream.body().forEach(events::add),
                                 Thread::startVirtualThread);
         URI opamp = URI.create("ws://" + server.url().getAuthority() + "/v1/opamp");
-        try (TestAgent agent = TestAgent.connect(opamp, enrollment, "shop-1")) {
+        try (TestAgent agent = TestAgent.connect(opamp, enrollment, "shop-1");
+                TestAgent later = TestAgent.connect(opamp, enrollment, "later-1")) {
+            Await.until("the downstream fleet", LIMIT, () -> later.configs().size() == 1);
             String id = agent.id().toString();
             Await.until("the first configuration", LIMIT, () -> agent.configs().size() == 1);
             assertThat(secrets.foundIn(agent.configs().getFirst()))
@@ -212,6 +214,9 @@ final class PlantedSecretsServerTest {
                                                     + "*"),
                                     "items.0.id"))
                     .isEmpty();
+            assertThat(Json.write(api.get("/fleets/later/promotion-plan")))
+                    .as("a diff with changed secrets")
+                    .contains("@@", "REDACTED");
             add("stored reports", String.join("\n", storedReports()));
             String abort =
                     "/rollouts/%s/actions/abort"
@@ -287,7 +292,7 @@ final class PlantedSecretsServerTest {
                         Map.entry("/agents", List.of(agent)),
                         Map.entry("/temporary-changes", changes),
                         Map.entry("/config", List.of("assigned", "desired", "effective")),
-                        Map.entry("/fleets", List.of("shop")),
+                        Map.entry("/fleets", List.of("shop", "later")),
                         Map.entry("/blueprints", List.of("base")),
                         Map.entry("/rollout-policies", List.of("careful")),
                         Map.entry("/channels", List.of("webhook")),
@@ -317,6 +322,10 @@ final class PlantedSecretsServerTest {
                         TappedAgent.REQUESTS,
                         "/agents/{id}/temporary-changes/plan",
                         TappedAgent.REQUESTS,
+                        "/fleets/{name}/accept",
+                        items(api, "/fleets/shop/failures", "id").stream()
+                                .map("{\"failures\":[\"%s\"]}"::formatted)
+                                .toList(),
                         "/fleets/match",
                         List.of(about)));
     }
