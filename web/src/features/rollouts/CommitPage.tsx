@@ -182,7 +182,7 @@ function Blocked({ commit: { shippedWith, blockedBy } }: Pick<CommitDetail, 'com
   if (shippedWith)
     return (
       <p>
-        The server did not apply this revision by itself. Its commits shipped with{' '}
+        The server did not apply this revision separately. Its commits shipped with{' '}
         <CommitLink sha={shippedWith} />.
       </p>
     );

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * interrupted.
  */
 public final class ThreadJobRunner implements JobRunner {
-    /** How long a running job may take to end by itself, and then when it is interrupted. */
+    /** Shutdown timeout of a running job, both before and after it is interrupted. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final Leadership leadership;
