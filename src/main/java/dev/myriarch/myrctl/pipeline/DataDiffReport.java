@@ -115,10 +115,9 @@ public final class DataDiffReport {
                 .toList();
     }
 
-    /** Dropped records are what most changes intend, so they are no warning. */
     private static List<String> findings(Entry entry, boolean areWarnings) {
         return entry.findings().stream()
-                .filter(each -> (each.kind() != ReplayFinding.Kind.DROPPED) == areWarnings)
+                .filter(each -> each.isWarning() == areWarnings)
                 .map(each ->
                         "%s %s, %s: %s"
                                 .formatted(

@@ -48,6 +48,17 @@ public record Replay(
         return ofExporters.stream().flatMap(each -> of(each).records().stream()).toList();
     }
 
+    /** The receivers that got lines without a path, whose records have a placeholder for it. */
+    public List<String> receiversWithoutPath() {
+        return inputs.stream()
+                .filter(Input.Lines.class::isInstance)
+                .map(Input.Lines.class::cast)
+                .filter(each -> each.path().isEmpty())
+                .map(Input.Lines::receiver)
+                .distinct()
+                .toList();
+    }
+
     Stream<Input.Tapped> samples() {
         return inputs.stream().filter(Input.Tapped.class::isInstance).map(Input.Tapped.class::cast);
     }

@@ -9,6 +9,11 @@ import java.util.Locale;
  * @param message without the secrets that myrctl recognizes; it quotes untrusted text
  */
 public record ReplayFinding(Kind kind, String exporter, int records, String message) {
+    /** Dropped records are what most changes intend, so they are no warning. */
+    public boolean isWarning() {
+        return kind != Kind.DROPPED;
+    }
+
     /** The most urgent first. */
     public enum Kind {
         UNMASKED,

@@ -60,7 +60,7 @@ public final class ReplayFindings {
             destination.findDuplicates(before, after);
             destination.findCollisions();
             destination.findChangedFields();
-            destination.findDropped();
+            destination.findDropped(before.receiversWithoutPath());
             all.addAll(masking.at(exporters, changes));
             all.addAll(destination.findings);
         }
@@ -224,9 +224,16 @@ public final class ReplayFindings {
         }
     }
 
-    private void findDropped() {
+    private void findDropped(List<String> receiversWithoutPath) {
         List<ReplayRecord> dropped = earlier(each -> each.after().isEmpty());
-        addDropped("source", dropped, ReplayRecord::source);
+        addDropped(
+                "source",
+                dropped,
+                each ->
+                        each.id()
+                                .map(ReplayRecord.Id::input)
+                                .filter(receiversWithoutPath::contains)
+                                .orElseGet(each::source));
         addDropped("service", dropped, ReplayRecord::service);
     }
 

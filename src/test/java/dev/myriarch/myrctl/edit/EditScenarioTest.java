@@ -80,6 +80,10 @@ final class EditScenarioTest {
                                     * 5
                                     * 86_400
                                     / 1e9);
+            assertThat(list(state, "preview.findings")).isEmpty();
+            assertThat(text(state, "preview.notes.0"))
+                    .endsWith("dropped by source: 150 of 200 from \"file_log/shop\"");
+            assertThat(text(state, "preview.notes.1")).contains("assumes a file name");
             assertThat(text(state, "preview.volume.0.text"))
                     .matches("[\\d.]+ GB → [\\d.]+ GB a day \\(−\\d+%\\)");
             assertThat(list(list(masked, "rows").getFirst(), "after.fields"))

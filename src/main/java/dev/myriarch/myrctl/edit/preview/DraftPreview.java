@@ -17,7 +17,7 @@ public sealed interface DraftPreview {
     /**
      * @param volume by exporter, the draft against the files on disk
      * @param findings effects that the user may not intend
-     * @param notes limits of the preview, and the collector's warnings
+     * @param notes what is dropped, limits of the preview, and the collector's warnings
      */
     record Ready(
             PipelineEffects effects,

@@ -11,6 +11,7 @@ import dev.myriarch.myrctl.edit.draft.FleetRendering;
 import dev.myriarch.myrctl.pipeline.ChangeCoverage;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.Replay;
+import dev.myriarch.myrctl.pipeline.ReplayFinding;
 import dev.myriarch.myrctl.pipeline.ReplayFindings;
 import dev.myriarch.myrctl.repo.OutputRedaction;
 import dev.myriarch.myrctl.repo.PipelineRuns;
@@ -91,7 +92,15 @@ public final class DraftPreviewer {
         }
         List<String> notes = new ArrayList<>();
         Optional<Replay> disk = onDisk(both, notes);
-        List<String> findings = findingsWhileParsing(disk, draft, redactor);
+        List<String> warnings = new ArrayList<>();
+        for (ReplayFinding finding : findingsWhileParsing(disk, draft, redactor)) {
+            String text = finding.exporter() + ": " + finding.message();
+            if (finding.isWarning()) {
+                warnings.add(text);
+            } else {
+                notes.add("with the unsaved changes, at " + text);
+            }
+        }
         PipelineEffects effects = PipelineEffects.of(draft, after.config(), pipeline);
         SampleRate rate = rate(sample, both);
         notes.addAll(notes(draft, effects, pipeline));
@@ -101,7 +110,7 @@ public final class DraftPreviewer {
                 effects,
                 rate,
                 volume(disk.orElse(draft), draft, rate),
-                findings,
+                warnings,
                 notes.stream().distinct().map(redactor::removeKnown).toList(),
                 both,
                 Duration.ofNanos(System.nanoTime() - start));
@@ -119,6 +128,9 @@ public final class DraftPreviewer {
 
     private static List<String> notes(Replay draft, PipelineEffects effects, String pipeline) {
         List<String> notes = new ArrayList<>(draft.notes());
+        if (!draft.receiversWithoutPath().isEmpty()) {
+            notes.add("the preview assumes a file name for these lines; on a host it can differ");
+        }
         if (effects.total().changes().isEmpty()) {
             notes.add(
                     "no record reaches the pipeline %s; select another pipeline, or load other records"
@@ -137,10 +149,11 @@ public final class DraftPreviewer {
     }
 
     /** Parsing the records of all steps is most of the work, so it uses every core. */
-    private static List<String> findingsWhileParsing(
+    private static List<ReplayFinding> findingsWhileParsing(
             Optional<Replay> disk, Replay draft, SecretRedactor redactor) {
-        List<Supplier<List<String>>> tasks = new ArrayList<>();
-        tasks.add(() -> disk.map(each -> findings(each, draft, redactor)).orElse(List.of()));
+        List<Supplier<List<ReplayFinding>>> tasks = new ArrayList<>();
+        tasks.add(
+                () -> disk.map(each -> ReplayFindings.of(each, draft, redactor)).orElse(List.of()));
         draft.steps().stream()
                 .filter(each -> each.section().equals("processors"))
                 .map(Replay.Step::before)
@@ -151,12 +164,6 @@ public final class DraftPreviewer {
                             return List.of();
                         }));
         return ParallelRuns.all(tasks).getFirst();
-    }
-
-    private static List<String> findings(Replay disk, Replay draft, SecretRedactor redactor) {
-        return ReplayFindings.of(disk, draft, redactor).stream()
-                .map(each -> each.exporter() + ": " + each.message())
-                .toList();
     }
 
     private static Map<String, String> volume(Replay disk, Replay draft, SampleRate rate) {
