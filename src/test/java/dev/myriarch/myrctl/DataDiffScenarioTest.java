@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -144,6 +145,25 @@ final class DataDiffScenarioTest {
                         "dropped by source: 1 of 1 from \"/var/log/db.log\", 1 of 2 from \"/var/log/web.log\"",
                         "dropped by service: 1 of 1 from \"clinic\", 2 of 3 from \"unknown\"")
                 .doesNotContain("warning", "not covered");
+    }
+
+    @Test
+    void aFactorFromASmallSampleIsDeclaredWithAWarning() {
+        save(
+                "logs",
+                List.of(),
+                Collections.nCopies(20, LOGS).stream().flatMap(List::stream).toList());
+        write(CONFIG.replace("GET /health", "health"));
+
+        assertThat(
+                        run(
+                                Stream.of(
+                                        "add change --dir new --base old --fleet one --dry-run"
+                                                .split(" ", -1))))
+                .contains(
+                        "exit code 0",
+                        "factor: 0.4",
+                        "too small for a reliable factor of filter in one");
     }
 
     @Test

@@ -50,7 +50,10 @@ public record EstimateReport(List<SavingEstimate> estimates) {
         List<String> lines = new ArrayList<>();
         estimate.exporters().forEach(each -> lines.add(each.id() + ": " + change(each)));
         if (lines.isEmpty()) {
-            lines.add("the size of the sample does not change");
+            lines.add(
+                    estimate.isPartial()
+                            ? "no estimate, because the sample cannot show all of the change"
+                            : "the size of the sample does not change");
         }
         lines.add("basis: " + basis(estimate));
         estimate.notes().forEach(each -> lines.add("note: " + each));
@@ -121,6 +124,7 @@ public record EstimateReport(List<SavingEstimate> estimates) {
                 "exporters",
                 new Value.Sequence(
                         estimate.exporters().stream().map(EstimateReport::toValue).toList()));
+        fields.put("partial", Value.of(estimate.isPartial()));
         fields.put("notes", Value.ofTexts(estimate.notes()));
         return new Value.Mapping(fields);
     }

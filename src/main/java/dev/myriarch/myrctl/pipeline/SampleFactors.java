@@ -4,6 +4,7 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.lib.otlp.OtlpSignal;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,30 @@ public final class SampleFactors {
     /** With fewer records on either side, chance decides the factor. */
     public static final int MIN_RECORDS = 20;
 
+    /** With fewer inside the tolerance, more than one sample in 20 gives a factor outside it. */
+    private static final int MIN_STANDARD_DEVIATIONS = 2;
+
+    private static final int ADVISED_STANDARD_DEVIATIONS = 3;
+
     private SampleFactors() {}
+
+    /**
+     * @param shortfall how many times as many records the factor needs; 1 if it has enough
+     */
+    public record Factor(double value, int shortfall) {}
+
+    /**
+     * Compares the factor's binomial error with what the canary analysis tolerates.
+     *
+     * @param records that pass, on the side with fewer
+     */
+    public static int shortfall(double factor, double records) {
+        double error = Math.sqrt((1 - Math.min(factor, 1 / factor)) / records);
+        double tolerance = DeclaredEffect.tolerance(2 * Math.abs(factor - 1) / (factor + 1));
+        return MIN_STANDARD_DEVIATIONS * error <= tolerance
+                ? 1
+                : (int) Math.ceil(Math.pow(ADVISED_STANDARD_DEVIATIONS * error / tolerance, 2));
+    }
 
     /**
      * The factor of the one processor that changes, or else of the exporters. A component that
@@ -24,12 +48,13 @@ public final class SampleFactors {
      *
      * @param effects of samples from one position of one pipeline; at least one
      */
-    public static Map<ComponentSignal, Double> of(String fleet, List<SampleEffect> effects) {
+    public static Map<ComponentSignal, Factor> of(String fleet, List<SampleEffect> effects) {
         SampleReplay replay = effects.getFirst().replay();
         if (effects.stream().anyMatch(each -> each.replay().measurableProcessors().isEmpty())) {
             return Map.of();
         }
-        Map<String, Double> exporters =
+        double designEffect = SavingEstimator.designEffect(effects);
+        Map<String, Factor> exporters =
                 SavingEstimator.estimate(
                                 fleet, effects, _ -> new FleetTraffic.Unknown("not needed"))
                         .stream()
@@ -40,9 +65,7 @@ public final class SampleFactors {
                         .collect(
                                 Collectors.toMap(
                                         SavingEstimate.Exporter::id,
-                                        each ->
-                                                (double) each.after().records()
-                                                        / each.before().records()));
+                                        each -> factor(each, designEffect)));
         FlowSignal signal = FlowSignal.parse(effects.getFirst().signal().text()).orElseThrow();
         var topology = new PipelineTopology(replay.after());
         String pipeline = replay.sample().pipeline();
@@ -56,7 +79,7 @@ public final class SampleFactors {
                             signal),
                     exporters.values().iterator().next());
         }
-        Map<ComponentSignal, Double> factors = new TreeMap<>();
+        Map<ComponentSignal, Factor> factors = new TreeMap<>();
         exporters.forEach((id, factor) -> {
             if (topology.sharing(pipeline, id).isEmpty()) {
                 factors.put(
@@ -66,6 +89,13 @@ public final class SampleFactors {
             }
         });
         return factors;
+    }
+
+    private static Factor factor(SavingEstimate.Exporter exporter, double designEffect) {
+        double before = (double) exporter.before().records();
+        double after = (double) exporter.after().records();
+        return new Factor(
+                after / before, shortfall(after / before, Math.min(before, after) / designEffect));
     }
 
     /** Whether the exporters get what it passes on: no filter or connector follows it. */

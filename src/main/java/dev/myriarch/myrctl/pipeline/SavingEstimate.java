@@ -8,10 +8,16 @@ import java.util.Optional;
  * What a change probably does to the volume of one pipeline of a fleet.
  *
  * @param exporters those whose data changes
+ * @param isPartial whether the change has an effect that the sample cannot show
  * @param notes limits of the estimate, a sentence each
  */
 public record SavingEstimate(
-        String fleet, String pipeline, Basis basis, List<Exporter> exporters, List<String> notes) {
+        String fleet,
+        String pipeline,
+        Basis basis,
+        List<Exporter> exporters,
+        boolean isPartial,
+        List<String> notes) {
     /**
      * @param agents that report rates; 0 if that is not known
      */

@@ -118,8 +118,9 @@ public final class SavingEstimator {
     private Optional<SavingEstimate> estimate(String fleet, FleetTraffic.Source source) {
         effects.forEach(each -> notes.addAll(each.replay().unseenChanges()));
         List<Exporter> changed = changedExporters();
+        boolean isPartial = !notes.isEmpty();
         if (changed.isEmpty()
-                && notes.isEmpty()
+                && !isPartial
                 && effects.stream().noneMatch(each -> each.replay().changesProcessors())) {
             return Optional.empty();
         }
@@ -142,7 +143,8 @@ public final class SavingEstimator {
                         sample,
                         agents);
         return Optional.of(
-                new SavingEstimate(fleet, pipeline(), basis, changed, List.copyOf(notes)));
+                new SavingEstimate(
+                        fleet, pipeline(), basis, changed, isPartial, List.copyOf(notes)));
     }
 
     private List<Exporter> changedExporters() {
@@ -277,6 +279,11 @@ public final class SavingEstimator {
                     "with a sample of this size, the saving for %s can be off by %d%% by chance; tap with a higher --max-records"
                             .formatted(exporter.id(), percent));
         }
+    }
+
+    /** See {@link #designEffect()}. */
+    static double designEffect(List<SampleEffect> effects) {
+        return new SavingEstimator(effects).designEffect();
     }
 
     /** The factor by which unequal weights raise the variance. */

@@ -13,6 +13,7 @@ import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.declare.ChangeFiles;
 import dev.myriarch.myrctl.declare.MissingFactor;
 import dev.myriarch.myrctl.pipeline.SampleDirectories;
+import dev.myriarch.myrctl.pipeline.SampleFactors.Factor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -69,8 +70,8 @@ public final class DeclarationOptions {
         List<DeclarationPlanner.Subject> subjects = new ArrayList<>();
         factors(cli, both, wanted)
                 .forEach((subject, factor) -> {
-                    if (derived.addMeasured(subject, factor)
-                            && measured.addMeasured(subject, factor)) {
+                    if (addMeasured(cli, derived, subject, factor)
+                            && measured.addMeasured(subject, factor.value())) {
                         subjects.add(subject);
                     }
                 });
@@ -155,7 +156,8 @@ public final class DeclarationOptions {
     /** From the sample agents, and with {@code --collector} from the saved samples too. */
     DeclarationPlanner plan(CliContext cli, DiffSides.Snapshots both, Predicate<Fleet> wanted) {
         DeclarationPlanner planner = ofSampleAgents(both, wanted);
-        factors(cli, both, wanted).forEach(planner::addMeasured);
+        factors(cli, both, wanted)
+                .forEach((subject, factor) -> addMeasured(cli, planner, subject, factor));
         Set<String> unsampled =
                 both.after().fleets().stream()
                         .filter(wanted)
@@ -174,9 +176,28 @@ public final class DeclarationOptions {
         return planner;
     }
 
-    private Map<DeclarationPlanner.Subject, Double> factors(
+    /** Whether the planner uses the factor. Warns if it does, and the sample is too small. */
+    private static boolean addMeasured(
+            CliContext cli,
+            DeclarationPlanner planner,
+            DeclarationPlanner.Subject subject,
+            Factor factor) {
+        boolean isUsed = planner.addMeasured(subject, factor.value());
+        if (isUsed && factor.shortfall() > 1) {
+            String warning =
+                    "warning: the sample is too small for a reliable factor of %s in %s, so the rollout can pause; tap %d times as many records with --max-records, or state the factor"
+                            .formatted(
+                                    subject.key().component().id(),
+                                    subject.fleet(),
+                                    factor.shortfall());
+            cli.err().println(OutputText.plain(warning));
+        }
+        return isUsed;
+    }
+
+    private Map<DeclarationPlanner.Subject, Factor> factors(
             CliContext cli, DiffSides.Snapshots both, Predicate<Fleet> wanted) {
-        Map<DeclarationPlanner.Subject, Double> factors = new LinkedHashMap<>();
+        Map<DeclarationPlanner.Subject, Factor> factors = new LinkedHashMap<>();
         pipelines
                 .runs(cli)
                 .ifPresent(runs -> {

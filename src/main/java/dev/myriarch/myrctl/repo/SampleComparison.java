@@ -11,6 +11,7 @@ import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.SampleEffect;
 import dev.myriarch.myrctl.pipeline.SampleFactors;
+import dev.myriarch.myrctl.pipeline.SampleFactors.Factor;
 import dev.myriarch.myrctl.pipeline.SampleReplay;
 import dev.myriarch.myrctl.pipeline.SavingEstimate;
 import dev.myriarch.myrctl.pipeline.SavingEstimator;
@@ -51,8 +52,8 @@ record SampleComparison(List<PipelineCaseFiles> directories, PipelineRuns runs) 
     }
 
     /** The factors that the samples give for a declaration. */
-    Map<DeclarationPlanner.Subject, Double> factors(DiffSides.Snapshots both) {
-        Map<DeclarationPlanner.Subject, Double> factors = new LinkedHashMap<>();
+    Map<DeclarationPlanner.Subject, Factor> factors(DiffSides.Snapshots both) {
+        Map<DeclarationPlanner.Subject, Factor> factors = new LinkedHashMap<>();
         replay(both, _ -> true)
                 .forEach((group, effects) ->
                         SampleFactors.of(group.fleet(), effects)

@@ -335,9 +335,19 @@ final class SavingEstimatorTest {
 
         assertThat(report(traffic(MEASURED), new SampleEffect("test", replay, same, same)).text())
                 .contains(
-                        "the size of the sample does not change",
+                        "no estimate, because the sample cannot show all of the change",
                         "already passed filter",
-                        "the change of the receiver other is not included");
+                        "the change of the receiver other is not included")
+                .doesNotContain("does not change");
+    }
+
+    @Test
+    void processorThatRanWithoutAnEffectLeavesTheSizeUnchanged() {
+        EstimateReport report = report(traffic(MEASURED), ofHost("web-1", 10, 200));
+
+        assertThat(report.text()).contains("the size of the sample does not change");
+        assertThat(report.toValue().elementsOrEmpty().getFirst().at("partial"))
+                .isEqualTo(Value.of(false));
     }
 
     @Test
@@ -363,6 +373,20 @@ final class SavingEstimatorTest {
                 .isEmpty();
     }
 
+    @Test
+    void aFactorAsksForMoreRecordsIfOneSmallSampleDecidesIt() {
+        SampleEffect busy = ofHost("web-1", 1000, 100);
+        SampleEffect quiet = ofHost("web-2", 1, 100);
+
+        assertThat(shortfall(busy)).isGreaterThan(1);
+        assertThat(shortfall(busy, busy, busy, busy)).isOne();
+        assertThat(shortfall(busy, quiet, quiet, quiet)).isGreaterThan(1);
+    }
+
+    private static int shortfall(SampleEffect... effects) {
+        return SampleFactors.of("web", List.of(effects)).values().iterator().next().shortfall();
+    }
+
     private static List<String> factors(String pipelines, String before, String after) {
         var effect =
                 new SampleEffect(
@@ -371,7 +395,7 @@ final class SavingEstimatorTest {
                         output(Map.of("out", 200)),
                         output(Map.of("out", 100)));
         return SampleFactors.of("web", List.of(effect)).entrySet().stream()
-                .map(each -> each.getKey().component().id() + " " + each.getValue())
+                .map(each -> each.getKey().component().id() + " " + each.getValue().value())
                 .toList();
     }
 }

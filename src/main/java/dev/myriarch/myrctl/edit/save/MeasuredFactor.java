@@ -4,7 +4,6 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
-import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.edit.draft.FleetRendering;
@@ -30,9 +29,6 @@ record MeasuredFactor(Optional<Double> factor, String basis, int shortfall) {
     private static final double NEGLIGIBLE = 0.03;
 
     private static final int STANDARD_DEVIATIONS = 3;
-
-    /** With fewer inside the tolerance, more than one sample in 20 gives a factor outside it. */
-    private static final int MIN_STANDARD_DEVIATIONS = 2;
 
     MeasuredFactor(Optional<Double> factor, String basis) {
         this(factor, basis, 1);
@@ -179,20 +175,14 @@ record MeasuredFactor(Optional<Double> factor, String basis, int shortfall) {
      */
     static MeasuredFactor of(double factor, long records, String basis) {
         return records >= SampleFactors.MIN_RECORDS
-                ? new MeasuredFactor(Optional.of(factor), basis, shortfall(factor, records))
+                ? new MeasuredFactor(
+                        Optional.of(factor),
+                        basis,
+                        SampleFactors.shortfall(factor, (double) records))
                 : new MeasuredFactor(
                         Optional.empty(),
                         "%s; a factor needs %d that pass"
                                 .formatted(basis, SampleFactors.MIN_RECORDS));
-    }
-
-    /** Compares the factor's binomial error with what the canary analysis tolerates. */
-    private static int shortfall(double factor, long records) {
-        double error = Math.sqrt((1 - Math.min(factor, 1 / factor)) / (double) records);
-        double tolerance = DeclaredEffect.tolerance(2 * Math.abs(factor - 1) / (factor + 1));
-        return MIN_STANDARD_DEVIATIONS * error <= tolerance
-                ? 1
-                : (int) Math.ceil(Math.pow(STANDARD_DEVIATIONS * error / tolerance, 2));
     }
 
     /** As {@code sample-logs} is. */
