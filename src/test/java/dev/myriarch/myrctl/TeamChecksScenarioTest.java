@@ -68,6 +68,7 @@ final class TeamChecksScenarioTest {
                         "exit code 0",
                         "warning collector_rejects",
                         "selector of fleet web",
+                        "is accepted, but a collector may reject it",
                         "2 fully, 1 partly");
         assertThat(run("validate", "--strict")).contains("exit code 1");
     }

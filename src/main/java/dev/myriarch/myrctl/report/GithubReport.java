@@ -36,7 +36,7 @@ final class GithubReport {
                 "%s is %s: %s\n"
                         .formatted(
                                 data(report.source().place("")),
-                                report.passed() ? "valid" : "not valid",
+                                report.verdict(),
                                 report.counts()));
         return out.toString();
     }

@@ -16,9 +16,9 @@ final class MarkdownReport {
         out.append(
                 "### %s `%s` is %s\n\n"
                         .formatted(
-                                report.passed() ? "✅" : "❌",
+                                mark(report),
                                 Report.clean(report.source().place("")).replace('`', '\''),
-                                report.passed() ? "valid" : "not valid"));
+                                report.verdict()));
         out.append(report.counts()).append(", revision `");
         out.append(
                 report.source().revision(), 0, Math.min(12, report.source().revision().length()));
@@ -32,6 +32,13 @@ final class MarkdownReport {
             appendTable(out, report);
         }
         return out.toString();
+    }
+
+    private static String mark(Report report) {
+        if (!report.passed()) {
+            return "❌";
+        }
+        return report.warnsOfRejection() ? "⚠️" : "✅";
     }
 
     private static void appendTable(StringBuilder out, Report report) {

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.report;
 
 import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.validate.DerivedFindings;
 import dev.myriarch.lib.base.Plural;
 import java.util.List;
 import java.util.Objects;
@@ -78,6 +79,19 @@ public record Report(
     public boolean passed() {
         return (errors() + (strict ? warnings() : 0) == 0)
                 && cases.stream().noneMatch(each -> each.outcome() instanceof Outcome.Failed);
+    }
+
+    /** A repository can pass, because the server accepts it, and still stop a collector. */
+    boolean warnsOfRejection() {
+        return issues.stream().anyMatch(DerivedFindings::warnsOfRejection);
+    }
+
+    /** What follows "the repository is". */
+    String verdict() {
+        if (!passed()) {
+            return "not valid";
+        }
+        return warnsOfRejection() ? "accepted, but a collector may reject it" : "valid";
     }
 
     /** {@code 2 errors, 1 warning}. */

@@ -36,7 +36,7 @@ public final class TextReport {
                     "%s is %s: %s%s\n"
                             .formatted(
                                     folder,
-                                    report.passed() ? "valid" : "not valid",
+                                    report.verdict(),
                                     report.counts(),
                                     report.errors() == 0 && !report.passed()
                                             ? ", and --strict allows no warnings"

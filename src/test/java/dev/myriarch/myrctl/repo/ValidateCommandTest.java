@@ -9,6 +9,7 @@ import dev.myriarch.testing.GoldenFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,43 @@ final class ValidateCommandTest {
                                 + " schema for collector 0.149.0, so these were not checked: receiver windowseventlog"
                                 + " [SampleAgent/windows-datacenter spec.collectorVersion]",
                         "examples/quickstart is valid: 9 objects, 4 sample agents");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text", "github", "markdown"})
+    void aWarningOfARejectionPassesButIsNotCalledValid(String format) {
+        CommandRun.object(
+                folder,
+                "fleet.yaml",
+                "Fleet",
+                "web",
+                "selector: {matchAttributes: {team: web}}\nblueprint: web");
+        CommandRun.object(
+                folder,
+                "blueprint.yaml",
+                "Blueprint",
+                "web",
+                """
+                config:
+                  receivers: {nop: {}}
+                  processors: {batch: {timeuot: 1s}}
+                  exporters: {nop: {}}
+                  service: {pipelines: {logs: {receivers: [nop], processors: [batch], exporters: [nop]}}}
+                """);
+        CommandRun unsampled = CommandRun.in(folder, "validate", "-o", format);
+        CommandRun.object(
+                folder,
+                "samples/agents/a.yaml",
+                "SampleAgent",
+                "web-1",
+                "attributes: {team: web}\ncollectorVersion: 0.164.0");
+        CommandRun sampled = CommandRun.in(folder, "validate", "-o", format);
+
+        for (CommandRun run : List.of(unsampled, sampled)) {
+            assertThat(run.transcript())
+                    .contains("exit code 0", "is accepted, but a collector may reject it")
+                    .doesNotContain("is valid", "✅");
+        }
     }
 
     @Test

@@ -75,9 +75,9 @@ public final class FieldCheck {
     }
 
     /** Whether the finding is about a likely mistake that the collector accepts. */
-    public static boolean isAcceptedValue(Finding finding) {
-        return finding.code() == IssueCode.COMPONENT_FIELD_TYPE
-                && finding.message().contains(FieldWalk.AS_NANOSECONDS);
+    public static boolean isAcceptedValue(String code, String message) {
+        return code.equals(IssueCode.COMPONENT_FIELD_TYPE.text())
+                && message.contains(FieldWalk.AS_NANOSECONDS);
     }
 
     /** Component types whose settings nothing describes for this collector, sorted. */

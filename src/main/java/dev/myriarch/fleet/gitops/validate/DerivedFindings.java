@@ -3,6 +3,7 @@ package dev.myriarch.fleet.gitops.validate;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.collector.FieldCheck;
 import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.lib.base.names.DistributionNames;
 import dev.myriarch.platform.domain.IssueCode;
 import java.util.Set;
@@ -12,7 +13,7 @@ import java.util.Set;
  * its fleet's target version. What the collector rejects, and a secret in plain text, is a warning.
  * The rest are remarks, so that the server accepts what it accepted without these renderings. Pure.
  */
-final class DerivedFindings {
+public final class DerivedFindings {
     /** Wrong as it is written, whatever other values an agent has. */
     private static final Set<IssueCode> WRITTEN =
             Set.of(
@@ -44,6 +45,16 @@ final class DerivedFindings {
                 : finding.asRemark();
     }
 
+    /** Whether it is a warning that a collector would not start, also one for a sample agent. */
+    public static boolean warnsOfRejection(Issue issue) {
+        return issue.severity() == Issue.Severity.WARNING
+                && !issue.is(IssueCode.PLAINTEXT_SECRET)
+                && !FieldCheck.isAcceptedValue(issue.code(), issue.message())
+                && (issue.isDerived()
+                        || WRITTEN.stream().anyMatch(issue::is)
+                        || REJECTED.stream().anyMatch(issue::is));
+    }
+
     /** Whether the error ended the rendering before there was a configuration to check. */
     static boolean preventsRendering(Finding finding) {
         return finding.isError()
@@ -64,6 +75,7 @@ final class DerivedFindings {
 
     private static boolean isRejected(Finding finding) {
         return finding.rejected()
-                || (REJECTED.contains(finding.code()) && !FieldCheck.isAcceptedValue(finding));
+                || (REJECTED.contains(finding.code())
+                        && !FieldCheck.isAcceptedValue(finding.code().text(), finding.message()));
     }
 }
