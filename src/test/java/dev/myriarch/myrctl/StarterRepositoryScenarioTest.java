@@ -25,14 +25,11 @@ final class StarterRepositoryScenarioTest {
 
     @Test
     void eachGuideWorksOnWhatThePreviousOneLeaves() throws IOException {
-        for (String line : page("own-server").lines().toList()) {
-            if (line.matches("myrctl (init|add) .*")) {
-                CommandRun run = myrctl(folder, line);
-                assertThat(run.exitCode()).as(run.transcript()).isZero();
-            }
-        }
+        runInitAndAdd(page("own-server"), folder);
         GitRepository repository = GitRepository.in(checkout(), getClass());
         repository.commit("Add the first fleet");
+        runInitAndAdd(page("edit-a-pipeline"), checkout());
+        repository.commit("Collect the shop's log");
 
         follow(page("test-a-change"), repository);
         follow(page("declare-a-change"), repository);
@@ -41,6 +38,15 @@ final class StarterRepositoryScenarioTest {
         CommandRun last = myrctl(checkout(), "myrctl validate gitops --strict");
         assertThat(last.exitCode()).as(last.transcript()).isZero();
         assertThat(checkout().resolve("gitops/fleets/web.yaml")).exists();
+    }
+
+    private static void runInitAndAdd(String page, Path directory) {
+        for (String line : page.lines().toList()) {
+            if (line.matches("myrctl (init|add) .*")) {
+                CommandRun run = myrctl(directory, line.replace("'", ""));
+                assertThat(run.exitCode()).as(run.transcript()).isZero();
+            }
+        }
     }
 
     private void follow(String page, GitRepository repository) throws IOException {
