@@ -33,7 +33,7 @@ function option(version, more) {
 }
 
 /**
- * The gateways are on hold, the stores have what an operator chose, the others what Git says.
+ * The gateways' choice is suspended, the stores have an operator's, and the others follow Git.
  *
  * @param {Fleet} fleet
  * @returns {VersionOptions}

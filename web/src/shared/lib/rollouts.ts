@@ -70,7 +70,7 @@ export function waveStatus(
   }
 }
 
-/** A target soaks during its bake time; after that it stays `verifying` until a check judges it. */
+/** After its bake time, a target stays `verifying` until a check judges it. */
 export function targetStatus(status: RolloutTarget['status'], waiting?: Waiting): StatusWord {
   switch (status) {
     case 'pending':

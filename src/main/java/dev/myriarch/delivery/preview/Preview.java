@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * What a valid revision would do to the agents that there are.
  *
- * @param confirmation why it would be held back until an administrator confirms it
+ * @param confirmation why it would await an administrator's confirmation
  * @param removed objects that are gone, such as {@code Fleet/edge}
  * @param agents how many were looked at, without updaters
  * @param fleets those in which something changes, by name

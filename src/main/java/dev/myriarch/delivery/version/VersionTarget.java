@@ -11,8 +11,8 @@ import java.util.Optional;
  * The collector version that a fleet is to have. Whoever needs to know it asks here: nothing else
  * puts Git and the choice in the UI together.
  *
- * @param version empty when versions are not managed, or on hold
- * @param selection the choice that counts, or that put the fleet on hold
+ * @param version empty when versions are not managed, or the choice is suspended
+ * @param selection the choice that counts, or that is suspended
  */
 public record VersionTarget(
         Source source, Optional<SemanticVersion> version, Optional<VersionSelection> selection) {

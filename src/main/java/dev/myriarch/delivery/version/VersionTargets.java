@@ -25,7 +25,7 @@ public final class VersionTargets {
         return VersionTarget.resolve(fleet, Optional.ofNullable(selections.get(fleet.name())));
     }
 
-    /** Empty when versions are not managed, or on hold. */
+    /** Empty when versions are not managed, or the choice is suspended. */
     public Optional<SemanticVersion> version(Fleet fleet) {
         return of(fleet).version();
     }

@@ -34,7 +34,7 @@ public record AssignmentHistory(
         return Optional.ofNullable(pins.get(fleet)).filter(Pin::holds);
     }
 
-    /** By pinned fleet, the latest revision that its pin holds back. */
+    /** By pinned fleet, the latest revision that its pin blocks. */
     public Map<String, String> heldRevisions(FleetScope scope) {
         return evaluated.fleets().stream()
                 .map(Fleet::name)

@@ -70,7 +70,7 @@ public final class OldOffersPg {
                 .sum();
     }
 
-    /** Returns the fleets whose version choice from before that time is now on hold. */
+    /** Returns the fleets whose version choice from before that time is now suspended. */
     public List<String> holdSelections(Instant before, Instant now) {
         return jdbc.list(
                 HOLD_SELECTIONS,

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param syncs the oldest first
  * @param hotfixes revisions that no sync brought
- * @param unapplied the latest revision, if it is rejected or on hold
+ * @param unapplied the latest revision, if it is rejected or awaits confirmation
  */
 public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> unapplied) {
     public static final CommitLog EMPTY = new CommitLog(List.of(), List.of(), Optional.empty());

@@ -290,7 +290,9 @@ public final class GitopsStorePg implements GitopsStore {
         return jdbc.one(STATUS, Jdbc.Binder.NONE, GitopsStorePg::status).orElseThrow();
     }
 
-    /** The stored moves while the revision is on hold, otherwise none. Locks the status. */
+    /**
+     * The stored moves while the revision awaits confirmation, otherwise none. Locks the status.
+     */
     private static AgentMoves heldMoves(Jdbc jdbc, String revision) {
         return lockedStatus(jdbc).held().equals(Optional.of(revision))
                 ? StoredMoves.find(jdbc, revision)

@@ -82,8 +82,8 @@ public record AgentMoves(List<Departures> departures, List<Approval> approvals) 
     }
 
     /**
-     * With the approvals that were given while the same revision was on hold, unless the fleet now
-     * loses more agents, or loses them to another destination.
+     * With the approvals that were given while the same revision awaited confirmation, unless the
+     * fleet now loses more agents, or loses them to another destination.
      */
     public AgentMoves keeping(AgentMoves earlier) {
         AgentMoves kept = this;

@@ -42,7 +42,7 @@ public interface CommitHistory {
     /** The applied syncs since the oldest of these revisions. Read it once for all fleets. */
     CommitLog log(Collection<String> revisions);
 
-    /** The latest revision, if it is invalid or on hold. */
+    /** The latest revision, if it is invalid or awaits confirmation. */
     Optional<RejectedRevision> rejected(Snapshot active);
 
     /**

@@ -37,7 +37,7 @@ public record GitopsStatus(
 
     /**
      * As somebody may know it who does not see all fleets: messages of commits and issues of other
-     * objects tell of them. That there are errors is told all the same, because they hold back the
+     * objects tell of them. That there are errors is told all the same, because they block the
      * changes of everybody.
      *
      * @param objects keys of those that may be known
@@ -78,7 +78,7 @@ public record GitopsStatus(
                 "");
     }
 
-    /** The revision that is held back until somebody confirms it. */
+    /** The revision that awaits confirmation. */
     public Optional<String> unconfirmed() {
         return latest.map(Commit::sha)
                 .filter(_ -> issues.stream().anyMatch(GitopsStatus::asksForConfirmation));

@@ -65,9 +65,9 @@ public interface GitopsStore {
     void recordFailed(String message, Instant now);
 
     /**
-     * Lets a revision be applied that is held back.
+     * Confirms the revision that awaits confirmation.
      *
-     * @return false when the newest revision is another one or is not held back
+     * @return false when the newest revision is another one or needs no confirmation
      */
     boolean confirm(String revision, Instant now);
 

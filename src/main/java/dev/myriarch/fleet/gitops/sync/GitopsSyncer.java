@@ -54,7 +54,7 @@ public final class GitopsSyncer {
     private Optional<Instant> lastQuietWrite = Optional.empty();
     private Optional<String> handled = Optional.empty();
 
-    /** The revision that is on hold; it is {@link #handled} as well. */
+    /** The revision that awaits confirmation; it is {@link #handled} as well. */
     private Optional<Hold> heldBack = Optional.empty();
 
     /** What a revision was waiting for when it was last checked. */
@@ -158,7 +158,7 @@ public final class GitopsSyncer {
             handled = appliedAndNewest(status);
             last = status.latest().map(Commit::sha);
         } else if (heldBack.filter(this::hasProgressed).isPresent()) {
-            // Read it again: what was held back was not kept.
+            // Read it again: a revision that awaits confirmation is not kept.
             handled = Optional.empty();
         }
         Optional<String> known = handled;

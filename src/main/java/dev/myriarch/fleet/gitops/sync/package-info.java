@@ -1,5 +1,5 @@
 /**
- * Fetches and validates revisions on the leader, holds back dangerous ones, and keeps the active
+ * Fetches and validates revisions on the leader, has dangerous ones confirmed, and keeps the active
  * snapshot on each replica. Start with {@link GitopsSyncer} and {@link ActiveSnapshot}.
  */
 @NullMarked
