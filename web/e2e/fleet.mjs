@@ -161,7 +161,7 @@ async function photographPages() {
   const agent = new URL(page.url()).pathname.slice(1);
   const paths =
     `agents ${agent} fleets fleets/linux-hosts blueprints blueprints/linux-host rollouts windows
-    releases artifacts gitops install audit users sessions tokens notifications system`.split(
+    status volume releases artifacts gitops install audit users sessions tokens notifications system`.split(
       /\s+/,
     );
   for (const path of ['', ...paths]) {
