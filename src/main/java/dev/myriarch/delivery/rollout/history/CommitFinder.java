@@ -127,7 +127,19 @@ public record CommitFinder(HistoryReader reader, RolloutStore rollouts, Promotio
                 isAssigned
                         && history.indexOf(history.completedConfiguration())
                                 > history.indexOf(assigned);
-        return new Lookup(found.entry(), found.reason(), found.ran() && !isReturning);
+        return new Lookup(
+                found.entry(), reason(history, entry.status()), found.ran() && !isReturning);
+    }
+
+    /** An entry that is complete for the other hosts may only say that the fleet has moved on. */
+    private static HistoryReason reason(FleetHistory history, HistoryEntry.Status status) {
+        if (status.ran() || status.state().isOpen() || status.reason().code() == Code.UNDONE) {
+            return status.reason();
+        }
+        return history.summary()
+                .catchUp()
+                .filter(each -> each.code() == Code.RENDER_ERROR)
+                .orElse(status.reason());
     }
 
     /**

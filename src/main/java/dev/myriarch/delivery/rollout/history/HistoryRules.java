@@ -81,7 +81,7 @@ final class HistoryRules {
                 new FleetHistory.Summary(
                         history.numberAt(running),
                         history.numberAt(assigned),
-                        catchUp(),
+                        renderError().or(this::catchUp),
                         facts.followed().rejection());
         return new FleetHistory(
                 history.fleet(),
@@ -229,7 +229,7 @@ final class HistoryRules {
 
     /**
      * A collector upgrade can take days, so it counts only alone, like a version that no rollout
-     * installs.
+     * installs. Unlike an offline host, one without a rendered configuration does not catch up.
      */
     private boolean hasRun(int index, Map<RolloutKind, Open> open) {
         boolean hasEvidence =
@@ -239,6 +239,7 @@ final class HistoryRules {
                                         !open.containsKey(kind)
                                                 && of(kind).carrier(index).isPresent());
         return hasEvidence
+                && (renderError().isEmpty() || !entry(index).kinds().contains(RolloutKind.CONFIG))
                 && open.size() < kinds(index).count()
                 && open.entrySet().stream()
                         .allMatch(each ->
@@ -288,6 +289,12 @@ final class HistoryRules {
         }
         Mark first = marks.getFirst();
         return Optional.of(FleetReasons.failure(marks, history, indexOf(first.revision()), facts));
+    }
+
+    private Optional<HistoryReason> renderError() {
+        return facts.hostsOf(RolloutKind.CONFIG).has(HistoryStore.Lack.RENDER_ERROR)
+                ? of(RolloutKind.CONFIG).catchUp()
+                : Optional.empty();
     }
 
     private Optional<HistoryReason> catchUp() {

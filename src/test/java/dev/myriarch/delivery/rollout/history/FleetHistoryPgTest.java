@@ -101,6 +101,29 @@ final class FleetHistoryPgTest {
     }
 
     @Test
+    void aCommitHasNotRunUntilItRendersForEveryHost() {
+        String needsPort =
+                "extensions: {pprof: {endpoint: 'localhost:[[ required `a port` .agent.attributes.port ]]'}}\n";
+        policy = "waves: [{name: all, percent: 100}]\nhealthWait: 1s\n";
+        database.connect(3, Map.of("env", "production", "port", "1777"));
+        online.add(3);
+        commit("r2", needsPort);
+        assertThat(histories.ofAgent(3).text()).startsWith("runs r2");
+        assertThat(outcome("r2")).isEqualTo("BLOCKED RENDER_ERROR");
+        assertThat(outcome("r1")).isEqualTo("ran");
+
+        online.remove(3);
+        commit("r3", needsPort.replace("{pprof", "{zpages: {}, pprof"));
+        assertThat(outcome("r2")).as("during a later rollout").isEqualTo("BLOCKED RENDER_ERROR");
+        online.add(3);
+        settle();
+        assertThat(outcome("r2")).as("after it").isEqualTo("BLOCKED RENDER_ERROR");
+
+        commit("r4", BOTH);
+        assertThat(Stream.of("r2", "r3", "r4").map(this::outcome)).containsOnly("ran");
+    }
+
+    @Test
     void aPausedRolloutNamesTheHostOnWhichItFailed() {
         online.clear();
         commit("r2", PPROF);
