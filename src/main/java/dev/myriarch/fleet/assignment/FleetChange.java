@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param backward the digest that the inverse change has
  * @param versions the new value of each version that changes; empty text if it is no longer managed
  * @param retained values of waiting commits that some hosts keep, although their path changes
- * @param partial listed paths that change for only some of the hosts
+ * @param partial listed paths that change for only some hosts, unless the others have the new value
  */
 public record FleetChange(
         List<Setting> settings,
@@ -151,7 +151,7 @@ public record FleetChange(
                 versions);
     }
 
-    private static long hash(String text) {
+    static long hash(String text) {
         return Long.parseUnsignedLong(Sha256.hex(text).substring(0, 16), 16);
     }
 

@@ -15,6 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -69,23 +70,29 @@ public final class FleetComparison {
      */
     public FleetChange ofAgents(String fleet, FleetSource before, FleetSource after) {
         ChangedSettings settings = new ChangedSettings();
-        if (!addRendered(fleet, before, after, settings)) {
+        CommonValues common = new CommonValues();
+        if (!addRendered(fleet, before, after, settings, common)) {
             addDeclared(before, after, settings);
         }
-        return settings.toChange(before.fleet(), after.fleet(), known);
+        FleetChange change = settings.toChange(before.fleet(), after.fleet(), known);
+        return change.withPartial(
+                common.lacking(change.partial(), () -> configurations(fleet, before, after)));
     }
 
     /** The same, or else what could change for an agent that joins later. */
     public FleetChange ofAnyAgent(String fleet, FleetSource before, FleetSource after) {
         ChangedSettings settings = new ChangedSettings();
-        boolean hasAgents = addRendered(fleet, before, after, settings);
+        CommonValues common = new CommonValues();
+        boolean hasAgents = addRendered(fleet, before, after, settings, common);
         if (settings.isEmpty()) {
             addDeclared(before, after, settings);
         }
         if (!hasAgents) {
             settings.add(differences(inventories(before), inventories(after)), Set.of());
         }
-        return settings.toChange(before.fleet(), after.fleet(), known);
+        FleetChange change = settings.toChange(before.fleet(), after.fleet(), known);
+        return change.withPartial(
+                common.lacking(change.partial(), () -> configurations(fleet, before, after)));
     }
 
     /**
@@ -116,7 +123,11 @@ public final class FleetComparison {
 
     /** Returns false when no agent has a configuration in the earlier revision. */
     private boolean addRendered(
-            String fleet, FleetSource before, FleetSource after, ChangedSettings settings) {
+            String fleet,
+            FleetSource before,
+            FleetSource after,
+            ChangedSettings settings,
+            CommonValues common) {
         Set<List<ConfigHash>> pairs = new HashSet<>();
         boolean isCompared = false;
         for (Iterator<Agent> agents = members.apply(fleet).iterator(); agents.hasNext(); ) {
@@ -137,6 +148,7 @@ public final class FleetComparison {
                 Set<Difference> derived = new HashSet<>();
                 SettingDifferences.compare("", had, has, own);
                 SettingDifferences.compareLists("", had, has, derived);
+                common.add(had, has, own);
                 derived.addAll(
                         Stream.concat(own.stream(), derived.stream())
                                 .flatMap(each ->
@@ -152,6 +164,23 @@ public final class FleetComparison {
             }
         }
         return isCompared;
+    }
+
+    /** The distinct ones after the change. An agent for which it does not render keeps its own. */
+    private Iterator<Value> configurations(String fleet, FleetSource before, FleetSource after) {
+        Set<ConfigHash> seen = new HashSet<>();
+        return members.apply(fleet)
+                .filter(before::selects)
+                .flatMap(agent -> rendered(after, agent).or(() -> rendered(before, agent)).stream())
+                .filter(each -> seen.add(each.hash()))
+                .map(FleetRenderer::tree)
+                .iterator();
+    }
+
+    private Optional<RenderResult.Rendered> rendered(FleetSource source, Agent agent) {
+        return render.apply(source, agent) instanceof RenderResult.Rendered found
+                ? Optional.of(found)
+                : Optional.empty();
     }
 
     private static Map<String, String> declared(FleetSource source) {

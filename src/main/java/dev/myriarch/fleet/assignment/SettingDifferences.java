@@ -50,6 +50,19 @@ final class SettingDifferences {
         }
     }
 
+    /** By changed path, its new value and whether its key or list member is now present. */
+    static Map<String, Set<String>> newValues(Value from, Value to) {
+        Set<Difference> found = new HashSet<>();
+        compare("", from, to, found);
+        compareLists("", from, to, found);
+        return found.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                Difference::path,
+                                HashMap::new,
+                                Collectors.mapping(Difference::to, Collectors.toSet())));
+    }
+
     static void compare(String path, Value from, Value to, Set<Difference> settings) {
         if (from.equals(to)) {
             return;

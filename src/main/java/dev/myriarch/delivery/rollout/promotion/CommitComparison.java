@@ -9,7 +9,6 @@ import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Compares a revision with the last step of a promotion. Confined to one call. */
@@ -92,32 +90,16 @@ final class CommitComparison {
         stored.replaceAll((_, change) -> change.withPartial(Set.of()));
         return new CommitRules.Commit(
                 revision,
-                own.retaining(retained(own, next)).withPartial(partial(own, next, upstreams)),
+                own.retaining(retained(own, next)).withPartial(partial(own, upstreams)),
                 stored,
                 separate,
                 sameAs);
     }
 
-    /** Without the paths that the other hosts got earlier, or that are as partial upstream. */
-    private Set<Long> partial(
-            FleetChange own, FleetSource next, Map<String, FleetChange> upstreams) {
+    /** Without the paths that are as partial upstream. */
+    private static Set<Long> partial(FleetChange own, Map<String, FleetChange> upstreams) {
         Set<Long> paths = new HashSet<>(own.partial());
         upstreams.values().forEach(each -> paths.removeAll(each.partial()));
-        List<Step> steps = promotion.steps();
-        IntStream.range(1, steps.size())
-                .filter(index -> !Collections.disjoint(paths, steps.get(index).own().partial()))
-                .findFirst()
-                .ifPresent(first -> {
-                    FleetChange total = since(steps.get(first - 1), next);
-                    paths.removeIf(path ->
-                            !total.partial().contains(path)
-                                    && total.settings().stream()
-                                                    .filter(each -> each.path() == path)
-                                                    .map(Setting::to)
-                                                    .distinct()
-                                                    .count()
-                                            == 1);
-                });
         return paths;
     }
 

@@ -9,6 +9,7 @@ import dev.myriarch.platform.domain.FleetScope;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What reaches production after a failure in staging. */
@@ -137,6 +138,21 @@ final class FailedChangePromotionTest {
 
         run.commit(run.production, "other", "fix");
         assertThat(run.minutes(LONG)).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fix, 3", "another, 0"})
+    void aCopyOfTheFixCountsIfTheUnchangedHostAlwaysHadItsValue(String override, int promoted) {
+        var fleets = new RenderedPromotion(1, 3, Map.of("other", override));
+        fleets.commit(fleets.shared, "plain", "bad");
+        fleets.fail();
+        fleets.commit(fleets.staging, "other", "fix");
+        fleets.clear(Mark.How.PASSED);
+        assertThat(fleets.minutes(LONG)).isZero();
+
+        fleets.commit(fleets.production, "other", "fix");
+
+        assertThat(fleets.minutes(LONG)).isEqualTo(promoted);
     }
 
     @Test

@@ -71,6 +71,11 @@ final class RenderedPromotion {
     private Instant now = Instant.EPOCH;
 
     RenderedPromotion(int stagingHosts, int productionHosts) {
+        this(stagingHosts, productionHosts, Map.of());
+    }
+
+    RenderedPromotion(int stagingHosts, int productionHosts, Map<String, String> ofOneHost) {
+        oneHost.putAll(ofOneHost);
         comparison =
                 TestComparison.of(Map.of("staging", stagingHosts, "production", productionHosts));
         revisions.add(snapshot());
