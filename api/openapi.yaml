@@ -5969,6 +5969,7 @@ components:
         commit: {$ref: "#/components/schemas/GitOpsCommit"}
         replacedBy: {$ref: "#/components/schemas/GitOpsCommit"}
         replacedAt: {type: string, format: date-time}
+        label: {type: string, description: "The name of `commit` in the fleet's status, after the fleet's own commits"}
     RevertPlan:
       type: object
       required: [revisions, agents, changed, changes, policyName, hasApprovals, hasWindows, warnings]

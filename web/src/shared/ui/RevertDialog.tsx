@@ -103,9 +103,9 @@ function RevisionField({
       <label htmlFor={id}>Revision</label>
       <select id={id} value={value} onChange={(event) => onChange(event.target.value)}>
         {!isListed && <option value={value}>{shortRevision(value)}</option>}
-        {plan.revisions.map(({ commit, replacedBy }) => (
+        {plan.revisions.map(({ commit, label, replacedBy }) => (
           <option key={commit.sha} value={commit.sha}>
-            {shortRevision(commit.sha)}, before{' '}
+            {label ?? shortRevision(commit.sha)}, before{' '}
             {replacedBy.message ? `“${commitTitle(replacedBy)}”` : shortRevision(replacedBy.sha)}
           </option>
         ))}

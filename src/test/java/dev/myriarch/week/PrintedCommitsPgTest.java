@@ -123,9 +123,32 @@ final class PrintedCommitsPgTest {
         run("push pay-production.queue=v2; wait 1; push web-staging.queue=v3; wait 5");
 
         assertThat(myrctl("fleet revert web-staging --dry-run"))
-                .contains("(commit %s) changes".formatted(own));
+                .contains(
+                        "(commit %s) changes".formatted(own),
+                        "(commit %s)  ran until".formatted(own));
         assertThat(myrctl("fleet revert web-staging --reason test --to " + own))
                 .contains("(commit %s);".formatted(own));
+    }
+
+    @Test
+    void promotionNamesOwnCommitsInItsReasonRefusalAndResult() {
+        String bad = run("commit web.queue=v1-rejected");
+        run("push pay-production.queue=v2; wait 3");
+        String own = run("commit web.batch=v3");
+        run("push pay-production.queue=v4");
+        String promote = "fleet promote web-production --reason test";
+
+        assertThat(
+                        world.leader()
+                                .myrctl(List.of((promote + " --only " + own).split(" ", -1)))
+                                .transcript())
+                .contains("(commit %s) cannot be promoted alone".formatted(own));
+        String last = run("commit web-production.retry=v5");
+        run("push pay-production.queue=v6");
+        assertThat(myrctl(promote))
+                .contains(
+                        "(commit %s), with which".formatted(bad),
+                        "(commit %s) without waiting".formatted(last));
     }
 
     @Test

@@ -21,7 +21,8 @@ final class RevertFormatter {
             out.append(
                     "%s  ran until %s, replaced by %s\n"
                             .formatted(
-                                    ShortRevision.choice(plain(each, "commit.sha")),
+                                    ShortRevision.choice(
+                                            plain(each, "commit.sha"), plain(each, "label")),
                                     plain(each, "replacedAt").replaceFirst("\\.\\d+Z$", "Z"),
                                     commit(each.at("replacedBy"))));
         }

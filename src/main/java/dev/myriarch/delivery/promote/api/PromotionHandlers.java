@@ -105,12 +105,15 @@ public record PromotionHandlers(
         if (choice.isHotfix()
                 ? choice.carried().getFirst().hasFailed()
                 : choice.stage().state() == Stage.State.HELD) {
-            warnings.addFirst("it was held: " + choice.stage().message(caller.fleets()));
+            warnings.addFirst(
+                    "it was held: "
+                            + bodies.labels()
+                                    .inTexts(fleet)
+                                    .apply(choice.stage().message(caller.fleets())));
         }
-        String name =
-                choice.isHotfix()
-                        ? bodies.labels().label(fleet, choice.target().orElseThrow().revision())
-                        : ShortRevision.of(choice.revision());
+        String revision =
+                choice.isHotfix() ? choice.target().orElseThrow().revision() : choice.revision();
+        String name = ShortRevision.withLabel(revision, bodies.labels().label(fleet, revision));
         return ApiResponse.json(
                 new FleetActionResultDto(
                                 "fleet %s will get revision %s without waiting, under its own policy"
@@ -129,10 +132,12 @@ public record PromotionHandlers(
                 : skips.preview(fleet, wanted);
     }
 
-    private static void require(PromotionChoice choice, PromotionRefusals refusals) {
+    private void require(PromotionChoice choice, PromotionRefusals refusals) {
         Optional<String> refusal = refusals.of(choice);
         if (refusal.isPresent()) {
-            throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, refusal.get());
+            throw new MyriarchException(
+                    ErrorCode.PRECONDITION_FAILED,
+                    bodies.labels().inTexts(refusals.fleet().name()).apply(refusal.get()));
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +37,8 @@ public record PromotionPlanBodies(
         Supplier<List<String>> olderReplicas) {
     PromotionPlanDto plan(PromotionPlan plan, PromotionRefusals refusals) {
         PromotionChoice choice = plan.choice();
-        Optional<String> refusal = refusals.of(choice);
+        UnaryOperator<String> labelled = labels.inTexts(choice.promotion().fleet());
+        Optional<String> refusal = refusals.of(choice).map(labelled);
         Optional<String> to =
                 choice.target().filter(_ -> refusal.isEmpty()).map(PromotedRevision::revision);
         RevertDiff diff = plan.diff();
@@ -50,7 +52,7 @@ public record PromotionPlanBodies(
                 to,
                 to.map(each -> labels.label(choice.promotion().fleet(), each)),
                 refusal,
-                revisions(choice, refusals.caller().fleets()),
+                revisions(choice, refusals.caller().fleets(), labelled),
                 choice.staysWaiting(),
                 diff.agents(),
                 diff.changed(),
@@ -71,7 +73,8 @@ public record PromotionPlanBodies(
                 plan.warnings());
     }
 
-    private List<PromotionPlanRevisionDto> revisions(PromotionChoice choice, FleetScope scope) {
+    private List<PromotionPlanRevisionDto> revisions(
+            PromotionChoice choice, FleetScope scope, UnaryOperator<String> labelled) {
         CommitLog log =
                 commits.log(
                         choice.carried().stream()
@@ -83,7 +86,7 @@ public record PromotionPlanBodies(
                                 each.stage().revision(),
                                 each.stage().state().text(),
                                 each.hasFailed(),
-                                each.stage().message(scope),
+                                labelled.apply(each.stage().message(scope)),
                                 log
                                         .between(
                                                 choice.promotion().fleet(),

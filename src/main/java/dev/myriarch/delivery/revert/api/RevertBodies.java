@@ -149,7 +149,8 @@ public record RevertBodies(
                                 new EarlierRevisionDto(
                                         commit(each.commit(), own, scope),
                                         commit(each.replacedBy(), own, scope),
-                                        each.replacedAt()))
+                                        each.replacedAt(),
+                                        Optional.of(labels.label(fleet, each.commit().sha()))))
                         .toList(),
                 plan.to(),
                 plan.to().map(to -> labels.label(fleet, to)),

@@ -9,7 +9,6 @@ import dev.myriarch.delivery.rollout.promotion.Stage;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.Pin;
-import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.FleetScope;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -208,7 +207,7 @@ final class FleetReasons {
                         .orElse(Cause.NONE);
         return new HistoryReason(
                 Code.PROMOTION,
-                withOwnCommit(sentence(stage), cause.revision(), history),
+                RevisionLabels.withOwnCommits(sentence(stage), history),
                 hasFailed && recheck.isEmpty() ? Outlook.BLOCKED : otherwise,
                 cause,
                 Stream.concat(stage.details(own).stream(), recheck.stream()).toList(),
@@ -230,16 +229,6 @@ final class FleetReasons {
                                         && wait.reason() != Stage.Reason.ROLLING_OUT)
                         .isPresent();
         return (hasSubject ? "" : "it is ") + stage.sentence();
-    }
-
-    /** A stage names the last commit of a sync, which may be that of another team. */
-    private static String withOwnCommit(String sentence, String revision, FleetHistory history) {
-        String name = "revision " + ShortRevision.of(revision);
-        return history.at(history.lastIndex(each -> each.revision().equals(revision)))
-                .map(HistoryEntry::label)
-                .filter(label -> !revision.startsWith(label))
-                .map(label -> sentence.replace(name, "%s (commit %s)".formatted(name, label)))
-                .orElse(sentence);
     }
 
     /** The fix of a stopped change may be committed already. */

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
  * commit of a sync, which may be that of another team. Thread-safe.
  */
 public record RevisionLabels(HistoryStore store, CommitHistory commits) {
+    private static final Pattern NAMED_REVISION = Pattern.compile("(?<=revision )\\w+");
+
     /** By revision, the fleet's latest commit up to it; absent if the history has none. */
     public Map<String, OwnCommit> ownCommits(String fleet, List<String> revisions) {
         FleetHistory history = store.all().getOrDefault(fleet, FleetHistory.empty(fleet));
@@ -29,6 +33,24 @@ public record RevisionLabels(HistoryStore store, CommitHistory commits) {
                     .ifPresent(own -> found.put(revision, own));
         }
         return found;
+    }
+
+    /** Adds the fleet's own commit wherever a text names one of its entries as "revision X". */
+    public UnaryOperator<String> inTexts(String fleet) {
+        FleetHistory history = store.all().getOrDefault(fleet, FleetHistory.empty(fleet));
+        return text -> withOwnCommits(text, history);
+    }
+
+    static String withOwnCommits(String text, FleetHistory history) {
+        return NAMED_REVISION
+                .matcher(text)
+                .replaceAll(name ->
+                        history.at(
+                                        history.lastIndex(each ->
+                                                ShortRevision.of(each.revision())
+                                                        .equals(name.group())))
+                                .map(each -> ShortRevision.withLabel(each.revision(), each.label()))
+                                .orElse(name.group()));
     }
 
     /** The revisions of a directory have no subject. */

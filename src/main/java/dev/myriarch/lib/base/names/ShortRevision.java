@@ -36,8 +36,15 @@ public final class ShortRevision {
 
     /** For a list from which a user picks an {@link #argument}. */
     public static String choice(String revision) {
-        return argument(revision)
-                + HotfixId.parse(revision).map(id -> " (" + id.label() + ")").orElse("");
+        return choice(revision, "");
+    }
+
+    /** The same, with a label as for {@link #withLabel}. */
+    public static String choice(String revision, String label) {
+        String name = withLabel(revision, label);
+        return HotfixId.parse(revision).isPresent()
+                ? "%s (%s)".formatted(argument(revision), name)
+                : name;
     }
 
     /** 7 digits, as in the web UI: for table columns and notifications. */
