@@ -17,6 +17,7 @@ import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.delivery.rollout.policy.StartTimes;
 import dev.myriarch.delivery.rollout.policy.StartTimes.StartTime;
 import dev.myriarch.delivery.rollout.policy.Zones;
+import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
@@ -157,7 +158,7 @@ public final class CatchUpRules {
             Optional<Code> closed = startTime(agent).obstacle();
             if (!agent.link().online()) {
                 // It would apply an offer whenever it connects.
-                return awaitsFix(missed) && closed.isEmpty()
+                return (awaitsFix(missed) || hasUnreceivedOffer(agent)) && closed.isEmpty()
                         ? Optional.empty()
                         : Optional.of(Code.OFFLINE);
             }
@@ -174,6 +175,13 @@ public final class CatchUpRules {
                     .filter(latest ->
                             latest.target().observations().before() == Observations.Before.HARMED)
                     .isPresent();
+        }
+
+        /** The agent restarts anyway when it connects, and would do so with an outdated change. */
+        private static boolean hasUnreceivedOffer(AgentView agent) {
+            Optional<ConfigHash> received =
+                    agent.running().config().flatMap(Reported.RemoteConfig::hash);
+            return received.isPresent() && !received.equals(agent.wanted().desired());
         }
 
         private boolean needsRollout(AgentView agent, Code obstacle) {
