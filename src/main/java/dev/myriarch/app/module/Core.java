@@ -32,6 +32,7 @@ import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.lib.redaction.KnownSecrets;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.cluster.AdmissionDelays;
+import dev.myriarch.platform.cluster.AvailabilityMonitor;
 import dev.myriarch.platform.cluster.EventBus;
 import dev.myriarch.platform.cluster.Leadership;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
@@ -50,6 +51,7 @@ public record Core(
         Repository repository,
         Versions versions,
         HostSecrets hostSecrets,
+        AvailabilityMonitor availability,
         Tracer tracer) {
     /** Of all agents against a revision; a hundred thousand take minutes. */
     private static final Duration LONGEST_EVALUATION = Duration.ofMinutes(30);
@@ -160,6 +162,13 @@ public record Core(
                                 snapshot::current, new KeyValueStorePg(ground.database(), clock))),
                 versions,
                 hostSecrets(settings, ground),
+                new AvailabilityMonitor(
+                        settings.replica(),
+                        settings.rollouts().reconnectGrace(),
+                        AdmissionDelays.ofOpamp(
+                                        new KeyValueStorePg(ground.database(), clock), clock)
+                                ::last,
+                        clock),
                 tracer);
     }
 

@@ -112,7 +112,7 @@ public final class DataFlowCapability implements Capability {
 
     private void sumFleets() {
         Instant now = core.clock().instant();
-        changed(summary.clearSilentAgents(now));
+        changed(summary.clearSilentAgents(now, core.availability().current()));
         summary.refresh(now);
     }
 
@@ -145,7 +145,10 @@ public final class DataFlowCapability implements Capability {
                 Job.onLeader(
                                 "data-flow-outages",
                                 OUTAGE_INTERVAL,
-                                () -> outages.check(core.clock().instant()))
+                                () ->
+                                        outages.check(
+                                                core.clock().instant(),
+                                                core.availability().current()))
                         .restingUpTo(Duration.ofSeconds(30)));
     }
 }

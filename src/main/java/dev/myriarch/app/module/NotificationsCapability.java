@@ -176,7 +176,7 @@ public final class NotificationsCapability implements Capability {
         notices.sendPending();
         promotionNotices.sendPending();
         releaseNotices.sendPending();
-        alerts.evaluate(now);
+        alerts.evaluate(now, core.availability().current());
         AuditEntry.Link end = auditChain.head();
         if (end.position() > 0) {
             notifier.send(Notices.auditEnd(end.position() + ":" + end.hash(), now));

@@ -3,18 +3,20 @@ package dev.myriarch.app.module;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.app.settings.Version;
 import dev.myriarch.delivery.opamp.OpampServer;
-import dev.myriarch.platform.cluster.AdmissionDelays;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
 import dev.myriarch.platform.cluster.StaleTimestampGuard;
+import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.DisconnectCause;
+import dev.myriarch.platform.domain.ServerAvailability;
 import dev.myriarch.platform.system.ReplicaFailureDetector;
 import dev.myriarch.platform.system.pg.ReplicasPg;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -35,7 +37,6 @@ public final class ReplicasCapability implements Capability {
     private final Duration interval;
     private final ReplicaFailureDetector detector;
     private final StaleTimestampGuard timestamps;
-    private final AdmissionDelays delays;
 
     public ReplicasCapability(
             ServerSettings settings, Core core, OpampServer opamp, Lifecycle lifecycle) {
@@ -45,7 +46,7 @@ public final class ReplicasCapability implements Capability {
         this.lifecycle = lifecycle;
         this.replicas = core.stores().replicas();
         this.startedAt = core.clock().instant();
-        this.delays = core.admissionDelays();
+
         ServerSettings.Timings timings = settings.timings();
         Duration third = timings.replicaTimeout().dividedBy(3);
         this.interval = third.compareTo(LONGEST_LOOK) < 0 ? third : LONGEST_LOOK;
@@ -60,7 +61,10 @@ public final class ReplicasCapability implements Capability {
      * would wait behind them all for a connection.
      */
     public void register() {
+        // A killed process with this ID has left them online, and the heartbeat would hide that.
+        markLost(settings.replica());
         heartbeat();
+        watchReplicas();
     }
 
     @Override
@@ -88,7 +92,7 @@ public final class ReplicasCapability implements Capability {
     }
 
     private void watchReplicas() {
-        Map<String, Instant> heartbeats = replicas.heartbeats();
+        Map<String, Instant> heartbeats = core.availability().poll(replicas::heartbeats);
         detector.look(heartbeats, System.nanoTime());
         opamp.onlyReplica(heartbeats.size() <= 1);
     }
@@ -103,8 +107,10 @@ public final class ReplicasCapability implements Capability {
     }
 
     private void sweep() {
-        if (timestamps.areComparable()) {
-            opamp.sweep(delays.last());
+        ServerAvailability server = core.availability().current();
+        // The agents of a silent replica must go offline with that cause, not as silent hosts.
+        if (timestamps.areComparable() && server.confirmsAll()) {
+            opamp.sweep(server.admissionDelayedAt());
         }
     }
 
@@ -118,16 +124,19 @@ public final class ReplicasCapability implements Capability {
             LOG.log(
                     Level.WARNING,
                     "replica " + id + " missed its heartbeats: its agents are offline");
-            core.bus()
-                    .publish(
-                            new BusEvent.AgentStateChanged(
-                                    core.stores()
-                                            .inventory()
-                                            .agents()
-                                            .markReplicaOffline(
-                                                    id,
-                                                    DisconnectCause.REPLICA_LOST,
-                                                    core.clock().instant())));
+            markLost(id);
+        }
+    }
+
+    private void markLost(String replica) {
+        List<AgentId> lost =
+                core.stores()
+                        .inventory()
+                        .agents()
+                        .markReplicaOffline(
+                                replica, DisconnectCause.REPLICA_LOST, core.clock().instant());
+        if (!lost.isEmpty()) {
+            core.bus().publish(new BusEvent.AgentStateChanged(lost));
         }
     }
 }

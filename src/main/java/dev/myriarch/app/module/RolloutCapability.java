@@ -69,7 +69,6 @@ import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.audit.pg.DistinctAuditLogPg;
 import dev.myriarch.platform.auth.pg.PrincipalNamesPg;
-import dev.myriarch.platform.cluster.AdmissionDelays;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
@@ -107,10 +106,9 @@ public final class RolloutCapability implements Capability {
     private static final Duration WATCHES = Duration.ofSeconds(5);
     private static final Duration GAUGES = Duration.ofSeconds(30);
 
-    private final ServerSettings.Rollouts settings;
     private final AuthorAliases authors;
     private final Core core;
-    private final AdmissionDelays admissionDelays;
+
     private final Lifecycle lifecycle;
     private final ReadOnlySwitch readOnly;
     private final RolloutHandlers handlers;
@@ -149,10 +147,10 @@ public final class RolloutCapability implements Capability {
             Launching launching,
             Lifecycle lifecycle) {
         this.readOnly = readOnly;
-        this.settings = settings;
+
         this.authors = AuthorAliases.of(settings.authorAliases());
         this.core = core;
-        this.admissionDelays = core.admissionDelays();
+
         this.lifecycle = lifecycle;
         RolloutViewsPg views =
                 new RolloutViewsPg(core.database(), HostSecretsCapability.gate(core));
@@ -200,7 +198,8 @@ public final class RolloutCapability implements Capability {
                                                         rollout)
                                                 ::of),
                         core.discardedReports()::last,
-                        core.clock());
+                        core.clock(),
+                        core.availability()::current);
         this.checks =
                 lifecycle.add(
                         "questions of checks",
@@ -458,13 +457,12 @@ public final class RolloutCapability implements Capability {
     private RolloutView.Surroundings around(boolean hasLeader) {
         ReadOnly state = readOnly.current();
         return new RolloutView.Surroundings(
-                settings.reconnectGrace(),
+                core.availability().current(),
                 hasLeader,
                 state.enabled(),
                 state.since(),
                 false,
                 false,
-                admissionDelays.last(),
                 authors);
     }
 

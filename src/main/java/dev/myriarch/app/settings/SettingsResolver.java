@@ -40,6 +40,7 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +52,12 @@ import java.util.stream.Stream;
 
 /** Turns decoded settings into what the parts are told. */
 public final class SettingsResolver {
+    /**
+     * The longest that a supervisor waits between two attempts to connect: a minute, and half of it
+     * as jitter.
+     */
+    private static final Duration MAX_AGENT_BACKOFF = Duration.ofSeconds(90);
+
     /** Forges refuse those who ask each second, as a development server looks at its folder. */
     private static final Duration LEAST_BETWEEN_CALLS = Duration.ofSeconds(10);
 
@@ -226,9 +233,7 @@ public final class SettingsResolver {
                 config.rollouts().tickInterval(),
                 config.rollouts().planInterval(),
                 TimeZones.find(config.rollouts().defaultTimezone()).orElseThrow().getId(),
-                config.opamp()
-                        .timing()
-                        .offlineAfter()
+                Collections.max(List.of(config.opamp().timing().offlineAfter(), MAX_AGENT_BACKOFF))
                         .plusSeconds(
                                 admission.maxConnectionsPerReplica()
                                         / admission.connectRateLimit()),

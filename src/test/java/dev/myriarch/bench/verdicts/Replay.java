@@ -11,6 +11,7 @@ import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.fleet.dataflow.otlp.ReportDecoder;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import dev.myriarch.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -126,7 +127,13 @@ final class Replay {
                         isCompleted ? RoundInput.Mode.WATCH : order);
         RoundResult result =
                 analyzer.run(
-                        new RoundInput(settings, previous, wave, Instant.EPOCH, clock.instant()));
+                        new RoundInput(
+                                settings,
+                                previous,
+                                wave,
+                                Instant.EPOCH,
+                                clock.instant(),
+                                ServerAvailability.uninterrupted(Duration.ZERO)));
         result.targets().forEach(fleet::apply);
         // A trial host that the recording does not start gives its permit to another one.
         released =

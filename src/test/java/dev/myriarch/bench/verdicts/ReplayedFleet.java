@@ -131,6 +131,7 @@ final class ReplayedFleet implements AnalysisSource {
                         false,
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()),
                 outcome);
     }

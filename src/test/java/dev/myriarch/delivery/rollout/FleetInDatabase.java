@@ -71,6 +71,7 @@ import dev.myriarch.platform.domain.AgentKind;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
+import dev.myriarch.platform.domain.ServerAvailability;
 import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.DirectBus;
@@ -114,6 +115,7 @@ public final class FleetInDatabase implements AutoCloseable {
     private final List<Effect.AskCheck> rounds = new ArrayList<>();
     private final RolloutRunner runner;
     private final AnalysisRounds watch;
+    private Instant restoredAt = Instant.EPOCH;
 
     /**
      * @param policy spec of the policy {@code default}; empty for a repository without one
@@ -143,7 +145,7 @@ public final class FleetInDatabase implements AutoCloseable {
                         clock,
                         (_, _) -> {});
         runner = replica();
-        watch = analysis(test.database(), clock, snapshot::current);
+        watch = analysis(test.database(), clock, snapshot::current, this::availability);
         var _ = revisions.follow(bus);
     }
 
@@ -185,7 +187,7 @@ public final class FleetInDatabase implements AutoCloseable {
                                 new RenderedConfigStorePg(database)::find)),
                 bus,
                 clock,
-                () -> RolloutView.Surroundings.calm(Duration.ofMinutes(2)),
+                () -> RolloutView.Surroundings.calm(Duration.ZERO).with(availability()),
                 "UTC",
                 () -> UuidV7.create(clock.instant()),
                 new Calls());
@@ -220,6 +222,15 @@ public final class FleetInDatabase implements AutoCloseable {
 
     public static AnalysisRounds analysis(
             Database database, InstantSource clock, Supplier<Optional<Snapshot>> snapshot) {
+        return analysis(
+                database, clock, snapshot, () -> ServerAvailability.uninterrupted(Duration.ZERO));
+    }
+
+    public static AnalysisRounds analysis(
+            Database database,
+            InstantSource clock,
+            Supplier<Optional<Snapshot>> snapshot,
+            Supplier<ServerAvailability> availability) {
         return new AnalysisRounds(
                 new RolloutStorePg(database),
                 rollout ->
@@ -234,7 +245,8 @@ public final class FleetInDatabase implements AutoCloseable {
                                                 rollout)
                                         ::of),
                 () -> Instant.EPOCH,
-                clock);
+                clock,
+                availability);
     }
 
     public static DeclarationHistory.Sources declarationSources(
@@ -547,6 +559,20 @@ public final class FleetInDatabase implements AutoCloseable {
     public void vanish(int number) {
         AgentReports.offline(
                 agents, id(number), "replica", DisconnectCause.NETWORK, clock.instant());
+    }
+
+    public void disconnectAll(DisconnectCause cause) {
+        var _ = agents.markReplicaOffline("replica", cause, clock.instant());
+    }
+
+    /** An interruption of the server ends now. */
+    public void restoreServer() {
+        restoredAt = clock.instant();
+    }
+
+    public ServerAvailability availability() {
+        return new ServerAvailability(
+                Duration.ofMinutes(2), restoredAt, Instant.EPOCH, Instant.EPOCH);
     }
 
     public void reconnect(int number) {

@@ -14,6 +14,7 @@ import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Supplier;
@@ -62,18 +63,21 @@ public final class AlertEvaluator {
         this.rollouts = rollouts;
     }
 
-    public void evaluate(Instant now) {
+    public void evaluate(Instant now, ServerAvailability server) {
         GitopsStatus status = gitops.get();
         if (status.state().equals("error")
                 && (!status.message().isEmpty()
                         || status.issues().stream().anyMatch(Issue::isError))) {
             notifier.send(Notices.syncFailed(status, now));
         }
-        offline.count(now.minus(threshold.duration())).forEach(fleet -> evaluate(fleet, now));
+        Instant goneBefore = now.minus(threshold.duration());
+        if (!server.isRecovering(goneBefore, now)) {
+            offline.count(goneBefore).forEach(fleet -> evaluate(fleet, now));
+        }
         dropping.outages(now).forEach(outage -> notifier.send(Notices.outage(outage, now)));
         dropping.count(now).forEach(fleet -> evaluate(fleet, now));
         rollouts.live().stream()
-                .filter(rollout -> isStuck(rollout, now))
+                .filter(rollout -> isStuck(rollout, server, now))
                 .forEach(rollout ->
                         notifier.send(
                                 Notices.stuck(
@@ -109,7 +113,7 @@ public final class AlertEvaluator {
     }
 
     /** Agents are on their way, and nothing came of it for longer than the policy allows. */
-    private static boolean isStuck(Rollout rollout, Instant now) {
+    private static boolean isStuck(Rollout rollout, ServerAvailability server, Instant now) {
         RolloutStatus status = rollout.state().status();
         int moving =
                 rollout.counts().of(TargetStatus.IN_PROGRESS)
@@ -124,6 +128,6 @@ public final class AlertEvaluator {
                         .plus(timing.healthWait())
                         .plus(timing.offlineGracePeriod())
                         .plus(MARGIN);
-        return rollout.state().updatedAt().plus(longest).isBefore(now);
+        return server.servedSince(rollout.state().updatedAt()).plus(longest).isBefore(now);
     }
 }

@@ -34,6 +34,7 @@ public record AnalyzedTarget(
      * @param returnedAt when it last reconnected after a long gap
      * @param completedAt when the rollout completed with it, if a retry has reopened the rollout
      *     since
+     * @param lostAt when the server ended its connection, if it is offline for that reason
      */
     public record Presence(
             boolean isOnline,
@@ -42,7 +43,8 @@ public record AnalyzedTarget(
             boolean needsFix,
             Optional<Instant> faultAt,
             Optional<Instant> returnedAt,
-            Optional<Instant> completedAt) {}
+            Optional<Instant> completedAt,
+            Optional<Instant> lostAt) {}
 
     static TargetCounts counts(Collection<AnalyzedTarget> targets) {
         Map<TargetStatus, Integer> counts = new EnumMap<>(TargetStatus.class);

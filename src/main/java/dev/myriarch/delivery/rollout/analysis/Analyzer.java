@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,8 @@ public final class Analyzer {
     /** Whether agents that had passed show something, so that all have to be judged. */
     private boolean isInDoubt;
 
+    private Instant awaitedAt = Instant.EPOCH;
+
     /**
      * @param keepsConfiguration the rollout is of a version, or a restart
      */
@@ -48,6 +51,11 @@ public final class Analyzer {
     public static boolean hasProvenPart(Analysis analysis) {
         return analysis.proven().stream()
                 .anyMatch(key -> !key.endsWith(TrialHosts.key("", TrialHosts.TRIED)));
+    }
+
+    /** When a round last lacked an agent because the server was away. */
+    public Instant awaitedAt() {
+        return awaitedAt;
     }
 
     public RoundResult run(RoundInput input) {
@@ -75,6 +83,9 @@ public final class Analyzer {
         changes.sort(all.stream().map(AnalyzedTarget::configs).toList());
         Round round = new Round(input, source, changes, targets, skipped);
         RoundResult result = round.run();
+        if (round.awaitsAgents()) {
+            awaitedAt = input.now();
+        }
         isInDoubt |=
                 round.hasNewDeviation()
                         || hasRelapsed(again, round.settled())

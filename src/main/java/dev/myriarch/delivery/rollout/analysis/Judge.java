@@ -275,6 +275,12 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
      */
     private Instant deadline(Observation seen, int reports) {
         Instant verified = seen.target().verifiedAt();
+        // The control group may return later than the agent.
+        Instant started = seen.target().startedAt();
+        Instant controlBack =
+                round.availability().restoredAt().isAfter(started)
+                        ? round.availability().expectedUntil(started)
+                        : verified;
         Duration delay =
                 seen.scope().endpoints().stream()
                         .filter(each -> seen.scope().affected().contains(each.name().component()))
@@ -286,7 +292,8 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
                         List.of(
                                 verified.plus(round.settings().bakeTime()),
                                 verified.plus(delay).plus(round.intervals(reports - 1)),
-                                round.observedSince()))
+                                round.observedSince(),
+                                controlBack))
                 .plus(round.intervals(PATIENCE))
                 .plus(Observation.STORE_DELAY);
     }

@@ -125,6 +125,11 @@ record Observation(
         return DroppingRule.heldShare(figures) == 0 && AgentSeries.backlog(figures) <= inFlight;
     }
 
+    /** Its last report with the change, or else when it confirmed the change. */
+    Instant heardAt() {
+        return history.isEmpty() ? target.verifiedAt() : history.getLast().to();
+    }
+
     /** Whether it has reported with the change in the last two intervals. */
     boolean isCurrent(RoundInput round) {
         return !history.isEmpty()

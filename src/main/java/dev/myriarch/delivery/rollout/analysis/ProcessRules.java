@@ -152,8 +152,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
     /** Empty if the agent's latest report with the change is current. */
     Optional<Symptom> silence(Observation seen) {
         AnalyzedTarget target = seen.target();
-        Instant heard =
-                seen.history().isEmpty() ? target.verifiedAt() : seen.history().getLast().to();
+        Instant heard = seen.heardAt();
         if (seen.isCurrent(round)) {
             return Optional.empty();
         }

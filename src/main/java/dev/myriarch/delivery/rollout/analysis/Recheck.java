@@ -199,6 +199,7 @@ public record Recheck(
                         false,
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()),
                 Optional.empty());
     }

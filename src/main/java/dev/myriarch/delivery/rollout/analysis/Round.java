@@ -52,6 +52,7 @@ final class Round {
     private final int firstWave;
     private final Tally tally = new Tally();
     private final Recovery recovery;
+    private final AwaitedAgents awaited;
     private final OutageExcuses outages;
     private final List<CheckFinding> failures = new ArrayList<>();
     private final List<Judged> candidates = new ArrayList<>();
@@ -92,8 +93,13 @@ final class Round {
         lateProofs = new LateProofs(input, source, changes, targets);
         outages = new OutageExcuses(() -> source.outages(input.now()));
         recovery = new Recovery(input, source, targets);
+        awaited = new AwaitedAgents(input, targets.stream().filter(recovery::follows).toList());
         settled = known.orElseGet(() -> new SettledAgents(input.now(), changed, changes));
         isPartial = known.isPresent();
+    }
+
+    boolean awaitsAgents() {
+        return !awaited.isEmpty();
     }
 
     SettledAgents settled() {
@@ -173,6 +179,7 @@ final class Round {
         boolean isHeld =
                 all.stream().anyMatch(CheckFinding::pauses)
                         || found.stream().anyMatch(each -> each.severity() == Severity.FAIL)
+                        || awaited.holdsRelease()
                         || isPartial
                         || hasMore
                         || (tally.suspected() > 0 && progress.pending() > 0);
@@ -211,6 +218,9 @@ final class Round {
                                     logs.getOrDefault(target.agent(), List.of()))
                             .expecting(
                                     expectations.getOrDefault(target.configs(), Expectations.NONE));
+            if (awaited.addIfSilent(seen)) {
+                continue;
+            }
             Judgement judgement = judge.judge(seen, isProven(change));
             if (judgement.symptoms().stream().anyMatch(Symptom::isChangeOfLevel)) {
                 originals = originals == null ? source.originalBaselines(agents) : originals;
@@ -266,11 +276,7 @@ final class Round {
                 settled.noteDeviation(target.agent(), judged.deviates())
                         && target.status() == TargetStatus.SUCCEEDED;
         Tally sum = isSettled ? settled.add(target, changes.of(target.configs())) : tally;
-        // After completion, one host with a problem of its own says little about the change.
-        Tally.Cohort cohort =
-                input.isWatch()
-                        ? new Tally.Cohort(firstWave, change, false)
-                        : new Tally.Cohort(target.wave(), change, ahead.contains(target.agent()));
+        Tally.Cohort cohort = cohort(target, change);
         sum.add(cohort, seen, judgement, input);
         recovery.add(seen, judgement);
         if (input.isWatch() && certain.isEmpty()) {
@@ -311,6 +317,13 @@ final class Round {
         }
     }
 
+    /** After completion, one host with a problem of its own says little about the change. */
+    private Tally.Cohort cohort(AnalyzedTarget target, String change) {
+        return input.isWatch()
+                ? new Tally.Cohort(firstWave, change, false)
+                : new Tally.Cohort(target.wave(), change, ahead.contains(target.agent()));
+    }
+
     /** Each agent's own figures count: the first of a wave says nothing about the worst. */
     private boolean isAccepted(Observation seen, Symptom symptom) {
         CheckFinding own =
@@ -335,7 +348,17 @@ final class Round {
         List<AnalyzedTarget> stored = new ArrayList<>();
         for (AnalyzedTarget each : targets) {
             boolean isJudged =
-                    each.runsChange() && each.presence().isOnline() && recovery.follows(each);
+                    each.runsChange()
+                            && each.presence().isOnline()
+                            && recovery.follows(each)
+                            && !awaited.contains(each);
+            if (awaited.contains(each)) {
+                String change = changes.of(each.configs()).key();
+                undecided.add(change);
+                if (each.runsChange()) {
+                    tally.addAwaited(cohort(each, change));
+                }
+            }
 
             if (!isJudged && each.status().isOpen() && !each.isWaiting()) {
                 undecided.add(changes.of(each.configs()).key());

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.analysis.series.Comparison;
 import dev.myriarch.delivery.rollout.analysis.series.Series.Range;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -14,7 +15,12 @@ import java.time.Instant;
  * @param discardedAt when a replica last discarded self-telemetry reports
  */
 public record RoundInput(
-        Settings settings, Analysis previous, int wave, Instant discardedAt, Instant now) {
+        Settings settings,
+        Analysis previous,
+        int wave,
+        Instant discardedAt,
+        Instant now,
+        ServerAvailability availability) {
 
     /**
      * @param interval between two reports of an agent
@@ -69,8 +75,9 @@ public record RoundInput(
 
     /** Since when the server has been there to receive reports. */
     Instant observedSince() {
-        return previous.schedule().isOverdue(now) && !isWatch()
-                ? now
-                : previous.schedule().observedSince();
+        return availability.servedSince(
+                previous.schedule().isOverdue(now) && !isWatch()
+                        ? now
+                        : previous.schedule().observedSince());
     }
 }

@@ -56,6 +56,7 @@ final class Tally {
     /** How many agents could show a symptom: at all, and of each component. */
     private static final class Members {
         private int agents;
+        private int awaited;
         private final Map<ComponentSignal, Integer> withTraffic = new HashMap<>();
     }
 
@@ -106,6 +107,16 @@ final class Tally {
     }
 
     /**
+     * One of the {@link AwaitedAgents}: its wave waits for it, its proofs stand, and the first
+     * agents to return are not taken for the whole cohort.
+     */
+    void addAwaited(Cohort cohort) {
+        young++;
+        reporting.add(cohort.change());
+        cohorts.computeIfAbsent(cohort, _ -> new Members()).awaited++;
+    }
+
+    /**
      * @param finding of one agent; only the first one of a subject needs its figures
      */
     void addCertain(Cohort cohort, Subject subject, Function<Boolean, CheckFinding> finding) {
@@ -123,6 +134,7 @@ final class Tally {
         other.cohorts.forEach((cohort, theirs) -> {
             Members members = cohorts.computeIfAbsent(cohort, _ -> new Members());
             members.agents += theirs.agents;
+            members.awaited += theirs.awaited;
             theirs.withTraffic.forEach(
                     (key, agents) -> members.withTraffic.merge(key, agents, Integer::sum));
         });
@@ -158,10 +170,12 @@ final class Tally {
         Members members = cohorts.getOrDefault(key.cohort(), new Members());
         Subject subject = key.subject();
         return subject.component()
-                .flatMap(component ->
-                        subject.signal().map(signal -> new ComponentSignal(component, signal)))
-                .map(members.withTraffic::get)
-                .orElse(members.agents);
+                        .flatMap(component ->
+                                subject.signal()
+                                        .map(signal -> new ComponentSignal(component, signal)))
+                        .map(members.withTraffic::get)
+                        .orElse(members.agents)
+                + members.awaited;
     }
 
     /**

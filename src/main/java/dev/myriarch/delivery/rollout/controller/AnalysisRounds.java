@@ -19,6 +19,7 @@ import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.delivery.rollout.promotion.Proof;
 import dev.myriarch.delivery.rollout.promotion.SoakWatches;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -51,6 +52,7 @@ public final class AnalysisRounds implements SoakWatches {
     private final Function<Rollout, AnalysisSource> sources;
     private final Supplier<Instant> discardedAt;
     private final InstantSource clock;
+    private final Supplier<ServerAvailability> availability;
     private final Semaphore livePermits = new Semaphore(MAX_CONCURRENT, true);
 
     /** Completed rollouts queue apart, so that they delay no wave and no revert. */
@@ -80,11 +82,18 @@ public final class AnalysisRounds implements SoakWatches {
             RolloutStore rollouts,
             Function<Rollout, AnalysisSource> sources,
             Supplier<Instant> discardedAt,
-            InstantSource clock) {
+            InstantSource clock,
+            Supplier<ServerAvailability> availability) {
         this.rollouts = rollouts;
         this.sources = sources;
         this.discardedAt = discardedAt;
         this.clock = clock;
+        this.availability = availability;
+    }
+
+    @Override
+    public ServerAvailability availability() {
+        return availability.get();
     }
 
     @Override
@@ -206,6 +215,7 @@ public final class AnalysisRounds implements SoakWatches {
                             : previous.dueNoEarlierThan(now);
         }
         try {
+            ServerAvailability server = availability();
             RoundResult result =
                     analyzer.run(
                             new RoundInput(
@@ -213,7 +223,8 @@ public final class AnalysisRounds implements SoakWatches {
                                     onTime,
                                     lastBegunWave(rollout),
                                     discardedAt.get(),
-                                    now));
+                                    now,
+                                    server));
             if (settings.mode() == RoundInput.Mode.WATCH) {
                 watchedAt.put(rollout.id(), clock.instant());
                 Map<String, Boolean> parts =
@@ -221,7 +232,15 @@ public final class AnalysisRounds implements SoakWatches {
                 result.shown()
                         .forEach((part, isProven) ->
                                 parts.merge(part, isProven, Boolean::logicalOr));
+                // A fault from the time of an outage shows only in the reports after it.
+                Instant interruptedAt = server.servedSince(analyzer.awaitedAt());
+                boolean wasInterrupted =
+                        interruptedAt.isAfter(rollout.state().finishedAt().orElseThrow());
+                Instant observedAt =
+                        interruptedAt.plus(
+                                settings.interval().multipliedBy(Analyzer.DELAY_INTERVALS));
                 judgedUntil(result.analysis(), settings.interval(), now)
+                        .filter(_ -> now.isAfter(observedAt) || !wasInterrupted)
                         .ifPresent(until -> judgedUntil.put(rollout.id(), until));
             }
             return new EngineEvent.Analyzed(

@@ -27,6 +27,7 @@ import dev.myriarch.delivery.rollout.engine.WaveSteps;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -83,7 +84,7 @@ public final class TargetWorkQueue {
     /**
      * What verdicts depend on besides a target, its agent and the time.
      *
-     * <p>No verdict depends on whether the executor is busy. A delayed admission only extends
+     * <p>No verdict depends on whether the executor is busy. The server's availability only extends
      * deadlines, which are evaluated again when they are due; in a reconnect storm it would rebuild
      * the queue every few seconds, and drop the proposals each time.
      */
@@ -110,7 +111,9 @@ public final class TargetWorkQueue {
                     WaveSteps.awaitsAgent(new RolloutDraft(view, rollout.state().updatedAt())),
                     rollout.annotations(),
                     rollout.analysis().map(Analysis::release),
-                    view.surroundings().withBusyExecutor().withoutAdmissionDelay(),
+                    view.surroundings()
+                            .withBusyExecutor()
+                            .with(ServerAvailability.uninterrupted(Duration.ZERO)),
                     counts);
         }
     }

@@ -9,7 +9,7 @@ import dev.myriarch.delivery.rollout.policy.StartTimes.StartTime;
 import dev.myriarch.delivery.rollout.policy.Zones;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.lib.base.Value;
-import java.time.Duration;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -22,8 +22,6 @@ import java.util.Optional;
  * time zone. Confined to that decision.
  */
 public final class DecisionContext {
-    /** Without a limit, a replica that is always overloaded would keep rollouts from ending. */
-    private static final Duration MAX_ADMISSION_DELAY = Duration.ofHours(1);
 
     /** Annotation of a rollout for which an operator has lifted the freezes. */
     public static final String FREEZE_OVERRIDE = "freezeOverride";
@@ -105,26 +103,20 @@ public final class DecisionContext {
 
     /**
      * Until when the server may be the reason why an agent is offline: it ended the connection, or
-     * has delayed connections since. Empty for an agent that is online or away for its own reasons.
+     * was interrupted or overloaded since. Empty for an agent that is online or away for its own
+     * reasons.
      */
     public Optional<Instant> reconnectUntil(AgentView agent) {
         AgentView.Link link = agent.link();
-        Optional<Instant> lost =
-                Optional.of(link.since())
-                        .filter(_ -> link.isLostByServer())
-                        .map(at -> at.plus(surroundings().reconnectGrace()));
-        return link.online() ? Optional.empty() : admittedUntil(link.since()).or(() -> lost);
+        if (link.online()) {
+            return Optional.empty();
+        }
+        return link.isLostByServer()
+                ? Optional.of(availability().expectedUntil(link.since()))
+                : availability().excusedUntil(link.since());
     }
 
-    /**
-     * Until when a connection or a report that is due since this time may be waiting for an
-     * overloaded replica. Empty when no replica has delayed an agent since then.
-     */
-    public Optional<Instant> admittedUntil(Instant since) {
-        Instant delayed = surroundings().admissionDelayedAt();
-        Instant limit = since.plus(MAX_ADMISSION_DELAY);
-        return Optional.of(delayed.isBefore(limit) ? delayed : limit)
-                .filter(since::isBefore)
-                .map(at -> at.plus(surroundings().reconnectGrace()));
+    public ServerAvailability availability() {
+        return surroundings().availability();
     }
 }

@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -49,8 +50,7 @@ public record RolloutView(
     /**
      * What is neither rollout nor agent.
      *
-     * @param reconnectGrace how long agents may take to come back after the server ended their
-     *     connections
+     * @param availability when the server may have been the reason for an agent's silence
      * @param hasLeader false when no replica leads, so that nothing moves
      * @param readOnly whether an administrator has stopped every change of agents
      * @param changesSince when changes were allowed again last; agents could not get what they were
@@ -58,20 +58,18 @@ public record RolloutView(
      * @param executorBusy whether a call of the executor for this rollout has no result yet;
      *     nothing is started meanwhile
      * @param replaced whether the fleet has a newer rollout of this kind
-     * @param admissionDelayedAt when a replica last delayed an agent's connection or report
      * @param authors which addresses in commits belong to which approver
      */
     public record Surroundings(
-            Duration reconnectGrace,
+            ServerAvailability availability,
             boolean hasLeader,
             boolean readOnly,
             Instant changesSince,
             boolean executorBusy,
             boolean replaced,
-            Instant admissionDelayedAt,
             AuthorAliases authors) {
         public Surroundings {
-            Objects.requireNonNull(reconnectGrace, "reconnectGrace");
+            Objects.requireNonNull(availability, "availability");
             Objects.requireNonNull(changesSince, "changesSince");
         }
 
@@ -84,13 +82,12 @@ public record RolloutView(
                 boolean executorBusy,
                 boolean replaced) {
             this(
-                    reconnectGrace,
+                    ServerAvailability.uninterrupted(reconnectGrace),
                     hasLeader,
                     readOnly,
                     changesSince,
                     executorBusy,
                     replaced,
-                    Instant.EPOCH,
                     AuthorAliases.NONE);
         }
 
@@ -107,38 +104,17 @@ public record RolloutView(
         /** The same about a rollout that has a successor, or has none. */
         public Surroundings withReplaced(boolean next) {
             return new Surroundings(
-                    reconnectGrace,
-                    hasLeader,
-                    readOnly,
-                    changesSince,
-                    executorBusy,
-                    next,
-                    admissionDelayedAt,
-                    authors);
+                    availability, hasLeader, readOnly, changesSince, executorBusy, next, authors);
         }
 
         public Surroundings withBusyExecutor() {
             return new Surroundings(
-                    reconnectGrace,
-                    hasLeader,
-                    readOnly,
-                    changesSince,
-                    true,
-                    replaced,
-                    admissionDelayedAt,
-                    authors);
+                    availability, hasLeader, readOnly, changesSince, true, replaced, authors);
         }
 
-        public Surroundings withoutAdmissionDelay() {
+        public Surroundings with(ServerAvailability next) {
             return new Surroundings(
-                    reconnectGrace,
-                    hasLeader,
-                    readOnly,
-                    changesSince,
-                    executorBusy,
-                    replaced,
-                    Instant.EPOCH,
-                    authors);
+                    next, hasLeader, readOnly, changesSince, executorBusy, replaced, authors);
         }
 
         /** The usual ones. */

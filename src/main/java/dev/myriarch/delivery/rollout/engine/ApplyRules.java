@@ -19,6 +19,7 @@ import dev.myriarch.fleet.agent.PackageReport;
 import dev.myriarch.fleet.agent.Reported;
 import dev.myriarch.fleet.agent.ShortCause;
 import dev.myriarch.lib.base.GoDuration;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -90,7 +91,8 @@ final class ApplyRules {
      */
     static Instant deadline(DecisionContext context, AgentView agent, Instant offered) {
         Duration timeout = context.policy().timing().applyTimeout();
-        Instant since = latest(offered, context.surroundings().changesSince());
+        ServerAvailability server = context.availability();
+        Instant since = server.servedSince(latest(offered, context.surroundings().changesSince()));
         Instant until = since.plus(timeout);
         if (!agent.link().online()) {
             until = latest(until, context.reconnectUntil(agent).orElse(until));
@@ -99,8 +101,15 @@ final class ApplyRules {
             Duration more = offeredAgain || timeout.compareTo(REPORT) < 0 ? timeout : REPORT;
             until = latest(until, agent.link().since().plus(more));
         }
-        until = latest(until, context.admittedUntil(since).orElse(until));
+        until = latest(until, server.excusedUntil(since).orElse(until));
         Instant end = since.plus(timeout.multipliedBy(MOST_TIMEOUTS));
+        if (server.restoredAt().isAfter(offered)) {
+            // With a short timeout, the limit would end before the agent's backoff does.
+            until = latest(until, server.expectedUntil(offered));
+            end = latest(end, server.expectedUntil(offered).plus(timeout));
+        } else if (agent.link().isLostByServer()) {
+            return until;
+        }
         return until.isBefore(end) ? until : end;
     }
 

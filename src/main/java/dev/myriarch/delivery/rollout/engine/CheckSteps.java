@@ -14,6 +14,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ final class CheckSteps {
             return;
         }
         Instant now = draft.context().now();
+        ServerAvailability server = draft.context().availability();
         if (wave.checks().isEmpty()) {
             draft.setChecks(
                     declared(draft).stream().map(check -> CheckState.begin(check, now)).toList());
@@ -56,6 +58,10 @@ final class CheckSteps {
             }
             if (!check.isDue(declared(draft, check.name()), now)) {
                 draft.wake(check.nextAt());
+            } else if (declared(draft, check.name()).question() instanceof Question.Pipeline
+                    && server.isRecovering(wave.startedAt(), now)) {
+                // The stored health of agents that have not returned would pass it.
+                draft.wake(server.expectedUntil(wave.startedAt()));
             } else {
                 draft.effect(
                         new Effect.AskCheck(

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.engine;
 
+import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
@@ -24,6 +25,12 @@ final class GapRules {
     /** An agent that keeps losing its connection is not watched for ever. */
     private static final int MAX_WAITS = 3;
 
+    /** The first report after a long gap gives no rate, and may come an interval after it. */
+    private static final int BASELINE_INTERVALS = 3;
+
+    /** A replica that sends heartbeats again is no news for a rollout, so it looks this often. */
+    private static final int LOOK_SECONDS = 5;
+
     private GapRules() {}
 
     /**
@@ -35,7 +42,8 @@ final class GapRules {
             DecisionContext context, RolloutTarget target, AgentView agent, Instant since) {
         if (agent.link().online()) {
             return newProcess(context, target, agent, since)
-                    .or(() -> longGap(context, target, agent, since));
+                    .or(() -> longGap(context, target, agent, since))
+                    .or(() -> unconfirmed(context, agent, since));
         }
         Instant shortGap = agent.link().since().plus(Connection.SHORT_GAP);
         Instant back = context.reconnectUntil(agent).filter(shortGap::isBefore).orElse(shortGap);
@@ -65,8 +73,8 @@ final class GapRules {
 
     /**
      * The wait begins again after a long gap that the server caused, or that ended before the
-     * engine read it. Servers that restart again and again must neither fail the agent nor keep it
-     * waiting.
+     * engine read it. Gaps that repeat must neither fail the agent nor keep it waiting, but an
+     * outage of the server never counts as bake time.
      */
     private static Optional<Verdict> longGap(
             DecisionContext context, RolloutTarget target, AgentView agent, Instant since) {
@@ -80,6 +88,36 @@ final class GapRules {
             DecisionContext context, RolloutTarget target, Instant at) {
         Timing timing = context.policy().timing();
         Duration limit = timing.applyTimeout().plus(timing.healthWait()).multipliedBy(MAX_WAITS);
-        return at.isBefore(target.state().startedAt().orElse(context.now()).plus(limit));
+        Instant started = target.state().startedAt().orElse(context.now());
+        return at.isBefore(started.plus(limit)) || context.availability().isRecovering(started, at);
+    }
+
+    /** After an outage of the server, an agent has no current reports to compare a change with. */
+    static Optional<Verdict> untilReported(DecisionContext context, AgentView agent) {
+        Optional<Instant> returned =
+                agent.history().longGapEndedAt().filter(context.availability()::isRecovering);
+        if (returned.isEmpty() || !context.checksDataFlow()) {
+            return Optional.empty();
+        }
+        Instant until =
+                returned.get()
+                        .plus(
+                                DataFlowNotes.interval(context.rollout())
+                                        .orElseThrow()
+                                        .multipliedBy(BASELINE_INTERVALS));
+        return context.now().isBefore(until)
+                ? Optional.of(new Hold(Code.RECONNECT, returned.get(), until))
+                : Optional.empty();
+    }
+
+    /** The wait of an agent that is stored as online, but may be on a replica that is dead. */
+    static Optional<Verdict> unconfirmed(DecisionContext context, AgentView agent, Instant since) {
+        return context.availability().confirms(agent.link().since())
+                ? Optional.empty()
+                : Optional.of(
+                        new Hold(
+                                Code.RECONNECT,
+                                since,
+                                StartRules.nextLook(context.now(), LOOK_SECONDS)));
     }
 }

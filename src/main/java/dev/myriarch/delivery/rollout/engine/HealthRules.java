@@ -67,6 +67,10 @@ final class HealthRules {
         if (agent.link().online() || !DataFlowNotes.pausing(context.rollout()).isEmpty()) {
             return Hold.open(Code.CHECK, since);
         }
+        Optional<Instant> back = context.reconnectUntil(agent).filter(context.now()::isBefore);
+        if (back.isPresent()) {
+            return new Hold(Code.RECONNECT, agent.link().since(), back.get());
+        }
         return new Becomes(
                 target.state()
                         .ended(
@@ -89,7 +93,11 @@ final class HealthRules {
         }
         Duration patience = isStart ? context.policy().timing().applyTimeout() : NEW_PROCESS;
         Instant timeout = since.plus(patience);
-        Instant until = context.admittedUntil(since).filter(timeout::isBefore).orElse(timeout);
+        Instant until =
+                context.availability()
+                        .excusedUntil(since)
+                        .filter(timeout::isBefore)
+                        .orElse(timeout);
         if (!context.now().isBefore(until)) {
             return failed(
                     context,

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.engine;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OutageNote;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -59,6 +60,13 @@ final class StartRules {
         if (!agent.link().online() && !givesWay) {
             return offline(context, target, agent);
         }
+        // Its baseline and its queues are unknown. A revert needs neither.
+        Optional<Verdict> unconfirmed =
+                GapRules.unconfirmed(context, agent, since)
+                        .or(() -> GapRules.untilReported(context, agent));
+        if (unconfirmed.isPresent() && context.rollout().purpose() != RolloutPurpose.REVERT) {
+            return unconfirmed.get();
+        }
         if (view.secretWait().isPresent()) {
             return new Hold(Code.SECRET, since, nextLook(context.now(), LOOK_SECONDS));
         }
@@ -113,7 +121,7 @@ final class StartRules {
     }
 
     /** At fixed times: a wake-up time that moved with every tick would be written by every tick. */
-    private static Instant nextLook(Instant now, long seconds) {
+    static Instant nextLook(Instant now, long seconds) {
         return Instant.ofEpochSecond((now.getEpochSecond() / seconds + 1) * seconds);
     }
 
@@ -139,9 +147,12 @@ final class StartRules {
         boolean byServer = agent.link().isLostByServer();
         Instant back = context.reconnectUntil(agent).orElse(agent.link().since());
         Instant until = agent.link().since().plus(grace);
+        Instant created = context.rollout().request().createdAt();
         if (byServer || OutageNote.isOn(context.rollout())) {
-            Instant created = context.rollout().request().createdAt();
             until = Collections.max(List.of(until, back, created.plus(grace)));
+        } else if (until.isAfter(created) && context.availability().restoredAt().isAfter(created)) {
+            // It may have tried to return in time, and found no server.
+            until = ApplyRules.latest(until, back);
         }
         if (context.now().isBefore(until)) {
             boolean mayReturn = byServer && context.now().isBefore(back);
@@ -161,7 +172,10 @@ final class StartRules {
             DecisionContext context, Instant since, RolloutTarget target, AgentView agent) {
         Instant ordinaryEnd = since.plus(context.policy().timing().offlineGracePeriod());
         Instant graceEnd =
-                context.admittedUntil(since).filter(ordinaryEnd::isBefore).orElse(ordinaryEnd);
+                context.availability()
+                        .excusedUntil(since)
+                        .filter(ordinaryEnd::isBefore)
+                        .orElse(ordinaryEnd);
         Optional<UpdaterView> updater = agent.updater();
         Optional<String> refusal = updater.flatMap(UpdaterView::refusal);
         if (refusal.isPresent()) {

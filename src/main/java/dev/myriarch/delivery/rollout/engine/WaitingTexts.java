@@ -85,10 +85,7 @@ final class WaitingTexts {
                     };
             case HEALTH_WAIT -> "verifying health";
             case RUNNING_PROOF -> "the agent is not running the desired configuration yet";
-            case RECONNECT ->
-                    view.agent().filter(agent -> agent.link().isLostByServer()).isPresent()
-                            ? "the server closed the connection and the agent has not reconnected yet"
-                            : "the connection ended and the agent has not reconnected yet";
+            case RECONNECT -> reconnect(view);
             case ARTIFACT -> reason(view, "the package is being fetched");
             case EXECUTOR -> reason(view, "the executor has not responded yet");
             case MERGE -> reason(view, "a merge request is open");
@@ -142,9 +139,9 @@ final class WaitingTexts {
             case APPROVAL -> "an operator approves the wave";
             case WINDOW, FREEZE -> opens(context, view, hold.until());
             case OFFLINE, RECONNECT ->
-                    isStarted
-                            ? "it connects, or the target fails"
-                            : "it connects, or the target is skipped";
+                    TargetStarter.isConnected(view)
+                            ? "the server has its current reports"
+                            : "it connects, or the target " + (isStarted ? "fails" : "is skipped");
             case CONCURRENCY, SITE_LIMIT -> "an agent in progress finishes";
             case OTHER_ROLLOUT ->
                     "the agent finishes in that rollout, or the tap or debug log ends";
@@ -298,5 +295,14 @@ final class WaitingTexts {
             }
         }
         return "";
+    }
+
+    private static String reconnect(TargetView view) {
+        if (TargetStarter.isConnected(view)) {
+            return "the server was interrupted, and waits for the agent's current state";
+        }
+        return view.agent().filter(agent -> agent.link().isLostByServer()).isPresent()
+                ? "the server closed the connection and the agent has not reconnected yet"
+                : "the connection ended and the agent has not reconnected yet";
     }
 }

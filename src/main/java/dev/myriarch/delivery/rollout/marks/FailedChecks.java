@@ -24,6 +24,7 @@ import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -182,7 +183,9 @@ public record FailedChecks(
                                 Analysis.begin(now, List.of(finding)),
                                 0,
                                 Instant.EPOCH,
-                                now),
+                                now,
+                                // Missing reports only leave the mark open.
+                                ServerAvailability.uninterrupted(Duration.ZERO)),
                         sources.apply(failed),
                         sources.apply(declaring),
                         finding);

@@ -66,6 +66,7 @@ public record AnalysisSourcePg(
               t.observations ->> 'before' IS NOT DISTINCT FROM 'harmed' AS needs_fix,
               COALESCE(a.desired_config_hash, '') AS desired, a.fault_at, a.long_gap_ended_at,
               COALESCE(a.online, false) AS online,
+              CASE WHEN NOT a.online AND a.disconnect_cause IN ('replica_stopped', 'replica_lost') THEN a.disconnected_at END AS lost_at,
               a.fleet_name IS DISTINCT FROM ? OR t.status = 'succeeded' AND EXISTS (SELECT FROM later) AND (
                 SELECT bool_or(o.started_at > t.started_at AND o.rollout_id IN (SELECT id FROM later))
                 FROM rollout_targets o WHERE o.agent_id = t.agent_id
@@ -224,7 +225,8 @@ public record AnalysisSourcePg(
                         row.bool("needs_fix"),
                         row.optionalInstant("fault_at"),
                         row.optionalInstant("long_gap_ended_at"),
-                        row.optionalInstant("completed_at")),
+                        row.optionalInstant("completed_at"),
+                        row.optionalInstant("lost_at").filter(_ -> !isReplaced)),
                 row.optionalText("outcome")
                         .map(text -> FlowFinding.Outcome.valueOf(text.toUpperCase(Locale.ROOT))));
     }

@@ -10,6 +10,7 @@ import dev.myriarch.fleet.dataflow.pg.OutageStorePg;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -67,7 +68,7 @@ public final class OutageDetectorPg {
                         database, config -> ConfiguredEndpoints.literal(config, redaction));
     }
 
-    public void check(Instant now) {
+    public void check(Instant now, ServerAvailability server) {
         State state =
                 database.one(
                                 STATE,
@@ -86,14 +87,16 @@ public final class OutageDetectorPg {
                         .orElseThrow()) {
             return;
         }
+        // An outage does not end because the server has missed the reports about it.
+        Instant currentAt = server.isRecovering(now) ? Instant.EPOCH : now;
         Map<String, Outage> previous =
                 new OutageStorePg(database)
-                        .all(now).stream()
+                        .all(currentAt).stream()
                                 .collect(
                                         Collectors.toMap(Outage::destination, Function.identity()));
         OutageRule.Evidence evidence = new OutageEvidencePg(database);
         Map<Outage, Map<String, List<AgentId>>> found = new HashMap<>();
-        failures(now)
+        failures(currentAt)
                 .forEach((destination, failures) ->
                         new OutageRule(
                                         Optional.ofNullable(previous.get(destination)),

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -19,4 +20,7 @@ public interface SoakWatches {
 
     /** What neither the completed rollout nor the rounds of this replica since have shown. */
     Proof proof(Rollout rollout);
+
+    /** Whether the server was there to observe the agents. */
+    ServerAvailability availability();
 }

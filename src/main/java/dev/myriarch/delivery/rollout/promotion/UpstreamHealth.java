@@ -12,6 +12,7 @@ import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +51,9 @@ record UpstreamHealth(
                 analyzed.stream().flatMap(each -> regressions(revisions, each)).findFirst();
         if (regression.isPresent()) {
             return failing(regression.get().text(), regression.get().extent().hosts());
+        }
+        if (!watches.availability().confirmsAll()) {
+            return Condition.of(Health.NO_EVIDENCE, "a replica or the database was unreachable");
         }
         if (agents.dropping() > 0) {
             return faulty(
@@ -121,8 +125,8 @@ record UpstreamHealth(
         String detail =
                 String.join(", ", hosts)
                         + " ran the change and went offline without a planned stop";
-        if (lost.stream()
-                .allMatch(each -> now.isBefore(each.awaitedSince().plus(RECONNECT_TIME)))) {
+        if (lost.stream().allMatch(each -> now.isBefore(each.awaitedSince().plus(RECONNECT_TIME)))
+                || watches.availability().isRecovering(since, now)) {
             return Condition.ofHosts(Health.NO_EVIDENCE, detail, hosts, List.of());
         }
         return Condition.ofHosts(
@@ -133,8 +137,13 @@ record UpstreamHealth(
     }
 
     private Condition health(Agents agents, boolean reports, List<Rollout> analyzed) {
+        ServerAvailability server = watches.availability();
+
         if (agents.online() == 0) {
-            return store.hasDisconnectedSince(fleet.name(), now.minus(RECONNECT_TIME))
+            Instant recently = now.minus(RECONNECT_TIME);
+            return store.hasDisconnectedSince(fleet.name(), recently)
+                            || (server.isRecovering(since, now)
+                                    && store.hasDisconnectedSince(fleet.name(), since))
                     ? Condition.of(Health.NO_EVIDENCE, "its agents have just disconnected")
                     : Condition.of(Health.NO_AGENTS, "");
         }

@@ -87,15 +87,19 @@ final class AgentSql {
     static final String CAPABILITIES =
             "UPDATE agents SET capabilities = ?, updated_at = ? WHERE id = ?";
 
+    /** A replica that was killed has not stored when the gap began. */
     static final String ONLINE =
             """
             UPDATE agents SET online = TRUE, replica = given.replica, transport = given.transport,
               remote_address = given.address, connection_id = given.holder, connected_at = given.at,
               disconnect_cause = NULL, disconnect_reason = '',
-              long_gap_ended_at = CASE WHEN NOT online AND disconnected_at < given.at - interval '%d seconds'
+              long_gap_ended_at = CASE WHEN NOT online AND (disconnect_cause = 'replica_lost'
+                  OR disconnected_at < given.at - interval '%1$d seconds')
+                OR online AND agents.replica <> given.replica AND (SELECT heartbeat_at FROM replicas
+                  WHERE replicas.id = agents.replica) < given.at - interval '%1$d seconds'
                 THEN given.at ELSE long_gap_ended_at END,
               last_seen_at = GREATEST(last_seen_at, given.at), updated_at = given.at
-            FROM %s WHERE agents.id = given.id
+            FROM %2$s WHERE agents.id = given.id
             RETURNING agents.id
             """
                     .formatted(

@@ -8,6 +8,7 @@ import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.SeriesPoint;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ public final class FleetSummaryPg {
             DELETE FROM agent_dropping d WHERE d.agent_id = ANY (ARRAY(
               SELECT agent_id FROM agent_listing WHERE agent_id = ANY (ARRAY(
                 SELECT f.agent_id FROM agent_dropping JOIN agent_flows f USING (agent_id)
-                JOIN agents a ON a.id = f.agent_id WHERE NOT %s))
+                JOIN agents a ON a.id = f.agent_id WHERE NOT %s AND agent_dropping.since >= ?))
               FOR NO KEY UPDATE SKIP LOCKED))
             RETURNING d.agent_id, %s
             """
@@ -74,11 +75,19 @@ public final class FleetSummaryPg {
         this.database = database;
     }
 
-    /** Ends the state "dropping data" of agents that are offline or have stopped reporting. */
-    public List<DroppingChange> clearSilentAgents(Instant now) {
+    /**
+     * Ends the state "dropping data" of agents that are offline or have stopped reporting, unless
+     * the server was away.
+     */
+    public List<DroppingChange> clearSilentAgents(Instant now, ServerAvailability server) {
+        Instant keptBefore = server.isRecovering(now) ? server.restoredAt() : Instant.EPOCH;
         return database.list(
                 CLEAR_DROPPING,
-                parameters -> parameters.instant(now).instant(now.minus(OFFLINE_GRACE)),
+                parameters ->
+                        parameters
+                                .instant(now)
+                                .instant(now.minus(OFFLINE_GRACE))
+                                .instant(keptBefore),
                 row ->
                         new DroppingChange(
                                 FlowStorePg.agent(row),

@@ -32,6 +32,7 @@ import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.DisconnectCause;
+import dev.myriarch.platform.domain.ServerAvailability;
 import dev.myriarch.testing.AgentReports;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.DroppingAgents;
@@ -118,7 +119,8 @@ class NotificationsPgTest {
                             new OfflineAgentsPg(lab.database()),
                             new DroppingFleetsPg(lab.database(), new FlowStorePg(lab.database())),
                             lab.rollouts())
-                    .evaluate(lab.clock().instant());
+                    .evaluate(
+                            lab.clock().instant(), ServerAvailability.uninterrupted(Duration.ZERO));
         }
     }
 

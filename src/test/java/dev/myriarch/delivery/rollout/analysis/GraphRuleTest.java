@@ -12,6 +12,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +43,13 @@ final class GraphRuleTest {
                         "local_sink");
         var recheck =
                 new Recheck(
-                        new RoundInput(settings, analysis, 0, Instant.EPOCH, now),
+                        new RoundInput(
+                                settings,
+                                analysis,
+                                0,
+                                Instant.EPOCH,
+                                now,
+                                ServerAvailability.uninterrupted(Duration.ZERO)),
                         fleet,
                         fleet,
                         CheckFinding.of(

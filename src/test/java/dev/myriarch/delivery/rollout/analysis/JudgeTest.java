@@ -19,6 +19,7 @@ import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -1207,6 +1208,7 @@ final class JudgeTest {
                                 false,
                                 Optional.empty(),
                                 Optional.empty(),
+                                Optional.empty(),
                                 Optional.empty()),
                         Optional.empty());
         List<FlowSample> after = new ArrayList<>();
@@ -1243,7 +1245,8 @@ final class JudgeTest {
                                 List.of()),
                         0,
                         Instant.EPOCH,
-                        now);
+                        now,
+                        ServerAvailability.uninterrupted(Duration.ZERO));
         ControlGroup control =
                 new ControlGroup(
                         () ->

@@ -12,6 +12,7 @@ import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -63,7 +64,8 @@ final class TrialHostsTest {
                         Analysis.begin(NOW, List.of()),
                         0,
                         Instant.EPOCH,
-                        NOW);
+                        NOW,
+                        ServerAvailability.uninterrupted(Duration.ZERO));
         return new TrialHosts(round, source, changes, new Tally(), new HashSet<>(), new HashSet<>())
                 .release(source.targets());
     }
@@ -89,6 +91,7 @@ final class TrialHostsTest {
                         false,
                         false,
                         false,
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty()),

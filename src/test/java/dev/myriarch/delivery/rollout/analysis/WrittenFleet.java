@@ -21,6 +21,7 @@ import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -125,7 +126,14 @@ final class WrittenFleet implements AnalysisSource {
                         analysis.proven(),
                         analysis.doubts());
         RoundResult result =
-                analyzer.run(new RoundInput(settings, previous, wave, Instant.EPOCH, now));
+                analyzer.run(
+                        new RoundInput(
+                                settings,
+                                previous,
+                                wave,
+                                Instant.EPOCH,
+                                now,
+                                ServerAvailability.uninterrupted(Duration.ZERO)));
         for (var each : result.targets()) {
             Host host = Objects.requireNonNull(hosts.get(each.agent()));
             host.outcome = Optional.of(each.verdict().outcome());
@@ -232,6 +240,7 @@ final class WrittenFleet implements AnalysisSource {
                                     false,
                                     false,
                                     false,
+                                    Optional.empty(),
                                     Optional.empty(),
                                     Optional.empty(),
                                     Optional.empty()),

@@ -2,7 +2,6 @@ package dev.myriarch.delivery.rollout.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.DividedRollout;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Policies;
@@ -18,6 +17,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.engine.VersionRolloutTest;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.DisconnectCause;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -82,15 +82,12 @@ class PartialTickTest {
 
         for (int part = 0; part < 2 * AGENTS && calls(lab).isEmpty(); part++) {
             lab.surroundings =
-                    new RolloutView.Surroundings(
-                            RolloutLab.GRACE,
-                            true,
-                            false,
-                            Instant.EPOCH,
-                            false,
-                            false,
-                            lab.now.minusSeconds(60).plusSeconds(3L * part),
-                            AuthorAliases.NONE);
+                    lab.surroundings.with(
+                            new ServerAvailability(
+                                    RolloutLab.GRACE,
+                                    Instant.EPOCH,
+                                    lab.now.minusSeconds(60).plusSeconds(3L * part),
+                                    Instant.EPOCH));
             Optional<Decision> _ = rollout.decidePart(queue, lab.now);
         }
 

@@ -2,16 +2,15 @@ package dev.myriarch.delivery.rollout.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutLab;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.TestAgent;
-import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
@@ -244,15 +243,9 @@ class HealthRulesTest {
 
     private void delayAdmission() {
         lab.surroundings =
-                new RolloutView.Surroundings(
-                        RolloutLab.GRACE,
-                        true,
-                        false,
-                        Instant.EPOCH,
-                        false,
-                        false,
-                        lab.now,
-                        AuthorAliases.NONE);
+                lab.surroundings.with(
+                        new ServerAvailability(
+                                RolloutLab.GRACE, Instant.EPOCH, lab.now, Instant.EPOCH));
     }
 
     @ParameterizedTest

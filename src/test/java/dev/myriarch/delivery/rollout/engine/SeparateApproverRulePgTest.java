@@ -18,6 +18,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -182,13 +183,12 @@ class SeparateApproverRulePgTest {
     private Optional<String> refusal(AuthorAliases aliases, String approver) {
         RolloutView.Surroundings around =
                 new RolloutView.Surroundings(
-                        RolloutLab.GRACE,
+                        ServerAvailability.uninterrupted(RolloutLab.GRACE),
                         true,
                         false,
                         Instant.EPOCH,
                         false,
                         false,
-                        Instant.EPOCH,
                         aliases);
         return SeparateApproverRule.refusal(
                 RolloutView.of(fleet.rollout(), List.of(), around),

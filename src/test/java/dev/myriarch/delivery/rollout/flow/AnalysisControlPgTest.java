@@ -15,6 +15,7 @@ import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
 import dev.myriarch.delivery.rollout.pg.AnalysisSourcePg;
 import dev.myriarch.delivery.rollout.pg.SenderFailuresPg;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -128,7 +129,8 @@ final class AnalysisControlPgTest {
                                 return source(fleet, each);
                             },
                             () -> Instant.EPOCH,
-                            fleet.database.clock());
+                            fleet.database.clock(),
+                            () -> ServerAvailability.uninterrupted(Duration.ZERO));
             List<FutureTask<Optional<EngineEvent.Analyzed>>> tasks =
                     Stream.generate(() -> new FutureTask<>(() -> rounds.run(round)))
                             .limit(3)

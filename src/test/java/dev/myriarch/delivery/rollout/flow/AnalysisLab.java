@@ -85,7 +85,7 @@ final class AnalysisLab {
         }
     }
 
-    private RolloutLab engine() {
+    RolloutLab engine() {
         return engine.orElseThrow();
     }
 
@@ -186,7 +186,8 @@ final class AnalysisLab {
                                 store(),
                                 _ -> source,
                                 () -> isOverloaded ? now : Instant.EPOCH,
-                                () -> now);
+                                () -> now,
+                                engine().surroundings::availability);
                 ReportingFleet.run(rounds, round)
                         .map(AnalysisLab::asStored)
                         .ifPresent(result -> engine().decide(result).decide(result));
@@ -234,6 +235,11 @@ final class AnalysisLab {
     void disconnect(int number) {
         offline.add(number);
         engine().agent(id(number), agent -> agent.offline(DisconnectCause.AGENT, now));
+    }
+
+    /** The host has lost its connection, and the server has not noticed. */
+    void cutOff(int number) {
+        offline.add(number);
     }
 
     void reconnect(int number) {
@@ -286,7 +292,7 @@ final class AnalysisLab {
         return Objects.requireNonNull(hosts.get(number));
     }
 
-    private static AgentId id(int number) {
+    static AgentId id(int number) {
         return RolloutLab.id(number - 1);
     }
 }

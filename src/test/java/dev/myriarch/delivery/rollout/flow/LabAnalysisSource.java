@@ -97,7 +97,9 @@ final class LabAnalysisSource implements AnalysisSource {
                         false,
                         Optional.empty(),
                         agent.history().longGapEndedAt(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        Optional.of(agent.link().since())
+                                .filter(_ -> agent.link().isLostByServer())),
                 Optional.ofNullable(results.get(target.agent()))
                         .map(result -> result.verdict().outcome()));
     }

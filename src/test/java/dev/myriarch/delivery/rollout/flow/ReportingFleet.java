@@ -24,6 +24,7 @@ import dev.myriarch.fleet.dataflow.pg.ReportWriterPg;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.testing.TestRepository;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -116,6 +117,18 @@ final class ReportingFleet implements AutoCloseable {
         database.disconnect(number);
     }
 
+    /** Every host loses its connection with the replica, and stays away until it reconnects. */
+    void stopServer(DisconnectCause cause) {
+        isServerUp = false;
+        offline.addAll(hosts.keySet());
+        database.disconnectAll(cause);
+    }
+
+    void startServer() {
+        isServerUp = true;
+        database.restoreServer();
+    }
+
     void reconnect(int number) {
         offline.remove(number);
         database.reconnect(number);
@@ -182,7 +195,7 @@ final class ReportingFleet implements AutoCloseable {
         });
         new ReportWriterPg(database.database()).write(reports);
         if (isServerUp) {
-            outages.check(now);
+            outages.check(now, database.availability());
             lead();
             Map<Integer, Host> before = new TreeMap<>(hosts);
             before.keySet().forEach(this::apply);
@@ -218,7 +231,8 @@ final class ReportingFleet implements AutoCloseable {
                                     ? FleetInDatabase.analysis(
                                             database.database(),
                                             database.clock(),
-                                            database.snapshot()::current)
+                                            database.snapshot()::current,
+                                            database::availability)
                                     : watch,
                             round)
                     .ifPresent(result -> {

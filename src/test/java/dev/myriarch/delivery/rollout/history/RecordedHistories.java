@@ -1,7 +1,6 @@
 package dev.myriarch.delivery.rollout.history;
 
 import dev.myriarch.delivery.hostpackage.HostPackages;
-import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
@@ -106,14 +105,7 @@ public final class RecordedHistories {
 
     private RolloutView.Surroundings surroundings() {
         return new RolloutView.Surroundings(
-                Duration.ofMinutes(2),
-                true,
-                areChangesStopped,
-                Instant.EPOCH,
-                false,
-                false,
-                Instant.EPOCH,
-                AuthorAliases.NONE);
+                Duration.ofMinutes(2), true, areChangesStopped, Instant.EPOCH, false, false);
     }
 
     public void stopChanges(boolean areStopped) {

@@ -16,7 +16,9 @@ import dev.myriarch.fleet.assignment.StoppedChanges;
 import dev.myriarch.fleet.dataflow.FlowStore;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.GitopsStore;
+import dev.myriarch.platform.domain.ServerAvailability;
 import dev.myriarch.testing.DirectBus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +79,8 @@ record Services(
                         rollouts,
                         rollout -> world.analysis(rollout.id()),
                         () -> Instant.EPOCH,
-                        world::now));
+                        world::now,
+                        () -> ServerAvailability.uninterrupted(Duration.ZERO)));
     }
 
     Optional<EngineEvent.Analyzed> analyze(Effect.AskCheck round) {

@@ -87,7 +87,8 @@ final class SimulatedAnalysis implements AnalysisSource {
                                 .filter(_ -> target.state().status() == TargetStatus.SUCCEEDED)
                                 .filter(at ->
                                         !at.isBefore(target.state().finishedAt().orElseThrow()))
-                                .findFirst()),
+                                .findFirst(),
+                        Optional.empty()),
                 Optional.ofNullable(results.get(target.agent()))
                         .filter(result -> result.attempt() == target.state().attempt())
                         .map(result -> result.verdict().outcome()));

@@ -20,6 +20,7 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -266,6 +267,11 @@ final class SimulatedPromotions implements PromotionStore, SoakWatches {
     }
 
     /** These runs have no self-telemetry. */
+    @Override
+    public ServerAvailability availability() {
+        return ServerAvailability.uninterrupted(Duration.ZERO);
+    }
+
     @Override
     public void prolong(Set<RolloutId> rollouts) {}
 

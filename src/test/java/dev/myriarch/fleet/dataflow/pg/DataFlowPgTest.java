@@ -27,6 +27,7 @@ import dev.myriarch.fleet.dataflow.VolumeRanking;
 import dev.myriarch.fleet.dataflow.VolumeRankings;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability;
 import dev.myriarch.platform.retention.Housekeeping;
 import dev.myriarch.platform.retention.RetainedData;
 import dev.myriarch.platform.retention.RetentionPeriods;
@@ -35,6 +36,7 @@ import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.SettableClock;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +50,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class DataFlowPgTest {
+    private static final ServerAvailability SERVER =
+            ServerAvailability.uninterrupted(Duration.ZERO);
     private static final TestDatabase DATABASE = TestDatabase.create();
     private static final String TOKEN = "token:1";
 
@@ -258,10 +262,14 @@ class DataFlowPgTest {
         assertThat(report(agent, 60, 0, 600))
                 .containsExactly(new DroppingChange(agent.getFirst(), Optional.empty(), dropping));
         assertThat(report(agent, 90, 0, 900)).isEmpty();
-        assertThat(summary.clearSilentAgents(at(180))).isEmpty();
-        assertThat(summary.clearSilentAgents(at(200)))
+        assertThat(summary.clearSilentAgents(at(180), SERVER)).isEmpty();
+        var restarted =
+                new ServerAvailability(
+                        Duration.ofMinutes(2), at(190), Instant.EPOCH, Instant.EPOCH);
+        assertThat(summary.clearSilentAgents(at(200), restarted)).isEmpty();
+        assertThat(summary.clearSilentAgents(at(200), SERVER))
                 .containsExactly(new DroppingChange(agent.getFirst(), dropping, Optional.empty()));
-        assertThat(summary.clearSilentAgents(at(210))).isEmpty();
+        assertThat(summary.clearSilentAgents(at(210), SERVER)).isEmpty();
     }
 
     @Test
@@ -275,10 +283,10 @@ class DataFlowPgTest {
                 .map(DroppingChange::agent)
                 .containsExactly(free);
         assertThat(report(both, 90, 0, 900)).map(DroppingChange::agent).containsExactly(busy);
-        assertThat(whileWriting(busy, () -> summary.clearSilentAgents(at(200))))
+        assertThat(whileWriting(busy, () -> summary.clearSilentAgents(at(200), SERVER)))
                 .map(DroppingChange::agent)
                 .containsExactly(free);
-        assertThat(summary.clearSilentAgents(at(210)))
+        assertThat(summary.clearSilentAgents(at(210), SERVER))
                 .map(DroppingChange::agent)
                 .containsExactly(busy);
     }
@@ -307,8 +315,8 @@ class DataFlowPgTest {
                                         "UPDATE agents SET online = false, disconnected_at = ?",
                                         parameters -> parameters.instant(at(61))))
                 .isOne();
-        assertThat(summary.clearSilentAgents(at(70))).isEmpty();
-        assertThat(summary.clearSilentAgents(at(95))).hasSize(1);
+        assertThat(summary.clearSilentAgents(at(70), SERVER)).isEmpty();
+        assertThat(summary.clearSilentAgents(at(95), SERVER)).hasSize(1);
         assertThat(report(agent, 96, 0, 900)).isEmpty();
     }
 

@@ -41,6 +41,7 @@ final class GeneratedFleet implements AnalysisSource {
                     false,
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty());
 
     private final Scenario scenario;

@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,7 +134,13 @@ final class GeneratedRollout {
                         Duration.ofSeconds(Scenario.INTERVAL),
                         Duration.ofSeconds(scenario.policy().bakeSeconds()),
                         mode);
-        return new RoundInput(settings, analysis, wave, Instant.EPOCH, Scenario.at(now));
+        return new RoundInput(
+                settings,
+                analysis,
+                wave,
+                Instant.EPOCH,
+                Scenario.at(now),
+                ServerAvailability.uninterrupted(Duration.ZERO));
     }
 
     private Optional<CheckFinding> finding() {

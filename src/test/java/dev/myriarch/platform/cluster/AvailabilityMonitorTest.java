@@ -1,0 +1,58 @@
+package dev.myriarch.platform.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import dev.myriarch.platform.domain.ServerAvailability;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class AvailabilityMonitorTest {
+    private static final Instant START = Instant.parse("2026-05-01T12:00:00Z");
+    private Instant now = START;
+    private final AvailabilityMonitor monitor =
+            new AvailabilityMonitor("own", Duration.ofMinutes(2), () -> Instant.EPOCH, () -> now);
+
+    private ServerAvailability pollAfter(int seconds, Map<String, Instant> heartbeats) {
+        now = now.plusSeconds(seconds);
+        var _ = monitor.poll(() -> heartbeats);
+        return monitor.current();
+    }
+
+    @Test
+    void aReplicaInterruptsFromItsSecondMissedHeartbeatUntilItIsRemoved() {
+        Map<String, Instant> killed = Map.of("other", START);
+        pollAfter(0, killed);
+        assertThat(pollAfter(15, killed).restoredAt()).isEqualTo(START);
+
+        ServerAvailability silent = pollAfter(10, killed);
+        assertThat(silent.confirms(START)).isFalse();
+        assertThat(silent.confirms(now)).isTrue();
+
+        ServerAvailability removed = pollAfter(10, Map.of());
+        assertThat(removed.confirmsAll()).isTrue();
+        assertThat(removed.expectedUntil(START)).isEqualTo(now.plusSeconds(120));
+        assertThat(pollAfter(10, Map.of("new", now))).isEqualTo(removed);
+    }
+
+    @Test
+    void nothingIsConfirmedFromAFailedPollUntilReplicasHaveCaughtUp() {
+        assertThatIllegalStateException()
+                .isThrownBy(() ->
+                        monitor.poll(() -> {
+                            throw new IllegalStateException("no database");
+                        }));
+        now = now.plusSeconds(600);
+        assertThat(monitor.current().isRecovering(START, now)).isTrue();
+        assertThat(pollAfter(1, Map.of()).confirmsAll()).isFalse();
+        assertThat(pollAfter(10, Map.of()).confirmsAll()).isTrue();
+    }
+
+    @Test
+    void aFrozenProcessWasAnInterruption() {
+        pollAfter(0, Map.of());
+        assertThat(pollAfter(600, Map.of()).restoredAt()).isEqualTo(now);
+    }
+}
