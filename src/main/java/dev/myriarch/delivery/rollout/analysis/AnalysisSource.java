@@ -39,6 +39,11 @@ public interface AnalysisSource {
         return AnalyzedTarget.counts(targets());
     }
 
+    /** Whether the fleet had a good revision before the one that this rollout brings. */
+    default boolean replacesRevision() {
+        return true;
+    }
+
     /** The agents of the fleet that are dropping data. */
     default Set<AgentId> dropping() {
         return Set.of();

@@ -25,7 +25,7 @@ final class LateProofs {
     private final List<AnalyzedTarget> targets;
     private final Set<String> proven;
 
-    /** No agent had a configuration before, so a baseline to compare with will never exist. */
+    /** Neither the fleet nor an agent had a configuration, so there is no traffic to preserve. */
     private final boolean isFirstConfiguration;
 
     LateProofs(
@@ -37,7 +37,9 @@ final class LateProofs {
         this.source = source;
         this.changes = changes;
         this.targets = targets;
-        isFirstConfiguration = targets.stream().allMatch(each -> each.configs().from().isEmpty());
+        isFirstConfiguration =
+                !source.replacesRevision()
+                        && targets.stream().allMatch(each -> each.configs().from().isEmpty());
         proven = new HashSet<>(input.previous().proven());
     }
 

@@ -310,6 +310,11 @@ public record AnalysisSourcePg(
     }
 
     @Override
+    public boolean replacesRevision() {
+        return RolloutPurpose.previousRevision(rollout).isPresent();
+    }
+
+    @Override
     public List<AgentId> members(List<AgentId> agents) {
         return jdbc.list(
                 "SELECT id AS agent_id FROM agents WHERE id = ANY (?) AND fleet_name = ?",

@@ -154,6 +154,7 @@ final class SoakAnalysisPgTest {
             soak(fleet, "2m");
             // The host is there before its fleet, so it has no configuration until its wave.
             fleet.database.activate("empty", TestRepository.empty());
+            fleet.plan();
             fleet.database.connect(1, Map.of());
             fleet.database.clock().advance(STEP);
             fleet.commit("first", ReportingFleet.ON);
@@ -167,6 +168,34 @@ final class SoakAnalysisPgTest {
             run(fleet, 6);
 
             assertThat(reasons(fleet)).isEmpty();
+        }
+    }
+
+    @Test
+    void aLaterChangeIsHeldIfItsHostsHadNoConfigurationBefore() {
+        try (ReportingFleet fleet =
+                new ReportingFleet(
+                        0,
+                        "waves: [{name: all, percent: 100}]\nhealthWait: 30s\njoining: waves",
+                        ReportingFleet.ON,
+                        Rates.HEALTHY)) {
+            soak(fleet, "2m");
+            fleet.exporter = ", compression: '[[ required `a codec` .agent.attributes.codec ]]'";
+            fleet.commit("good", ReportingFleet.ON);
+            fleet.plan();
+            fleet.add(2, Map.of("env", "production", "codec", "gzip"));
+            // The only staging host is new, and the last good revision does not render for it.
+            fleet.database.connect(1, Map.of());
+            fleet.database.clock().advance(STEP);
+            fleet.exporter = "";
+            fleet.commit("next", ReportingFleet.ON);
+            run(fleet, 1);
+            fleet.add(1, Map.of());
+            fleet.runUntilStopped();
+            run(fleet, 6);
+
+            assertThat(fleet.runs(2)).isEqualTo("good");
+            assertThat(reasons(fleet)).containsOnly(Stage.Reason.IDLE);
         }
     }
 
