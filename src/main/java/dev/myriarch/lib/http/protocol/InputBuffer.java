@@ -14,7 +14,8 @@ public final class InputBuffer {
     private static final int LARGE = 8192;
 
     private ByteSource source;
-    private byte[] buffer = new byte[SMALL];
+    private final byte[] small = new byte[SMALL];
+    private byte[] buffer = small;
     private int position;
     private int limit;
 
@@ -91,7 +92,7 @@ public final class InputBuffer {
     /** Gives a large buffer back while nothing is in it. */
     public void release() {
         if (position == limit && buffer.length > SMALL) {
-            buffer = new byte[SMALL];
+            buffer = small;
             position = 0;
             limit = 0;
         }

@@ -13,6 +13,7 @@ import javax.net.ssl.SSLException;
  */
 final class TlsInput {
     private static final int SMALL = 512;
+    private static final int HEADER = 5;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final ByteSource raw;
@@ -79,12 +80,22 @@ final class TlsInput {
         }
     }
 
-    private static ByteBuffer larger(int tooSmall, SSLEngine engine) throws SSLException {
+    private ByteBuffer larger(int tooSmall, SSLEngine engine) throws SSLException {
         int size = engine.getSession().getPacketBufferSize();
         if (tooSmall > 2 * size) {
             throw new SSLException("a record is larger than the session says");
         }
-        return ByteBuffer.allocate(Math.max(size, 2 * tooSmall));
+        return ByteBuffer.allocate(tooSmall == 0 ? recordSize(size) : Math.max(size, 2 * tooSmall));
+    }
+
+    /** Room for the next record, by the length in its header (RFC 8446 §5.1). */
+    private int recordSize(int packetSize) {
+        if (records.remaining() < HEADER) {
+            return packetSize;
+        }
+        int length =
+                Short.toUnsignedInt(records.getShort(records.position() + HEADER - Short.BYTES));
+        return Math.min(packetSize, Math.ceilDiv(HEADER + length, SMALL) * SMALL);
     }
 
     /** Gives a large buffer back when nothing is in it. */
@@ -110,8 +121,10 @@ final class TlsInput {
         if (records.capacity() == 0) {
             records = ByteBuffer.allocate(SMALL);
         } else if (records.remaining() == records.capacity()) {
-            int size = Math.max(packetSize, 2 * records.capacity());
-            records = ByteBuffer.allocate(size).put(records);
+            int size = recordSize(packetSize);
+            records =
+                    ByteBuffer.allocate(size > records.capacity() ? size : 2 * records.capacity())
+                            .put(records);
         } else {
             records.compact();
         }

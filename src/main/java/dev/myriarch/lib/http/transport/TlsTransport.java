@@ -38,6 +38,7 @@ public final class TlsTransport implements Transport {
     private final TlsInput input;
     private final TlsLoop loop;
     private @Nullable volatile SSLEngine opened;
+    private volatile List<X509Certificate> peerCertificates = List.of();
     private volatile HandshakeQueue.@Nullable Turn turn;
     // Of the thread that opens the connection.
     private boolean holdsPermit;
@@ -110,6 +111,7 @@ public final class TlsTransport implements Transport {
             try {
                 engine.beginHandshake();
                 handshake(engine);
+                peerCertificates = verifiedChain(engine);
                 input.release();
             } catch (SSLException failure) {
                 releasePermit();
@@ -409,10 +411,13 @@ public final class TlsTransport implements Transport {
 
     @Override
     public List<X509Certificate> peerCertificates() {
-        SSLEngine engine = opened;
-        if (engine == null) {
-            return List.of();
-        }
+        return peerCertificates;
+    }
+
+    /**
+     * Read once: the JDK reports a missing chain with an exception, and no peer may renegotiate.
+     */
+    private static List<X509Certificate> verifiedChain(SSLEngine engine) {
         try {
             Certificate[] chain = engine.getSession().getPeerCertificates();
             return Arrays.stream(chain).map(X509Certificate.class::cast).toList();
