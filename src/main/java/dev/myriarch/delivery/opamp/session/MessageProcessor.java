@@ -117,7 +117,7 @@ final class MessageProcessor {
     }
 
     /**
-     * Processes a message that takes nothing but the session; the caller has the turn. Empty when
+     * Processes a heartbeat that takes nothing but the session; the caller has the turn. Empty when
      * it takes more: then nothing has happened.
      */
     Optional<ServerToAgent> processNow(AgentSession session, AgentMessage message) {
@@ -131,10 +131,15 @@ final class MessageProcessor {
             return Optional.empty();
         }
         heard(session, message, now);
-        return Optional.of(answer(session, List.of(message), decision, false, now));
+        session.state(decision.state());
+        long flags =
+                (decision.requestFullState() ? ServerMessages.FULL_STATE : 0)
+                        | askForComponents(session, decision.requestComponents(), now);
+        return Optional.of(
+                flags == 0 ? session.heardOnly() : session.answer().setFlags(flags).build());
     }
 
-    /** Whether {@link #answer} asks, writes, publishes and logs nothing. */
+    /** Whether {@link #answer} would do nothing but set flags. */
     private boolean isQuiet(AgentSession session, MessageDecision decision, Instant now) {
         KnownAgent agent = decision.state().agent();
         return decision.changes().isEmpty()
