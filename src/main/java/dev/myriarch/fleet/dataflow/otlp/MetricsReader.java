@@ -11,9 +11,12 @@ import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowReport;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.MetricsReport;
+import dev.myriarch.fleet.dataflow.otlp.EncodedMetric.Point;
 import dev.myriarch.lib.proto.Otlp;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -68,8 +71,6 @@ final class MetricsReader implements ResourceReader {
      * @param signal empty when an attribute names it
      */
     private record Meaning(FlowComponentKind kind, Field field, Optional<FlowSignal> signal) {}
-
-    private record Point(long start, long time, double value, Map<String, String> attributes) {}
 
     private record Period(long start, long time, boolean isDelta) {}
 
@@ -140,8 +141,8 @@ final class MetricsReader implements ResourceReader {
     public void readScope(Otlp.ScopeRecords scope) throws IOException {
         Map<String, String> owner = null;
         for (ByteString record : scope.getRecordsList()) {
-            Otlp.Metric metric = OtlpDecoding.parse(Otlp.Metric.parser(), record);
-            FlowComponentKind kind = BYTE_METRICS.get(metric.getName());
+            EncodedMetric metric = EncodedMetric.of(record);
+            FlowComponentKind kind = BYTE_METRICS.get(metric.name());
             if (kind == null) {
                 readMetric(metric);
                 continue;
@@ -152,27 +153,34 @@ final class MetricsReader implements ResourceReader {
                                 scope.getScope().getAttributesList(),
                                 Set.of(SCOPE_ID, SCOPE_SIGNAL));
             }
-            readBytes(kind, metric.getSum(), owner);
+            if (metric.isSum()) {
+                readBytes(kind, metric, owner);
+            }
         }
     }
 
     /** Points that differ in their outcome are summed. */
-    private void readBytes(FlowComponentKind kind, Otlp.Points data, Map<String, String> scope)
+    private void readBytes(FlowComponentKind kind, EncodedMetric metric, Map<String, String> scope)
             throws IOException {
         Optional<FlowSignal> signal = FlowSignal.parse(scope.getOrDefault(SCOPE_SIGNAL, ""));
-        for (ByteString bytes : data.getDataPointsList()) {
-            Point point = readPoint(OtlpDecoding.parse(Otlp.NumberDataPoint.parser(), bytes));
-            String id =
-                    point.attributes.getOrDefault(kind.text(), scope.getOrDefault(SCOPE_ID, ""));
-            ComponentRef component =
-                    new ComponentRef(kind, ResourceReader.cut(id, MAX_NAME_LENGTH));
-            if (!id.isEmpty()
-                    && component.hasVolume()
-                    && point.value >= 0
-                    && point.value <= MAX_VALUE) {
-                byteCounts.merge(new ByteKey(component, signal), point.value, Double::sum);
-            }
-        }
+        boolean _ =
+                metric.readPoints(
+                        ATTRIBUTES,
+                        point -> {
+                            String id =
+                                    point.attributes()
+                                            .getOrDefault(
+                                                    kind.text(), scope.getOrDefault(SCOPE_ID, ""));
+                            ComponentRef component =
+                                    new ComponentRef(kind, ResourceReader.cut(id, MAX_NAME_LENGTH));
+                            if (!id.isEmpty()
+                                    && component.hasVolume()
+                                    && point.value() >= 0
+                                    && point.value() <= MAX_VALUE) {
+                                byteCounts.merge(
+                                        new ByteKey(component, signal), point.value(), Double::sum);
+                            }
+                        });
     }
 
     @Override
@@ -200,72 +208,62 @@ final class MetricsReader implements ResourceReader {
         return requests == null ? counts.sent() + counts.failed() == 0 : requests == 0;
     }
 
-    private void readMetric(Otlp.Metric metric) throws IOException {
-        String name = metric.getName();
-        if (MEANINGS.containsKey(name) || PROCESS_METRICS.contains(name)) {
-            // A sum that can fall is cumulative even among deltas.
-            readPoints(
-                    name,
-                    metric.hasSum() ? metric.getSum() : metric.getGauge(),
-                    metric.hasSum() && !name.equals(IN_FLIGHT));
+    private void readMetric(EncodedMetric metric) throws IOException {
+        String name = metric.name();
+        if (!MEANINGS.containsKey(name) && !PROCESS_METRICS.contains(name)) {
+            return;
         }
-    }
-
-    private void readPoints(String name, Otlp.Points data, boolean isSum) throws IOException {
+        List<Point> oldest = new ArrayList<>(1);
         boolean isDelta =
-                data.getAggregationTemporality()
-                        == Otlp.AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA;
-        Point oldest = null;
-        for (ByteString bytes : data.getDataPointsList()) {
-            Point point = readPoint(OtlpDecoding.parse(Otlp.NumberDataPoint.parser(), bytes));
-            if (point.value >= 0 && point.value <= MAX_VALUE) {
-                add(name, point);
-            }
-            if (point.start >= 0
-                    && point.start <= point.time
-                    && (oldest == null || point.start < oldest.start)) {
-                oldest = point;
-            }
-        }
-        if (isSum && oldest != null && !hasUptime) {
+                metric.readPoints(
+                        ATTRIBUTES,
+                        point -> {
+                            if (point.value() >= 0 && point.value() <= MAX_VALUE) {
+                                add(name, point);
+                            }
+                            if (point.start() >= 0
+                                    && point.start() <= point.time()
+                                    && (oldest.isEmpty()
+                                            || point.start() < oldest.getFirst().start())) {
+                                oldest.clear();
+                                oldest.add(point);
+                            }
+                        });
+        // A sum that can fall is cumulative even among deltas.
+        if (metric.isSum() && !name.equals(IN_FLIGHT) && !oldest.isEmpty() && !hasUptime) {
+            Point first = oldest.getFirst();
             hasUptime = name.equals(UPTIME);
-            if (hasUptime || period == null || oldest.start < period.start) {
-                period = new Period(oldest.start, oldest.time, isDelta);
+            if (hasUptime || period == null || first.start() < period.start) {
+                period = new Period(first.start(), first.time(), isDelta);
             }
         }
-    }
-
-    private static Point readPoint(Otlp.NumberDataPoint point) throws IOException {
-        return new Point(
-                point.getStartTimeUnixNano(),
-                point.getTimeUnixNano(),
-                point.hasAsInt() ? (double) point.getAsInt() : point.getAsDouble(),
-                OtlpDecoding.attributes(point.getAttributesList(), ATTRIBUTES));
     }
 
     /** Points that differ in other attributes, such as the transport, are summed. */
     private void add(String name, Point point) {
         Meaning meaning = MEANINGS.get(name);
         if (meaning == null) {
-            memory = name.equals(MEMORY) ? point.value : memory;
-            cpu = name.equals(CPU) ? point.value : cpu;
+            memory = name.equals(MEMORY) ? point.value() : memory;
+            cpu = name.equals(CPU) ? point.value() : cpu;
             return;
         }
         String id =
                 ResourceReader.cut(
-                        point.attributes.getOrDefault(meaning.kind.text(), ""), MAX_NAME_LENGTH);
+                        point.attributes().getOrDefault(meaning.kind.text(), ""), MAX_NAME_LENGTH);
         Optional<FlowSignal> signal =
                 meaning.signal.or(() ->
                         FlowSignal.parse(
-                                point.attributes.getOrDefault(
-                                        "data_type",
-                                        point.attributes.getOrDefault("otel.signal", ""))));
+                                point.attributes()
+                                        .getOrDefault(
+                                                "data_type",
+                                                point.attributes()
+                                                        .getOrDefault("otel.signal", ""))));
         ComponentRef component = new ComponentRef(meaning.kind, id);
         if (!id.isEmpty() && signal.isPresent() && !component.isTemporary()) {
             ComponentSignal key = new ComponentSignal(component, signal.get());
-            components.merge(key, figures(meaning.field, point.value), ComponentFigures::plus);
+            components.merge(key, figures(meaning.field, point.value()), ComponentFigures::plus);
             if (meaning.field == Field.IN_FLIGHT) {
-                inFlight.merge(key, point.value, Double::sum);
+                inFlight.merge(key, point.value(), Double::sum);
             }
         }
     }
