@@ -80,6 +80,19 @@ public final class Parameters {
         return array("int4", values.toArray());
     }
 
+    /** An array in which what is empty is null. */
+    public Parameters optionalBigints(Collection<Optional<Long>> values) {
+        return array("int8", values.stream().map(each -> each.orElse(null)).toArray(Long[]::new));
+    }
+
+    public Parameters bools(Collection<Boolean> values) {
+        return array("bool", values.toArray(Boolean[]::new));
+    }
+
+    public Parameters byteArrays(Collection<byte[]> values) {
+        return array("bytea", values.toArray(byte[][]::new));
+    }
+
     public Parameters uuids(Collection<UUID> values) {
         return array("uuid", values.toArray());
     }

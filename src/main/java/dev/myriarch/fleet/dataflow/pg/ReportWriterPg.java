@@ -9,11 +9,10 @@ import dev.myriarch.fleet.dataflow.DroppingChange;
 import dev.myriarch.fleet.dataflow.DroppingRule;
 import dev.myriarch.fleet.dataflow.ExporterFeeds;
 import dev.myriarch.fleet.dataflow.FlowHistory;
-import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.fleet.dataflow.LogsReport;
 import dev.myriarch.fleet.dataflow.MetricsReport;
-import dev.myriarch.fleet.dataflow.Queued;
 import dev.myriarch.fleet.dataflow.VolumeHistory;
+import dev.myriarch.fleet.dataflow.pg.FlowWrites.State;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
@@ -38,14 +37,17 @@ import java.util.stream.Collectors;
 public final class ReportWriterPg {
     private static final int MAX_ATTEMPTS = 3;
 
+    /** Each row by its key, and with one plan for all batches: a join may read whole tables. */
     private static final String LOAD =
             """
             SELECT a.id AS agent_id, a.credential, a.online, f.version, f.history, f.volume, f.errors, f.balance, %s,
               CASE WHEN a.online AND a.remote_config_status <> 'applying' THEN a.effective_config_hash END AS running,
               COALESCE(a.remote_config_hash, '') AS offered
-            FROM agents a LEFT JOIN agent_flows f ON f.agent_id = a.id
-            LEFT JOIN agent_dropping d ON d.agent_id = a.id
-            WHERE a.id = ANY (?) ORDER BY a.id
+            FROM (SELECT id FROM unnest((SELECT ?::uuid[])) AS id ORDER BY id) AS wanted
+            CROSS JOIN LATERAL (SELECT * FROM agents WHERE id = wanted.id LIMIT 1) a
+            LEFT JOIN LATERAL (SELECT * FROM agent_flows WHERE agent_id = wanted.id LIMIT 1) f ON true
+            LEFT JOIN LATERAL (SELECT * FROM agent_dropping WHERE agent_id = wanted.id LIMIT 1) d ON true
+            ORDER BY wanted.id
             """
                     .formatted(FlowStorePg.DROPPING_COLUMNS);
 
@@ -54,13 +56,6 @@ public final class ReportWriterPg {
             """
             INSERT INTO agent_flows (agent_id) SELECT id FROM agents WHERE id = ANY (?) ORDER BY id FOR KEY SHARE
             ON CONFLICT DO NOTHING
-            """;
-
-    private static final String UPDATE =
-            """
-            UPDATE agent_flows SET version = version + 1, expires_at = ?, rates = ?, errors = ?, history = ?, volume = ?,
-              balance = ?, is_queued = ?, queue_full_at = ?
-            WHERE agent_id = ? AND version = ?
             """;
 
     /**
@@ -88,15 +83,6 @@ public final class ReportWriterPg {
     public ReportWriterPg(Database database) {
         this.database = database;
     }
-
-    /** An agent's row, as loaded or as it is to be written. */
-    private record State(
-            AgentId agent,
-            long version,
-            FlowHistory history,
-            VolumeHistory volume,
-            Map<ComponentRef, ComponentError> errors,
-            Optional<Dropping> dropping) {}
 
     /**
      * @param running empty while its effective configuration may be out of date
@@ -154,15 +140,13 @@ public final class ReportWriterPg {
         if (!missing.isEmpty()) {
             jdbc.update(INSERT, parameters -> parameters.uuids(missing));
         }
-        int[] hits =
-                jdbc.batch(UPDATE, updates.stream().map(update -> binder(update.after())).toList());
+        Set<AgentId> written = FlowWrites.write(jdbc, updates.stream().map(Update::after).toList());
         Set<AgentId> conflicts = new HashSet<>();
         List<Update> transitions = new ArrayList<>();
         Map<AgentId, List<CollectorLogEntry>> logs = new LinkedHashMap<>();
-        for (int i = 0; i < hits.length; i++) {
-            Update update = updates.get(i);
+        for (Update update : updates) {
             State after = update.after();
-            if (hits[i] == 0) {
+            if (!written.contains(after.agent())) {
                 conflicts.add(after.agent());
                 continue;
             }
@@ -278,23 +262,6 @@ public final class ReportWriterPg {
                 version.isPresent(),
                 row.optionalText("running")
                         .map(hash -> new ExporterFeedsPg.Running(hash, row.text("offered"))));
-    }
-
-    private static Jdbc.Binder binder(State state) {
-        List<FlowSample> samples = state.history().samples();
-        Optional<Queued> queued = state.dropping().flatMap(each -> Queued.of(each, samples));
-        return parameters ->
-                parameters
-                        .instant(FlowHistory.expiry(samples).orElse(null))
-                        .bytes(FlowCodec.encode(FlowHistory.current(samples)))
-                        .bytes(FlowCodec.encode(state.errors()))
-                        .bytes(FlowCodec.encode(state.history()))
-                        .bytes(FlowCodec.encode(state.volume()))
-                        .bytes(FlowCodec.encodeBalance(state.history()))
-                        .bool(queued.isPresent())
-                        .instant(queued.flatMap(Queued::fullAt).orElse(null))
-                        .uuid(state.agent().uuid())
-                        .bigint(state.version());
     }
 
     private static void writeDropping(Jdbc jdbc, State state) {
