@@ -59,6 +59,8 @@ public final class DroppingRule {
         Instant since = state.map(Dropping::since).orElse(latest.to());
         List<FlowSample> process = FlowHistory.lastProcess(samples);
         return latest.figures().components().keySet().stream()
+                // Only trouble in the latest report starts the state.
+                .filter(key -> isTroubled(latest.figures().of(key)))
                 .flatMap(key ->
                         problem(key, process, ENTER_SHARE)
                                 .filter(each ->

@@ -12,8 +12,10 @@ public enum FlowComponentKind {
     CONNECTOR,
     EXTENSION;
 
+    private final String text = name().toLowerCase(Locale.ROOT);
+
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return text;
     }
 
     public static Optional<FlowComponentKind> parse(String text) {

@@ -1,7 +1,7 @@
 package dev.myriarch.fleet.dataflow;
 
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -33,11 +33,7 @@ public record FlowFigures(
     public static final FlowFigures NONE = new FlowFigures(Map.of(), 0, 0);
 
     public FlowFigures {
-        TreeMap<ComponentSignal, ComponentFigures> sorted = new TreeMap<>(components);
-        while (sorted.size() > MAX_COMPONENTS) {
-            sorted.pollLastEntry();
-        }
-        components = Collections.unmodifiableSortedMap(sorted);
+        components = SortedListMap.copyOf(components).limit(MAX_COMPONENTS);
         bytes = bytes.isEmpty() ? Map.of() : limited(bytes);
     }
 
@@ -48,6 +44,9 @@ public record FlowFigures(
     }
 
     private static Map<ByteKey, ByteFigures> limited(Map<ByteKey, ByteFigures> bytes) {
+        if (bytes.size() <= MAX_BYTE_KEYS) {
+            return SortedListMap.copyOf(bytes);
+        }
         TreeMap<ByteKey, ByteFigures> sorted = new TreeMap<>(bytes);
         Iterator<ByteKey> last = sorted.descendingKeySet().iterator();
         while (sorted.size() > MAX_BYTE_KEYS) {
@@ -55,7 +54,7 @@ public record FlowFigures(
                 last.remove();
             }
         }
-        return Collections.unmodifiableSortedMap(sorted);
+        return SortedListMap.copyOf(sorted);
     }
 
     public FlowFigures withBytes(Map<ByteKey, ByteFigures> other) {
@@ -72,7 +71,7 @@ public record FlowFigures(
     }
 
     public boolean hasBytes() {
-        return bytes.values().stream().anyMatch(ByteFigures::isMeasured);
+        return !bytes.isEmpty() && bytes.values().stream().anyMatch(ByteFigures::isMeasured);
     }
 
     /** What the exporters of one collector queued; empty if none of them reports bytes. */
@@ -89,18 +88,23 @@ public record FlowFigures(
     }
 
     public static FlowFigures sum(Collection<FlowFigures> all) {
-        Map<ComponentSignal, ComponentFigures> components = new HashMap<>();
-        Map<ByteKey, ByteFigures> bytes = new HashMap<>();
+        List<Map<ComponentSignal, ComponentFigures>> components = new ArrayList<>();
+        List<Map<ByteKey, ByteFigures>> bytes = new ArrayList<>();
         double memory = 0;
         double cpu = 0;
         for (FlowFigures each : all) {
-            each.components.forEach(
-                    (key, figures) -> components.merge(key, figures, ComponentFigures::plus));
-            each.bytes.forEach((key, figures) -> bytes.merge(key, figures, ByteFigures::plus));
+            components.add(each.components);
+            if (!each.bytes.isEmpty()) {
+                bytes.add(each.bytes);
+            }
             memory += each.memoryBytes;
             cpu += each.cpu;
         }
-        return new FlowFigures(components, memory, cpu, bytes);
+        return new FlowFigures(
+                SortedListMap.union(components, ComponentFigures::plus),
+                memory,
+                cpu,
+                SortedListMap.union(bytes, ByteFigures::plus));
     }
 
     public FlowFigures times(double factor) {
@@ -203,15 +207,11 @@ public record FlowFigures(
 
     private Map<ByteKey, ByteFigures> mappedBytes(
             BiFunction<ByteKey, ByteFigures, ByteFigures> change) {
-        Map<ByteKey, ByteFigures> changed = new TreeMap<>(bytes);
-        changed.replaceAll(change);
-        return changed;
+        return bytes.isEmpty() ? bytes : SortedListMap.copyOf(bytes).mapValues(change);
     }
 
     private Map<ComponentSignal, ComponentFigures> mapped(
             BiFunction<ComponentSignal, ComponentFigures, ComponentFigures> change) {
-        TreeMap<ComponentSignal, ComponentFigures> changed = new TreeMap<>(components);
-        changed.replaceAll(change);
-        return changed;
+        return SortedListMap.copyOf(components).mapValues(change);
     }
 }

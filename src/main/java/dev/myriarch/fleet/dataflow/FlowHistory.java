@@ -181,7 +181,8 @@ public record FlowHistory(
     private FlowHistory appended(Last next, Instant from, FlowFigures counts, Duration span) {
         Instant to = next.receivedAt;
         List<FlowSample> kept = new ArrayList<>(samples);
-        kept.removeIf(sample -> sample.to().isBefore(to.minus(MAX_AGE)));
+        Instant oldest = to.minus(MAX_AGE);
+        kept.removeIf(sample -> sample.to().isBefore(oldest));
         if (span.compareTo(MAX_SPAN) <= 0) {
             FlowFigures rates =
                     counts.times(1e9 / Math.max(span.toNanos(), TICK.toNanos()))
@@ -211,9 +212,8 @@ public record FlowHistory(
         for (int i = 0; i + 1 < samples.size() - UNMERGED; i++) {
             FlowSample older = samples.get(i);
             FlowSample newer = samples.get(i + 1);
-            double cost =
-                    (double) Duration.between(older.from(), newer.to()).toMillis()
-                            / Duration.between(older.from(), now).toMillis();
+            long from = older.from().toEpochMilli();
+            double cost = (double) (newer.to().toEpochMilli() - from) / (now.toEpochMilli() - from);
             if (older.processStart().equals(newer.processStart())
                     && cost < bestCost
                     && !isStopWithFailures(samples, i + 1)
@@ -250,10 +250,11 @@ public record FlowHistory(
         }
         FlowFigures mean = FlowSample.merge(samples.subList(first, samples.size())).figures();
         Duration life = Duration.between(latest.processStart(), latest.to());
+        if (life.compareTo(SHORT_LIFE) >= 0) {
+            return mean;
+        }
         long spread = Math.max(MIN_CURRENT_SPAN.toNanos(), interval(samples).toNanos());
-        return life.compareTo(SHORT_LIFE) < 0
-                ? mean.times((double) life.toNanos() / spread).withGaugesOf(mean)
-                : mean;
+        return mean.times((double) life.toNanos() / spread).withGaugesOf(mean);
     }
 
     /**

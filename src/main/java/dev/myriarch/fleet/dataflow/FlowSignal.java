@@ -2,7 +2,6 @@ package dev.myriarch.fleet.dataflow;
 
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A type of telemetry. */
 public enum FlowSignal {
@@ -11,12 +10,19 @@ public enum FlowSignal {
     TRACES,
     PROFILES;
 
+    private final String text = name().toLowerCase(Locale.ROOT);
+
     /** As in pipeline names and the API. */
     public String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return text;
     }
 
     public static Optional<FlowSignal> parse(String text) {
-        return Stream.of(values()).filter(signal -> signal.text().equals(text)).findFirst();
+        for (FlowSignal signal : values()) {
+            if (signal.text.equals(text)) {
+                return Optional.of(signal);
+            }
+        }
+        return Optional.empty();
     }
 }

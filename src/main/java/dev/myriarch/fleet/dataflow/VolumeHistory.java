@@ -30,6 +30,9 @@ public record VolumeHistory(List<VolumeBucket> buckets) {
 
     /** The history with a new sample, which counts only if it has bytes. */
     public VolumeHistory add(FlowSample sample) {
+        if (buckets.isEmpty() && sample.figures().bytes().isEmpty()) {
+            return this;
+        }
         Instant now = sample.to();
         double seconds = sample.span().toMillis() / 1000.0;
         List<VolumeBucket> all = new ArrayList<>(buckets);

@@ -17,10 +17,6 @@ import dev.myriarch.fleet.dataflow.RejectedItems;
 import dev.myriarch.fleet.dataflow.VolumeBucket;
 import dev.myriarch.fleet.dataflow.VolumeHistory;
 import dev.myriarch.platform.domain.AgentId;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,12 +25,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The binary columns of the data flow tables. Each value starts with a format number, and an empty
@@ -75,23 +68,24 @@ public final class FlowCodec {
             List.of(FlowSignal.LOGS, FlowSignal.METRICS, FlowSignal.TRACES, FlowSignal.PROFILES);
 
     /** Each key is written once; figures refer to it by position. */
-    private record Keys(List<ComponentSignal> items, List<ByteKey> bytes) {
+    private record Keys(
+            KeyTable<ComponentSignal, ComponentFigures> items,
+            KeyTable<ByteKey, ByteFigures> bytes) {
+        Keys() {
+            this(new KeyTable<>(), new KeyTable<>());
+        }
+
         static Keys of(List<FlowFigures> all) {
-            return new Keys(
-                    all.stream()
-                            .flatMap(each -> each.components().keySet().stream())
-                            .distinct()
-                            .toList(),
-                    all.stream()
-                            .filter(FlowFigures::hasBytes)
-                            .flatMap(each -> each.bytes().keySet().stream())
-                            .distinct()
-                            .toList());
+            Keys keys = new Keys();
+            for (FlowFigures each : all) {
+                int[] _ = keys.items.positions(each.components());
+                if (each.hasBytes()) {
+                    int[] _ = keys.bytes.positions(each.bytes());
+                }
+            }
+            return keys;
         }
     }
-
-    /** The positions of {@link Keys}. */
-    private record Positions(Map<ComponentSignal, Integer> items, Map<ByteKey, Integer> bytes) {}
 
     private FlowCodec() {}
 
@@ -109,11 +103,8 @@ public final class FlowCodec {
         }
         FlowHistory.Last last = history.last().get();
         MetricsReport report = last.report();
-        List<FlowFigures> all =
-                Stream.concat(
-                                Stream.of(report.counts()),
-                                history.samples().stream().map(FlowSample::figures))
-                        .toList();
+        List<FlowFigures> all = new ArrayList<>(List.of(report.counts()));
+        history.samples().forEach(sample -> all.add(sample.figures()));
         return write(
                 all,
                 (out, keys) -> {
@@ -298,8 +289,7 @@ public final class FlowCodec {
                 });
     }
 
-    private static void writeSamples(DataOutputStream out, List<FlowSample> samples, Positions keys)
-            throws IOException {
+    private static void writeSamples(ColumnOutput out, List<FlowSample> samples, Keys keys) {
         if (samples.size() > Byte.MAX_VALUE) {
             throw new IllegalArgumentException("too many samples: " + samples.size());
         }
@@ -325,25 +315,19 @@ public final class FlowCodec {
         return samples;
     }
 
-    private static Positions writeKeys(DataOutputStream out, Keys keys) throws IOException {
-        Positions positions = new Positions(new HashMap<>(), new HashMap<>());
-        out.writeShort(keys.items.size());
-        for (ComponentSignal key : keys.items) {
-            positions.items.put(key, positions.items.size());
-            writeKey(out, key);
-        }
+    private static void writeKeys(ColumnOutput out, Keys keys) {
+        out.writeShort(keys.items.all().size());
+        keys.items.all().forEach(key -> writeKey(out, key));
         if (!keys.bytes.isEmpty()) {
-            out.writeShort(keys.bytes.size());
+            out.writeShort(keys.bytes.all().size());
         }
-        for (ByteKey key : keys.bytes) {
-            positions.bytes.put(key, positions.bytes.size());
+        for (ByteKey key : keys.bytes.all()) {
             writeComponent(out, key.component());
             out.writeByte(key.signal().map(SIGNALS::indexOf).orElse(-1));
         }
-        return positions;
     }
 
-    private static void writeKey(DataOutputStream out, ComponentSignal key) throws IOException {
+    private static void writeKey(ColumnOutput out, ComponentSignal key) {
         writeComponent(out, key.component());
         out.writeByte(SIGNALS.indexOf(key.signal()));
     }
@@ -353,7 +337,7 @@ public final class FlowCodec {
     }
 
     private static Keys readKeys(ByteBuffer in) {
-        Keys keys = new Keys(new ArrayList<>(), new ArrayList<>());
+        Keys keys = new Keys();
         for (int left = in.getShort(); left > 0; left--) {
             keys.items.add(readKey(in));
         }
@@ -368,33 +352,15 @@ public final class FlowCodec {
         return keys;
     }
 
-    /** Most fields are zero, so a bit mask names the others. Only counts need to be exact. */
+    /** Only counts need to be exact. */
     private static void writeFigures(
-            DataOutputStream out, FlowFigures figures, Positions keys, boolean isExact)
-            throws IOException {
+            ColumnOutput out, FlowFigures figures, Keys keys, boolean isExact) {
         out.writeShort(figures.components().size());
-        for (Map.Entry<ComponentSignal, ComponentFigures> entry : figures.components().entrySet()) {
-            ComponentFigures each = entry.getValue();
-            double[] fields = {
-                each.accepted(),
-                each.refused(),
-                each.sent(),
-                each.failed(),
-                each.queueSize(),
-                each.queueCapacity()
-            };
-            int mask =
-                    (each.isBatching() ? BATCHING : 0) | (each.hasSilentLoss() ? SILENT_LOSS : 0);
-            for (int i = 0; i < FIELDS; i++) {
-                mask |= fields[i] == 0 ? 0 : 1 << i;
-            }
-            out.writeShort(Objects.requireNonNull(keys.items.get(entry.getKey())));
-            out.writeByte(mask);
-            for (double field : fields) {
-                if (field != 0) {
-                    writeNumber(out, field, isExact);
-                }
-            }
+        int[] positions = keys.items.positions(figures.components());
+        int index = 0;
+        for (ComponentFigures each : figures.components().values()) {
+            out.writeShort(positions[index++]);
+            writeItems(out, each, isExact);
         }
         writeNumber(out, figures.memoryBytes(), isExact);
         writeNumber(out, figures.cpu(), isExact);
@@ -403,15 +369,44 @@ public final class FlowCodec {
         }
     }
 
+    /** Most fields are zero, so a bit mask names the others. */
+    private static void writeItems(ColumnOutput out, ComponentFigures each, boolean isExact) {
+        out.writeByte(
+                bit(each.accepted(), 0)
+                        | bit(each.refused(), 1)
+                        | bit(each.sent(), 2)
+                        | bit(each.failed(), 3)
+                        | bit(each.queueSize(), 4)
+                        | bit(each.queueCapacity(), 5)
+                        | (each.isBatching() ? BATCHING : 0)
+                        | (each.hasSilentLoss() ? SILENT_LOSS : 0));
+        writeField(out, each.accepted(), isExact);
+        writeField(out, each.refused(), isExact);
+        writeField(out, each.sent(), isExact);
+        writeField(out, each.failed(), isExact);
+        writeField(out, each.queueSize(), isExact);
+        writeField(out, each.queueCapacity(), isExact);
+    }
+
+    private static int bit(double value, int field) {
+        return value == 0 ? 0 : 1 << field;
+    }
+
+    private static void writeField(ColumnOutput out, double value, boolean isExact) {
+        if (value != 0) {
+            writeNumber(out, value, isExact);
+        }
+    }
+
     /** The numbers of agents are left out for a single one. */
     private static void writeBytes(
-            DataOutputStream out, Map<ByteKey, ByteFigures> bytes, Positions keys, boolean isExact)
-            throws IOException {
+            ColumnOutput out, Map<ByteKey, ByteFigures> bytes, Keys keys, boolean isExact) {
         out.writeShort(bytes.size());
-        for (Map.Entry<ByteKey, ByteFigures> entry : bytes.entrySet()) {
-            ByteFigures each = entry.getValue();
+        int[] positions = keys.bytes.positions(bytes);
+        int index = 0;
+        for (ByteFigures each : bytes.values()) {
             boolean isSum = !each.equals(ByteFigures.of(each.bytes()));
-            out.writeShort(Objects.requireNonNull(keys.bytes.get(entry.getKey())));
+            out.writeShort(positions[index++]);
             out.writeBoolean(isSum);
             writeNumber(out, each.bytes(), isExact);
             if (isSum) {
@@ -421,51 +416,43 @@ public final class FlowCodec {
         }
     }
 
-    private static Map<ByteKey, ByteFigures> readBytes(ByteBuffer in, Keys keys, boolean isExact) {
-        Map<ByteKey, ByteFigures> bytes = new TreeMap<>();
-        for (int left = keys.bytes.isEmpty() ? 0 : in.getShort(); left > 0; left--) {
-            ByteKey key = keys.bytes.get(in.getShort());
-            boolean isSum = in.get() != 0;
-            double count = readNumber(in, isExact);
-            bytes.put(
-                    key,
-                    isSum
-                            ? new ByteFigures(count, in.getFloat(), in.getFloat())
-                            : ByteFigures.of(count));
-        }
-        return bytes;
+    private static ByteFigures readBytes(ByteBuffer in, boolean isExact) {
+        boolean isSum = in.get() != 0;
+        double count = readNumber(in, isExact);
+        return isSum ? new ByteFigures(count, in.getFloat(), in.getFloat()) : ByteFigures.of(count);
     }
 
     private static FlowFigures readFigures(ByteBuffer in, Keys keys, boolean isExact) {
-        Map<ComponentSignal, ComponentFigures> components = new TreeMap<>();
-        double[] fields = new double[FIELDS];
-        for (int left = in.getShort(); left > 0; left--) {
-            ComponentSignal key = keys.items.get(in.getShort());
-            int mask = in.get();
-            for (int i = 0; i < FIELDS; i++) {
-                fields[i] = (mask & (1 << i)) == 0 ? 0 : readNumber(in, isExact);
-            }
-            components.put(
-                    key,
-                    new ComponentFigures(
-                            fields[0],
-                            fields[1],
-                            fields[2],
-                            fields[3],
-                            fields[4],
-                            fields[5],
-                            (mask & BATCHING) != 0,
-                            (mask & SILENT_LOSS) != 0));
-        }
         return new FlowFigures(
-                components,
+                keys.items.readMap(in, () -> readItems(in, isExact)),
                 readNumber(in, isExact),
                 readNumber(in, isExact),
-                readBytes(in, keys, isExact));
+                keys.bytes.isEmpty()
+                        ? Map.of()
+                        : keys.bytes.readMap(in, () -> readBytes(in, isExact)));
     }
 
-    private static void writeNumber(DataOutputStream out, double number, boolean isExact)
-            throws IOException {
+    private static ComponentFigures readItems(ByteBuffer in, boolean isExact) {
+        int mask = in.get();
+        if (mask == 0) {
+            return ComponentFigures.ZERO;
+        }
+        return new ComponentFigures(
+                readField(in, mask, 0, isExact),
+                readField(in, mask, 1, isExact),
+                readField(in, mask, 2, isExact),
+                readField(in, mask, 3, isExact),
+                readField(in, mask, 4, isExact),
+                readField(in, mask, 5, isExact),
+                (mask & BATCHING) != 0,
+                (mask & SILENT_LOSS) != 0);
+    }
+
+    private static double readField(ByteBuffer in, int mask, int field, boolean isExact) {
+        return (mask & (1 << field)) == 0 ? 0 : readNumber(in, isExact);
+    }
+
+    private static void writeNumber(ColumnOutput out, double number, boolean isExact) {
         if (isExact) {
             out.writeDouble(number);
         } else {
@@ -477,8 +464,7 @@ public final class FlowCodec {
         return isExact ? in.getDouble() : in.getFloat();
     }
 
-    private static void writeComponent(DataOutputStream out, ComponentRef component)
-            throws IOException {
+    private static void writeComponent(ColumnOutput out, ComponentRef component) {
         out.writeByte(KINDS.indexOf(component.kind()));
         writeText(out, component.id());
     }
@@ -487,7 +473,7 @@ public final class FlowCodec {
         return new ComponentRef(KINDS.get(in.get()), readText(in));
     }
 
-    private static void writeText(DataOutputStream out, String text) throws IOException {
+    private static void writeText(ColumnOutput out, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         out.writeShort(bytes.length);
         out.write(bytes);
@@ -508,18 +494,21 @@ public final class FlowCodec {
     }
 
     private interface Content {
-        void writeTo(DataOutputStream out) throws IOException;
+        void writeTo(ColumnOutput out);
     }
 
     private interface KeyedContent {
-        void writeTo(DataOutputStream out, Positions keys) throws IOException;
+        void writeTo(ColumnOutput out, Keys keys);
     }
 
     private static byte[] write(List<FlowFigures> all, KeyedContent content) {
         Keys keys = Keys.of(all);
         return write(
                 keys.bytes.isEmpty() ? FORMAT : FORMAT_WITH_BYTES,
-                out -> content.writeTo(out, writeKeys(out, keys)));
+                out -> {
+                    writeKeys(out, keys);
+                    content.writeTo(out, keys);
+                });
     }
 
     private static byte[] write(Content content) {
@@ -527,14 +516,10 @@ public final class FlowCodec {
     }
 
     private static byte[] write(int format, Content content) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeByte(format);
-            content.writeTo(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
+        ColumnOutput out = new ColumnOutput();
+        out.writeByte(format);
+        content.writeTo(out);
+        return out.toByteArray();
     }
 
     /** A format of a newer replica reads as empty, and the next report replaces it. */

@@ -10,17 +10,25 @@ import dev.myriarch.fleet.dataflow.ByteFigures;
 import dev.myriarch.fleet.dataflow.ByteKey;
 import dev.myriarch.fleet.dataflow.ByteTotals;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowReports;
 import dev.myriarch.fleet.dataflow.FlowSample;
+import dev.myriarch.fleet.dataflow.MetricsReport;
 import dev.myriarch.fleet.dataflow.VolumeBucket;
 import dev.myriarch.fleet.dataflow.VolumeHistory;
+import dev.myriarch.lib.base.Sha256;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Replicas of the previous release read these bytes during a rolling update. */
@@ -30,6 +38,41 @@ class FlowCodecTest {
         return List.of(
                 new FlowSample(
                         at(0), at(1), at(2), new FlowFigures(Map.of(EXPORTER, figures), 6, 7)));
+    }
+
+    /** The digest is of what the encoder wrote before it had a {@link KeyTable}. */
+    @Test
+    void historiesWithChangingComponentsKeepTheirBytes() {
+        Random random = new Random(1);
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        byte[] stored = {};
+        for (int report = 1; report <= 200; report++) {
+            Map<ComponentSignal, ComponentFigures> items = new HashMap<>();
+            Map<ByteKey, ByteFigures> bytes = new HashMap<>();
+            for (int id = report / 7 % 3; id < 4 + report / 11 % 3; id++) {
+                ComponentSignal key =
+                        new ComponentSignal(
+                                new ComponentRef(EXPORTER.component().kind(), "otlp/" + id),
+                                EXPORTER.signal());
+                items.put(
+                        key,
+                        new ComponentFigures(
+                                0, 0, random.nextInt(3), random.nextInt(2), 0, id % 2));
+                if (report / 30 % 2 == 1) {
+                    bytes.put(ByteKey.of(key), ByteFigures.of(random.nextInt(1000)));
+                }
+            }
+            MetricsReport next =
+                    new MetricsReport(
+                            report / 45 * 45L * 30_000_000_000L,
+                            (report + 1) * 30_000_000_000L,
+                            false,
+                            new FlowFigures(items, report, report, bytes));
+            stored = FlowCodec.encode(FlowCodec.history(stored).add(next, at(30L * report)));
+            all.writeBytes(stored);
+        }
+        assertThat(HexFormat.of().formatHex(Sha256.digest(all.toByteArray())))
+                .isEqualTo("7130cfb2015d0d539923e3c8d033e4efc00abd692d69bf642020ba31c6302c71");
     }
 
     @Test
