@@ -82,7 +82,7 @@ record ListenerSum(
                 if (peer.isChanged()
                         && (difference < 0) == own.isFall()
                         && !Comparison.isAlike(before.mean(), after.mean())
-                        && hasSteppedSinceItsChange(peer, series, after, own)) {
+                        && hasSteppedSinceItsChange(peer, metric, after, own)) {
                     deviating += difference;
                     majority += sample.weight();
                 } else {
@@ -115,7 +115,7 @@ record ListenerSum(
      * unless it ran an earlier change then.
      */
     private static boolean hasSteppedSinceItsChange(
-            ControlGroup.Peer peer, Series series, Series after, Deviation own) {
+            ControlGroup.Peer peer, SeriesKey metric, Series after, Deviation own) {
         if (peer.stable().isEmpty()) {
             return false;
         }
@@ -124,7 +124,14 @@ record ListenerSum(
         }
         long changedAt = peer.stable().samples().getFirst().from().toEpochMilli();
         long length = own.before().to() - own.before().from();
-        double earlier = series.over(new Series.Period(changedAt - length, changedAt)).mean();
+        Series before =
+                peer.all().series(metric).over(new Series.Period(changedAt - length, changedAt));
+        // After a long outage of the server, the first sample begins long after the change.
+        double earlier =
+                (before.isEmpty()
+                                ? peer.beforeChange().stable().series(metric).last(length)
+                                : before)
+                        .mean();
         return (after.mean() < earlier) == own.isFall()
                 && !Comparison.isAlike(earlier, after.mean());
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** An outage of the server before each step of a rollout leaves its result as it is without one. */
 final class ServerOutageTest {
     private static final int HOSTS = 3;
-    private static final int SEEDS = Integer.getInteger("outage.seeds", 1);
+    private static final int SEEDS = Integer.getInteger("outage.seeds", 2);
     private static final Duration STEP = ReportingFleet.STEP;
     private static final List<Duration> LENGTHS =
             Stream.of(10, 40, 180, 1200, 4000).map(Duration::ofSeconds).toList();
