@@ -2,6 +2,7 @@ package dev.myriarch.released;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,6 +58,14 @@ record ResultComparison(VaryingValues varying) {
         }
         if (was instanceof Value.Sequence(var before) && is instanceof Value.Sequence(var after)) {
             return ofList(path, before, after);
+        }
+        // A deadline that now counts from the start of the server differs in each replay.
+        if (path.endsWith(".waiting.until")
+                && !text(was).equals(text(is))
+                && was instanceof Value.Text(String before)
+                && is instanceof Value.Text(String after)
+                && Instant.parse(after).isAfter(Instant.parse(before))) {
+            return List.of(changed(path, "later", text(was)));
         }
         return text(was).equals(text(is)) ? List.of() : List.of(changed(path, text(is), text(was)));
     }
