@@ -73,6 +73,13 @@ public final class PackageDownload {
         static final End AGAIN = new End(false, Duration.ZERO);
     }
 
+    /** A reverse proxy has responded in place of the server, which is down. */
+    private static final class NoReplicaException extends IOException {
+        NoReplicaException(int status) {
+            super("the server returned %d for the package download".formatted(status));
+        }
+    }
+
     /** The archive, whose SHA-256 is that of the offer. */
     public Path load(OfferedPackage offer, DownloadListener listener) throws IOException {
         DownloadMeter meter = new DownloadMeter(listener, InstantSource.system());
@@ -186,9 +193,10 @@ public final class PackageDownload {
     }
 
     private static boolean isOutage(IOException failure) {
-        return failure instanceof OutboundException call
-                && (call.kind() == OutboundException.Kind.UNREACHABLE
-                        || call.kind() == OutboundException.Kind.BROKEN);
+        return failure instanceof NoReplicaException
+                || (failure instanceof OutboundException call
+                        && (call.kind() == OutboundException.Kind.UNREACHABLE
+                                || call.kind() == OutboundException.Kind.BROKEN));
     }
 
     private End once(OfferedPackage offer, Path file, IdleTimeout idle, DownloadMeter meter)
@@ -210,8 +218,10 @@ public final class PackageDownload {
                         return End.AGAIN;
                     }
                 }
-                // A reverse proxy returns 502 or 504 while the server restarts.
                 case 429, 502, 503, 504 -> {
+                    if (answer.status() != 429 && answer.header("Retry-After").isEmpty()) {
+                        throw new NoReplicaException(answer.status());
+                    }
                     return new End(false, pause(answer));
                 }
                 default ->

@@ -363,6 +363,22 @@ class PreparerServerTest {
     }
 
     @Test
+    void aProxyWithoutAReplicaUsesUpNoAttempt() throws IOException {
+        server.createContext(
+                "/packages/proxied",
+                exchange -> {
+                    asked.add("proxied");
+                    if (asked.size() < 10) {
+                        exchange.getResponseHeaders().set("Retry-After", "0");
+                    }
+                    exchange.getResponseHeaders().set("Location", address("/packages/whole/good"));
+                    exchange.sendResponseHeaders(asked.size() <= 10 ? 503 : 302, -1);
+                    exchange.close();
+                });
+        prepare(offer("/packages/proxied", "good"));
+    }
+
+    @Test
     void redirectsLeadOnlyToAllowedAddressesAndAnEnd() throws IOException {
         redirect("/packages/away", "http://127.0.0.2/packages/whole/good");
         refused(offer("/packages/away", "good"), "http://127.0.0.2:80 are not allowed");
