@@ -10,6 +10,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * nginx or HAProxy with the configuration that docs/operate/reverse-proxy.md shows; only addresses
@@ -19,6 +22,7 @@ public final class ReverseProxy implements AutoCloseable {
     private static final Path EXAMPLES = Path.of("examples/reverse-proxy");
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int ATTEMPTS = 5;
+    private static final Pattern UPSTREAM = Pattern.compile("server 127\\.0\\.0\\.1:8080([^;]*);");
 
     private final ProcessUnderTest process;
     private final URI url;
@@ -52,10 +56,47 @@ public final class ReverseProxy implements AutoCloseable {
      */
     public static ReverseProxy start(
             Kind kind, Path program, Path folder, int port, TestAuthority authority) {
+        return start(kind, own -> command(kind, program, folder, own, port), folder, authority);
+    }
+
+    /**
+     * Starts the nginx on the PATH in front of several replicas, with the limits raised as the
+     * manual says.
+     *
+     * @param openFiles that each worker may have
+     */
+    public static ReverseProxy nginxForFleet(
+            Path folder, List<Integer> ports, long openFiles, TestAuthority authority) {
+        String workers =
+                "worker_processes auto; worker_rlimit_nofile %1$d; events { worker_connections %1$d; }"
+                        .formatted(Math.min(openFiles, 65_536));
+        // In a session of its own, as a service: Linux may share the processors among sessions
+        // first.
+        return start(
+                Kind.NGINX,
+                own ->
+                        List.of(
+                                "setsid",
+                                "nginx",
+                                "-e",
+                                "stderr",
+                                "-p",
+                                folder.toString(),
+                                "-c",
+                                nginxFile(folder, own, ports, workers).toString()),
+                folder,
+                authority);
+    }
+
+    private static ReverseProxy start(
+            Kind kind,
+            IntFunction<List<String>> commandForPort,
+            Path folder,
+            TestAuthority authority) {
         authority.writeServerFiles(folder);
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             int own = ListenPorts.next();
-            List<String> command = command(kind, program, folder, own, port);
+            List<String> command = commandForPort.apply(own);
             ProcessUnderTest process =
                     FailureLogs.add("proxy", ProcessUnderTest.start(command, folder, Map.of()));
             URI url = URI.create("https://127.0.0.1:" + own);
@@ -100,7 +141,8 @@ public final class ReverseProxy implements AutoCloseable {
                             "-p",
                             folder.toString(),
                             "-c",
-                            nginxFile(folder, own, server).toString());
+                            nginxFile(folder, own, List.of(server), "worker_processes 1; events {}")
+                                    .toString());
             case HAPROXY ->
                     List.of(
                             program.toString(),
@@ -110,10 +152,15 @@ public final class ReverseProxy implements AutoCloseable {
         };
     }
 
-    private static Path nginxFile(Path folder, int own, int server) {
+    private static Path nginxFile(Path folder, int own, List<Integer> servers, String workers) {
         String site = read("nginx.conf");
         site = replace(site, "listen 443 ", "listen 127.0.0.1:" + own + " ");
-        site = replace(site, "server 127.0.0.1:8080;", "server 127.0.0.1:" + server + ";");
+        site =
+                UPSTREAM.matcher(site)
+                        .replaceAll(
+                                servers.stream()
+                                        .map("server 127.0.0.1:%d$1;"::formatted)
+                                        .collect(Collectors.joining(" ")));
         site =
                 replace(
                         site,
@@ -132,10 +179,9 @@ public final class ReverseProxy implements AutoCloseable {
                 """
                 %2$s
                 daemon off;
-                worker_processes 1;
+                %3$s
                 pid %1$s/nginx.pid;
                 error_log stderr;
-                events {}
                 http {
                     access_log off;
                     client_body_temp_path %1$s/body;
@@ -146,7 +192,7 @@ public final class ReverseProxy implements AutoCloseable {
                     include %1$s/site.conf;
                 }
                 """
-                        .formatted(folder, user));
+                        .formatted(folder, user, workers));
     }
 
     private static Path haproxyFile(Path folder, int own, int server) {
@@ -164,7 +210,7 @@ public final class ReverseProxy implements AutoCloseable {
     }
 
     private static String replace(String text, String there, String instead) {
-        if (text.split(java.util.regex.Pattern.quote(there), -1).length != 2) {
+        if (text.split(Pattern.quote(there), -1).length != 2) {
             throw new AssertionError("the example does not have exactly once: " + there);
         }
         return text.replace(there, instead);
@@ -184,6 +230,10 @@ public final class ReverseProxy implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    public ProcessUnderTest process() {
+        return process;
     }
 
     /** Where clients reach it, over TLS. */

@@ -44,6 +44,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,7 +65,8 @@ final class Endpoints {
             HttpHandler opamp,
             HttpHandler selfTelemetry,
             HttpHandler temporaryRecords,
-            Function<HttpExchange, AgentAuthentication> authenticator) {}
+            Function<HttpExchange, AgentAuthentication> authenticator,
+            BooleanSupplier isDraining) {}
 
     /**
      * @param name its label in the metrics
@@ -94,9 +96,10 @@ final class Endpoints {
         Readiness readiness =
                 new Readiness(core.database(), core.cluster().connected(), System::nanoTime)
                         .askedAhead();
-        // The metrics listener goes on answering while the others drain.
+        // The drain comes first, so a load balancer learns of the stop while requests still work.
         HttpHandler ready =
-                PlainHandlers.readiness(() -> !listeners.isStopping() && readiness.getAsBoolean());
+                PlainHandlers.readiness(
+                        () -> !agents.isDraining().getAsBoolean() && readiness.getAsBoolean());
         // Made once, so that two listeners share their rate limits and quotas.
         Map<String, HttpHandler> forHosts = hostPaths(capabilities, agents);
         List<ApiFilter> apiFilters = apiFilters(auth);

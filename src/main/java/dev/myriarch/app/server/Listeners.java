@@ -12,6 +12,7 @@ import dev.myriarch.lib.http.server.TlsIdentity;
 import dev.myriarch.lib.http.tls.TlsFileException;
 import dev.myriarch.lib.settings.ListenAddress;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -89,9 +90,19 @@ public record Listeners(
         }
     }
 
+    /** See {@link ThreadHttpServer#refuseUntilStarted}. */
+    void refuseUntilStarted() {
+        main.refuseUntilStarted();
+        agents.ifPresent(ThreadHttpServer::refuseUntilStarted);
+    }
+
     void start() {
-        main.start();
-        agents.ifPresent(ThreadHttpServer::start);
+        try {
+            main.start();
+            agents.ifPresent(ThreadHttpServer::start);
+        } catch (UncheckedIOException e) {
+            throw new StartupException(e.getMessage() + ": stop what is using it", e);
+        }
         metrics.ifPresent(ThreadHttpServer::start);
     }
 
@@ -116,10 +127,6 @@ public record Listeners(
     /** Empty when the server does not terminate TLS. */
     List<X509Certificate> certificateChain() {
         return tls.map(TlsIdentity::chain).orElse(List.of());
-    }
-
-    boolean isStopping() {
-        return main.isStopping() || agents.filter(ThreadHttpServer::isStopping).isPresent();
     }
 
     static InetSocketAddress resolve(ListenAddress address, String setting) {

@@ -86,6 +86,7 @@ public final class ProductionServer implements AutoCloseable {
                         config,
                         lifecycle,
                         clock);
+        listeners.refuseUntilStarted();
         MetricRegistry metrics = new MetricRegistry(MetricAliases::expand);
         HttpMetrics requests = new HttpMetrics(metrics);
         PooledDatabase database =

@@ -216,7 +216,8 @@ public final class Server {
                                 opamp.server().handler(),
                                 dataFlow.endpoint(),
                                 temporaryChanges.endpoint(),
-                                opamp::authenticate));
+                                opamp::authenticate,
+                                opamp.server()::isDraining));
         replicas.register();
         capabilities.forEach(capability -> capability.start(jobs));
         listeners.start();

@@ -23,13 +23,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * Decides which connections are accepted. Refusing the handshake is the only brake that clients
  * respect: a client that is accepted and then closed reconnects at once. The replica has one rate,
- * which falls as messages queue up. With TLS, new agents wait for it in the {@code HandshakeQueue}.
- * Thread-safe.
+ * which falls as messages queue up. With TLS, new agents wait for it in the {@code HandshakeQueue},
+ * and those behind a proxy among the {@link WaitingUpgrades}. Thread-safe.
  */
 final class Admission implements AdmissionCapacity {
     private static final Duration AFTER_SHUTDOWN = Duration.ofSeconds(10);
@@ -71,6 +72,8 @@ final class Admission implements AdmissionCapacity {
     private final Map<UUID, Integer> perToken = new ConcurrentHashMap<>();
     private volatile boolean stopping;
     private volatile Instant lastDelay = Instant.EPOCH;
+    private final WaitingUpgrades waiting =
+            new WaitingUpgrades(() -> stopping || tryTakeReplica(false));
 
     Admission(
             OpampSettings.Limits limits,
@@ -126,6 +129,10 @@ final class Admission implements AdmissionCapacity {
         stopping = true;
     }
 
+    boolean isStopping() {
+        return stopping;
+    }
+
     /** WebSocket connections that are admitted and not over. */
     int connections() {
         return connections.get();
@@ -142,9 +149,12 @@ final class Admission implements AdmissionCapacity {
      * behind the agents' load balancer could extend the timeouts of rollouts.
      */
     void waitedForHandshake(Duration wait) {
-        if (wait.compareTo(NOTABLE_WAIT) <= 0) {
-            return;
+        if (wait.compareTo(NOTABLE_WAIT) > 0) {
+            noteDelayAtAddress();
         }
+    }
+
+    private void noteDelayAtAddress() {
         Instant now = clock.instant();
         lock.lock();
         try {
@@ -180,13 +190,16 @@ final class Admission implements AdmissionCapacity {
      * @param certificate asked for once the client may try at all, because verifying takes time
      * @param wasQueued the connection has waited for both rates already. It is charged but not
      *     refused for them, even if they ran out during its handshake
+     * @param mayWait asked when the replica's rate is used up: whether the call may block instead
+     *     of refusing
      */
     Verdict admit(
             InetAddress client,
             Optional<String> authorization,
             Supplier<AgentCredentials.Certificate> certificate,
             OpampTransport transport,
-            boolean wasQueued) {
+            boolean wasQueued,
+            BooleanSupplier mayWait) {
         Instant now = clock.instant();
         if (stopping) {
             return refused(503, AFTER_SHUTDOWN, "shutdown");
@@ -212,7 +225,7 @@ final class Admission implements AdmissionCapacity {
                     case AgentAuthentication.Accepted accepted ->
                             isPoll
                                     ? new Verdict.Admitted(accepted, ticket, end(shown))
-                                    : accept(accepted, end(shown), ticket, wasQueued);
+                                    : accept(accepted, end(shown), ticket, wasQueued, mayWait);
                 };
         if (verdict instanceof Verdict.Refused) {
             ticket.release();
@@ -222,15 +235,19 @@ final class Admission implements AdmissionCapacity {
         } else if (exceedsRate) {
             // Only now, so that bad credentials leave no debt to the agents of their address.
             perClient.acquire(key);
+        } else if (!isPoll && perClient.available(key) == 0) {
+            // The next agents of this address are refused before they can show a credential.
+            noteDelayAtAddress();
         }
         return verdict;
     }
 
     /** Applies the rates of new connections to an authenticated poll; empty when it may go on. */
     Optional<Verdict.Refused> admitAsNew(InetAddress client) {
-        return perClient.tryAcquire(ClientKey.of(client))
-                ? takeReplica(false)
-                : Optional.of(refused(429, AFTER_RATE, "rate_limited"));
+        if (!perClient.tryAcquire(ClientKey.of(client))) {
+            return Optional.of(refused(429, AFTER_RATE, "rate_limited"));
+        }
+        return tryTakeReplica(false) ? Optional.empty() : Optional.of(tooFast());
     }
 
     /**
@@ -270,10 +287,13 @@ final class Admission implements AdmissionCapacity {
             AgentAuthentication.Accepted accepted,
             Optional<Instant> certificateUntil,
             Ticket ticket,
-            boolean wasQueued) {
-        Optional<Verdict.Refused> tooFast = takeReplica(wasQueued);
-        if (tooFast.isPresent()) {
-            return tooFast.get();
+            boolean wasQueued,
+            BooleanSupplier mayWait) {
+        if (!tryTakeReplica(wasQueued) && !(mayWait.getAsBoolean() && waiting.await())) {
+            return tooFast();
+        }
+        if (stopping) {
+            return refused(503, AFTER_SHUTDOWN, "shutdown");
         }
         if (!ticket.takeToken(accepted.enrollmentToken())) {
             return refused(429, AFTER_FULL, "token_limit");
@@ -296,18 +316,28 @@ final class Admission implements AdmissionCapacity {
     }
 
     /** After the authentication, so that bad credentials cannot exhaust it. */
-    private Optional<Verdict.Refused> takeReplica(boolean wasQueued) {
+    private boolean tryTakeReplica(boolean wasQueued) {
         Instant now = clock.instant();
         lock.lock();
         try {
-            boolean isBusy = followLoad();
+            boolean _ = followLoad();
             if (wasQueued || replica.available(now) > 0) {
                 replica.take(now);
-                return Optional.empty();
+                return true;
             }
             lastDelay = now;
-            return Optional.of(
-                    refused(429, retryAfterScheduler.take(now), isBusy ? "busy" : "rate_limited"));
+            return false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Verdict.Refused tooFast() {
+        Instant now = clock.instant();
+        lock.lock();
+        try {
+            return refused(
+                    429, retryAfterScheduler.take(now), followLoad() ? "busy" : "rate_limited");
         } finally {
             lock.unlock();
         }

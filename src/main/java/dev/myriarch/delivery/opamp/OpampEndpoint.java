@@ -114,7 +114,11 @@ final class OpampEndpoint implements HttpHandler {
                 authorization,
                 () -> web.certificates().of(exchange),
                 transport,
-                wasQueued)) {
+                wasQueued,
+                () ->
+                        own.filter(ServerExchange::isFromProxy)
+                                .filter(ServerExchange::tryBorrowUpgradeSlot)
+                                .isPresent())) {
             case Admission.Verdict.Refused refused -> {
                 String program = exchange.getRequestHeaders().getFirst("User-Agent");
                 if (refused.status() == 401

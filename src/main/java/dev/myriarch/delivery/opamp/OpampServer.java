@@ -119,6 +119,11 @@ public final class OpampServer implements AutoCloseable {
         return admission.lastDelay();
     }
 
+    /** Whether {@link #drain} has begun. */
+    public boolean isDraining() {
+        return admission.isStopping();
+    }
+
     /** How many new agents would be admitted now. */
     public AdmissionCapacity capacity() {
         return admission;

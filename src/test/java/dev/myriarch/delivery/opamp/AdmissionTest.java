@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -67,7 +69,8 @@ class AdmissionTest {
                 Optional.of("Bearer x"),
                 AgentCredentials.Certificate.None::new,
                 transport,
-                false);
+                false,
+                () -> false);
     }
 
     private static Verdict ask(Admission admission) {
@@ -79,6 +82,38 @@ class AdmissionTest {
                 status,
                 seconds == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(seconds)),
                 reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void anAgentBehindAProxyWaitsForTheRateOrTheStop(boolean stops) throws Exception {
+        Admission admission = admission(10, 1, 100, 0);
+        ask(admission);
+        ask(admission);
+        var waits = new CompletableFuture<Boolean>();
+        var verdict =
+                CompletableFuture.supplyAsync(
+                        () ->
+                                admission.admit(
+                                        CLIENT,
+                                        Optional.of("Bearer x"),
+                                        AgentCredentials.Certificate.None::new,
+                                        OpampTransport.WEBSOCKET,
+                                        false,
+                                        () -> waits.complete(true)),
+                        Thread::startVirtualThread);
+        assertThat(waits.get(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(verdict).isNotDone();
+
+        if (stops) {
+            admission.stop();
+            assertThat(verdict.get()).isEqualTo(refused(503, 10, "shutdown"));
+        } else {
+            clock.advance(Duration.ofSeconds(1));
+            assertThat(verdict.get()).isInstanceOf(Verdict.Admitted.class);
+        }
+        assertThat(admission.total()).isZero();
+        assertThat(admission.connections()).isEqualTo(stops ? 2 : 3);
     }
 
     @Test
@@ -228,7 +263,8 @@ class AdmissionTest {
                 Optional.of("Bearer x"),
                 AgentCredentials.Certificate.None::new,
                 OpampTransport.WEBSOCKET,
-                true);
+                true,
+                () -> false);
     }
 
     @Test
@@ -353,7 +389,8 @@ class AdmissionTest {
                                 Optional.empty(),
                                 AgentCredentials.Certificate.None::new,
                                 OpampTransport.HTTP,
-                                false))
+                                false,
+                                () -> false))
                 .isEqualTo(refused(401, 0, "unauthorized"));
 
         answer = ACCEPTED;
@@ -383,7 +420,8 @@ class AdmissionTest {
                                     Optional.empty(),
                                     rejected,
                                     OpampTransport.WEBSOCKET,
-                                    false))
+                                    false,
+                                    () -> false))
                     .isEqualTo(refused(401, 0, "unauthorized"));
         }
         assertThat(
@@ -392,7 +430,8 @@ class AdmissionTest {
                                 Optional.empty(),
                                 rejected,
                                 OpampTransport.WEBSOCKET,
-                                false))
+                                false,
+                                () -> false))
                 .isEqualTo(refused(429, 5, "rate_limited"));
         assertThat(verified).hasValue(2);
         assertThat(authentications).isZero();

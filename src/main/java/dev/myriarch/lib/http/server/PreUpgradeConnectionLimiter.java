@@ -197,6 +197,14 @@ final class PreUpgradeConnectionLimiter {
         return true;
     }
 
+    /**
+     * Whether it has a slot apart from the ordinary ones. A proxy reuses a reserved one for any
+     * request.
+     */
+    boolean hasExtraSlot(HttpConnection connection) {
+        return polling.contains(connection) || reserved.contains(connection);
+    }
+
     /** It was upgraded or closed. */
     void leave(HttpConnection connection) {
         pending.remove(connection);

@@ -127,6 +127,18 @@ public final class ServerExchange extends HttpExchange {
         }
     }
 
+    /**
+     * For an authenticated request that waits for its upgrade, so that it takes no slot from users.
+     */
+    public boolean tryBorrowUpgradeSlot() {
+        return runtime.connectionLimiter().holdForPolls(connection)
+                && runtime.connectionLimiter().hasExtraSlot(connection);
+    }
+
+    public boolean isFromProxy() {
+        return runtime.connectionLimiter().isProxy(getRemoteAddress().getAddress());
+    }
+
     /** See {@link HandshakeQueue.Turn#delay}; zero after the first request of a connection. */
     public Duration handshakeDelay() {
         return handshakeTurn.map(HandshakeQueue.Turn::delay).orElse(Duration.ZERO);

@@ -12,6 +12,7 @@ import dev.myriarch.lib.http.transport.EventLoops;
 import dev.myriarch.lib.http.transport.GracefulStop;
 import dev.myriarch.lib.http.transport.Watchdog;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -58,6 +59,7 @@ public final class ThreadHttpServer extends HttpServer {
     private @Nullable ServerSocketChannel listener;
     private @Nullable Thread accepting;
     private @Nullable InetSocketAddress boundTo;
+    private boolean hasFixedPort;
     private boolean started;
     private boolean stopped;
 
@@ -162,6 +164,23 @@ public final class ThreadHttpServer extends HttpServer {
                 throw new IOException("cannot listen on " + address, failure);
             }
             listener = socket;
+            hasFixedPort = address.getPort() != 0;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Gives a fixed port back until {@link #start}. A proxy sends a refused request to another
+     * replica, but would wait for one that the kernel has accepted.
+     */
+    public void refuseUntilStarted() {
+        lock.lock();
+        try {
+            if (hasFixedPort && !started) {
+                closeListener();
+                listener = null;
+            }
         } finally {
             lock.unlock();
         }
@@ -171,6 +190,9 @@ public final class ThreadHttpServer extends HttpServer {
     public void start() {
         lock.lock();
         try {
+            if (listener == null && boundTo != null && !stopped) {
+                bind(boundTo, 0);
+            }
             if (listener == null || started || stopped) {
                 throw new IllegalStateException("the server is not bound, or was started already");
             }
@@ -178,6 +200,8 @@ public final class ThreadHttpServer extends HttpServer {
             runtime.loops().start();
             watchdog.start();
             accepting = new Acceptor(listener, runtime).start();
+        } catch (IOException taken) {
+            throw new UncheckedIOException(taken.getMessage(), taken);
         } finally {
             lock.unlock();
         }
@@ -265,11 +289,6 @@ public final class ThreadHttpServer extends HttpServer {
     public void shareUpgradeSlotsWith(ThreadHttpServer other) {
         runtime.connections().countUpgradedOf(other.runtime.connections());
         other.runtime.connections().countUpgradedOf(runtime.connections());
-    }
-
-    /** Whether it has stopped accepting connections. */
-    public boolean isStopping() {
-        return runtime.connections().stopping();
     }
 
     /** That of its peers. */

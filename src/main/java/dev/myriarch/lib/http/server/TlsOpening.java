@@ -45,10 +45,14 @@ final class TlsOpening {
             }
             connection.readDeadline(identity.handshakeLimit());
             InetAddress address = tls.remoteAddress().getAddress();
-            Kind kind = kind(tls.readHello(), slots.isProxy(address));
+            boolean lacksAlpn = tls.readHello();
+            Kind kind = kind(lacksAlpn, slots.isProxy(address));
             connection.readDeadline(identity.queueLimit());
-            var client =
-                    new HandshakeQueue.Client(ClientKey.of(address), tls.localAddress().getPort());
+            // Where the hellos from a proxy differ, its users do not queue behind its agents.
+            String key =
+                    ClientKey.of(address)
+                            + (lacksAlpn && kind == Kind.PRIORITY ? " without ALPN" : "");
+            var client = new HandshakeQueue.Client(key, tls.localAddress().getPort());
             turn = Optional.of(identity.queue().join(client, kind, () -> slots.start(connection)));
             if (await(tls, turn.get(), kind)) {
                 connection.open(identity.handshakeLimit());

@@ -65,7 +65,7 @@ class GracefulStopServerTest {
             assertThat(clients.getLast().readHead().status()).isEqualTo(101);
         }
         Await.until("all are up", WAIT, () -> server.http().stats().upgradedConnections() == 30);
-        assertThat(server.http().isStopping()).isFalse();
+
         try (RawClient _ = server.raw()) {
             Await.until(
                     "a plain one is open",
@@ -74,7 +74,7 @@ class GracefulStopServerTest {
             assertThat(server.http().stats().upgradedConnections()).isEqualTo(30);
             server.http().stop(WAIT);
         }
-        assertThat(server.http().isStopping()).isTrue();
+
         assertThat(server.http().stats().upgradedConnections()).isZero();
         for (RawClient client : clients) {
             assertThat(client.rest()).isEqualTo("bye");
