@@ -118,13 +118,13 @@ public final class ReplicasCapability implements Capability {
     private void reap() {
         for (Map.Entry<String, Instant> gone : detector.lost().entrySet()) {
             String id = gone.getKey();
-            if (!replicas.removeSilent(id, gone.getValue())) {
-                continue;
-            }
-            LOG.log(
-                    Level.WARNING,
-                    "replica " + id + " missed its heartbeats: its agents are offline");
+            // First, because without the replica's row its agents would count as confirmed.
             markLost(id);
+            if (replicas.removeSilent(id, gone.getValue())) {
+                LOG.log(
+                        Level.WARNING,
+                        "replica " + id + " missed its heartbeats: its agents are offline");
+            }
         }
     }
 

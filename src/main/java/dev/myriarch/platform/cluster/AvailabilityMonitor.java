@@ -25,6 +25,12 @@ public final class AvailabilityMonitor {
     /** After an outage of the database, the time for replicas to store what agents reported. */
     private static final Duration CATCH_UP = Duration.ofSeconds(10);
 
+    /**
+     * How long failures of other replicas count in a row, and the pause that ends such a row.
+     * Otherwise one replica in a crash loop would stop every rollout.
+     */
+    private static final Duration MAX_PEER_FAILURES = Duration.ofMinutes(10);
+
     private final String replica;
     private final Duration reconnectGrace;
     private final Supplier<Instant> admissionDelayedAt;
@@ -32,6 +38,8 @@ public final class AvailabilityMonitor {
 
     private Set<String> known = Set.of();
     private Instant restoredAt;
+    private Instant peersFailSince = Instant.EPOCH;
+    private Instant peerFailedAt = Instant.EPOCH;
     private Instant silentSince = Instant.EPOCH;
     private Instant caughtUpAt = Instant.EPOCH;
     private Optional<Instant> polledAt = Optional.empty();
@@ -78,19 +86,31 @@ public final class AvailabilityMonitor {
                         .map(Map.Entry::getValue)
                         .filter(overdue::isAfter)
                         .max(Comparator.naturalOrder());
+        boolean isInterrupted =
+                (silent.isPresent() || !heartbeats.keySet().containsAll(known))
+                        && countPeerFailure(now);
         // The clock of the database may also have been set back.
         if (hadOutage || now.isBefore(restoredAt)) {
             caughtUpAt = now.plus(CATCH_UP);
             restoredAt = now;
-        } else if (polledAt.isEmpty()
-                || silent.isPresent()
-                || !heartbeats.keySet().containsAll(known)) {
+        } else if (polledAt.isEmpty() || isInterrupted) {
             restoredAt = now;
         }
-        silentSince = silent.map(last -> last.plus(INTERVAL)).orElse(Instant.EPOCH);
+        silentSince =
+                silent.filter(_ -> isInterrupted)
+                        .map(last -> last.plus(INTERVAL))
+                        .orElse(Instant.EPOCH);
         known = Set.copyOf(heartbeats.keySet());
         polledAt = Optional.of(now);
         outageFrom = Instant.MAX;
+    }
+
+    private boolean countPeerFailure(Instant now) {
+        if (now.isAfter(peerFailedAt.plus(MAX_PEER_FAILURES))) {
+            peersFailSince = now;
+        }
+        peerFailedAt = now;
+        return now.isBefore(peersFailSince.plus(MAX_PEER_FAILURES));
     }
 
     public ServerAvailability current() {

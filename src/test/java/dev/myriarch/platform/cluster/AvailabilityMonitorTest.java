@@ -51,6 +51,15 @@ final class AvailabilityMonitorTest {
     }
 
     @Test
+    void aReplicaInACrashLoopInterruptsOnlyForAWhile() {
+        for (int poll = 0; poll < 80; poll++) {
+            pollAfter(10, Map.of("dead-" + poll, now.minusSeconds(30)));
+        }
+        assertThat(monitor.current().confirmsAll()).isTrue();
+        assertThat(monitor.current().isRecovering(now)).isFalse();
+    }
+
+    @Test
     void aFrozenProcessWasAnInterruption() {
         pollAfter(0, Map.of());
         assertThat(pollAfter(600, Map.of()).restoredAt()).isEqualTo(now);

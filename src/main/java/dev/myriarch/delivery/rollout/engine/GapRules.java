@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.Waiting.Code;
@@ -112,7 +113,8 @@ final class GapRules {
 
     /** The wait of an agent that is stored as online, but may be on a replica that is dead. */
     static Optional<Verdict> unconfirmed(DecisionContext context, AgentView agent, Instant since) {
-        return context.availability().confirms(agent.link().since())
+        return context.rollout().purpose() == RolloutPurpose.REVERT
+                        || context.availability().confirms(agent.link().since())
                 ? Optional.empty()
                 : Optional.of(
                         new Hold(

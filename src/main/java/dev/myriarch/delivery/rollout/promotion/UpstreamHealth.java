@@ -52,9 +52,7 @@ record UpstreamHealth(
         if (regression.isPresent()) {
             return failing(regression.get().text(), regression.get().extent().hosts());
         }
-        if (!watches.availability().confirmsAll()) {
-            return Condition.of(Health.NO_EVIDENCE, "a replica or the database was unreachable");
-        }
+
         if (agents.dropping() > 0) {
             return faulty(
                     "data is being dropped on " + Plural.of(agents.dropping(), "agent"),
@@ -139,6 +137,9 @@ record UpstreamHealth(
     private Condition health(Agents agents, boolean reports, List<Rollout> analyzed) {
         ServerAvailability server = watches.availability();
 
+        if (!server.confirmsAll()) {
+            return Condition.of(Health.NO_EVIDENCE, "a replica or the database was unreachable");
+        }
         if (agents.online() == 0) {
             Instant recently = now.minus(RECONNECT_TIME);
             return store.hasDisconnectedSince(fleet.name(), recently)
