@@ -11,4 +11,11 @@ public interface Fence {
      * @throws FencedException to roll back
      */
     void verify(Jdbc transaction);
+
+    /**
+     * Asked instead after a single query, which has no transaction.
+     *
+     * @throws FencedException to withhold its result
+     */
+    default void verifyQuery() {}
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * The database behind a bounded pool. Thread-safe.
@@ -23,6 +24,8 @@ public final class PooledDatabase extends ForwardingDatabase implements AutoClos
     private static final Logger LOG = System.getLogger("dev.myriarch.db");
     private static final int ATTEMPTS = 6;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
+    private static final Pattern WRITING =
+            Pattern.compile("(?i)(?=[idum])\\b(?:insert|update|delete|merge)\\b");
 
     private final ConnectionPool pool;
     private final DatabaseUrl url;
@@ -97,12 +100,24 @@ public final class PooledDatabase extends ForwardingDatabase implements AutoClos
                 this::waitingThreads);
     }
 
-    /** Behind a fence a single statement needs a transaction, in which the fence can be asked. */
+    /** Behind a fence a single write needs a transaction, in which the fence can be asked. */
     @Override
     protected <T> T run(String sql, Function<Jdbc, T> statement) {
-        return fence.get().isEmpty()
-                ? withConnection(connection -> statement.apply(new JdbcRunner(connection)))
-                : withConnection(connection -> transact(connection, statement, new ArrayList<>()));
+        Optional<Fence> allowed = fence.get();
+        if (allowed.isPresent() && !isQuery(sql)) {
+            return withConnection(connection -> transact(connection, statement, new ArrayList<>()));
+        }
+        T result = withConnection(connection -> statement.apply(new JdbcRunner(connection)));
+        allowed.ifPresent(Fence::verifyQuery);
+        return result;
+    }
+
+    /**
+     * PostgreSQL allows a write inside a query only in a leading {@code WITH}, or in a function. To
+     * fence a function that writes, call it in a transaction.
+     */
+    private static boolean isQuery(String sql) {
+        return sql.startsWith("SELECT") || (sql.startsWith("WITH") && !WRITING.matcher(sql).find());
     }
 
     @Override

@@ -136,14 +136,25 @@ final class TermFence {
      * @param leads whether this replica still takes itself for the leader of the term
      */
     Fence of(long term, LongPredicate leads) {
-        return transaction -> verify(transaction, term, leads);
+        return new Fence() {
+            @Override
+            public void verify(Jdbc transaction) {
+                verifyQuery();
+                verifyStoredTerm(transaction, term);
+            }
+
+            @Override
+            public void verifyQuery() {
+                if (!leads.test(term)) {
+                    throw new FencedException(
+                            "term %d of this replica has ended: nothing is written"
+                                    .formatted(term));
+                }
+            }
+        };
     }
 
-    private void verify(Jdbc transaction, long term, LongPredicate leads) {
-        if (!leads.test(term)) {
-            throw new FencedException(
-                    "term %d of this replica has ended: nothing is written".formatted(term));
-        }
+    private void verifyStoredTerm(Jdbc transaction, long term) {
         boolean written =
                 transaction
                         .one(

@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,6 +132,69 @@ class TermFencePgTest {
                                 .isInstanceOf(FencedException.class)
                                 .hasMessageContaining("of this replica has ended"));
         assertThat(deeds()).isEmpty();
+    }
+
+    @Test
+    void queryNeedsNoTransaction() throws InterruptedException {
+        AtomicInteger transactions = new AtomicInteger();
+        DATABASE.fenced(
+                _ -> transactions.incrementAndGet(),
+                () -> {
+                    assertThat(deeds()).isEmpty();
+                    assertThat(
+                                    DATABASE.list(
+                                            "WITH t AS (SELECT 1 AS updated_at) SELECT * FROM t",
+                                            Jdbc.Binder.NONE,
+                                            _ -> true))
+                            .hasSize(1);
+                });
+        assertThat(transactions).hasValue(0);
+    }
+
+    @Test
+    void queryFailsOnceTheReplicaKnowsThatItsTermHasEnded() throws InterruptedException {
+        DATABASE.fenced(
+                fence.of(claim(), _ -> false),
+                () ->
+                        assertThatThrownBy(TermFencePgTest::deeds)
+                                .isInstanceOf(FencedException.class));
+    }
+
+    @Test
+    void writeInsideAQueryIsFenced() throws InterruptedException {
+        write(DATABASE, "early");
+        Fence former = unknowing(claim());
+        claim();
+        for (String write :
+                List.of(
+                        "INSERT INTO deeds VALUES ('late')",
+                        "update deeds SET what = 'late'",
+                        "DELETE FROM deeds")) {
+            String sql = "WITH t AS (%s RETURNING what) SELECT * FROM t".formatted(write);
+            DATABASE.fenced(
+                    former,
+                    () ->
+                            assertThatThrownBy(
+                                            () -> DATABASE.list(sql, Jdbc.Binder.NONE, _ -> true))
+                                    .isInstanceOf(FencedException.class));
+        }
+        assertThat(deeds()).containsExactly("early");
+    }
+
+    /** Triggers call two of them, and every replica may store when it has heard an agent. */
+    @Test
+    void noFunctionWritesForTheLeader() {
+        assertThat(
+                        DATABASE.list(
+                                """
+                                SELECT proname FROM pg_proc WHERE pronamespace = current_schema()::regnamespace
+                                  AND provolatile = 'v' AND prorettype <> 'trigger'::regtype
+                                """,
+                                Jdbc.Binder.NONE,
+                                row -> row.text("proname")))
+                .as("functions that may write; a SELECT of one is fenced only in a transaction")
+                .containsExactlyInAnyOrder(
+                        "agent_tallies_move", "agent_listing_read_updaters", "online_agents_hear");
     }
 
     @Test
