@@ -80,6 +80,9 @@ public interface RolloutStore {
 
     RolloutPage list(RolloutQuery query);
 
+    /** The latest rollouts of these kinds in one fleet, the latest first. */
+    List<Rollout> newest(String fleet, List<RolloutKind> kinds, int limit);
+
     /** Reads nothing of a rollout that cannot have any. */
     RolloutFailures failures(Rollout rollout);
 

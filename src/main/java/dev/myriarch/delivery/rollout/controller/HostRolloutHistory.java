@@ -9,7 +9,6 @@ import dev.myriarch.lib.base.names.HostPackage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Reads a fleet's rollouts of one host package for {@link HostVersionHistory}. Thread-safe. */
@@ -61,14 +60,6 @@ public record HostRolloutHistory(RolloutStore rollouts, HostPackage hostPackage)
     }
 
     private List<Rollout> newest(String fleet, int length) {
-        RolloutStore.RolloutQuery query =
-                new RolloutStore.RolloutQuery(
-                        List.of(fleet),
-                        List.of(RolloutKind.of(hostPackage)),
-                        List.of(),
-                        Optional.empty(),
-                        length,
-                        0);
-        return rollouts.list(query).items();
+        return rollouts.newest(fleet, List.of(RolloutKind.of(hostPackage)), length);
     }
 }

@@ -40,8 +40,7 @@ public final class FlowJson {
                         write(flow.summary())));
     }
 
-    public static WaveFlow readWave(String json) {
-        JsonObject flow = JsonObject.readStored(json, "the data flow of a wave");
+    public static WaveFlow readWave(JsonObject flow) {
         return new WaveFlow(
                 flow.optionalText("volumeDrop").filter(text -> !text.isEmpty()),
                 summary(flow.object("summary")),

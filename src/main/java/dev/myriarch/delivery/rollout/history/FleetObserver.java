@@ -49,15 +49,8 @@ public record FleetObserver(
     /** The newest first, with those under a former name that the fleet's revisions list. */
     List<Rollout> recent(FleetRevisions own) {
         Map<RolloutId, Rollout> found = new HashMap<>();
-        var query =
-                new RolloutStore.RolloutQuery(
-                        List.of(own.fleet()),
-                        HistoryRules.KINDS,
-                        List.of(),
-                        Optional.empty(),
-                        MAX_ROLLOUTS,
-                        0);
-        rollouts.list(query).items().forEach(each -> found.put(each.id(), each));
+        rollouts.newest(own.fleet(), HistoryRules.KINDS, MAX_ROLLOUTS)
+                .forEach(each -> found.put(each.id(), each));
         if (found.size() == MAX_ROLLOUTS) {
             rollouts.live(own.fleet()).forEach(each -> found.put(each.id(), each));
         }

@@ -17,10 +17,11 @@ import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.delivery.rollout.flow.FlowJson;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Row;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Reads the records of rollouts from rows. */
@@ -51,23 +52,39 @@ final class RolloutRows {
                         row.optionalInstant("started_at"),
                         row.optionalInstant("finished_at"),
                         row.instant("updated_at")),
-                List.of(),
+                Json.read(row.text("waves")).elementsOrEmpty().stream()
+                        .map(each -> wave(JsonObject.ofStored(each, "a wave")))
+                        .toList(),
                 row.optionalText("analysis").map(AnalysisJson::read));
     }
 
-    static Rollout.Wave wave(Row row, TargetCounts counts) {
+    private static Rollout.Wave wave(JsonObject wave) {
         return new Rollout.Wave(
-                row.text("name"),
-                row.bool("require_approval"),
-                WaveStatus.of(row.text("status")),
-                row.optionalText("approved_by")
-                        .map(by -> new Rollout.Approval(by, row.instant("approved_at"))),
-                row.integer("acknowledged_failures"),
-                row.optionalInstant("started_at"),
-                row.optionalInstant("finished_at"),
-                counts,
-                CheckStateJson.read(mapping(row, "checks")),
-                row.optionalText("data_flow").map(FlowJson::readWave));
+                wave.text("name"),
+                wave.flag("require_approval"),
+                WaveStatus.of(wave.text("status")),
+                wave.optionalText("approved_by")
+                        .map(by ->
+                                new Rollout.Approval(by, Instant.parse(wave.text("approved_at")))),
+                count(wave, "acknowledged_failures"),
+                wave.optionalText("started_at").map(Instant::parse),
+                wave.optionalText("finished_at").map(Instant::parse),
+                wave.objects("counts").stream()
+                        .map(RolloutRows::counts)
+                        .reduce(TargetCounts::plus)
+                        .orElse(TargetCounts.NONE),
+                CheckStateJson.read(new Value.Mapping(wave.object("checks").entries())),
+                wave.optionalObject("data_flow").map(FlowJson::readWave));
+    }
+
+    private static TargetCounts counts(JsonObject counts) {
+        return new TargetCounts(
+                Map.of(TargetStatus.of(counts.text("status")), count(counts, "targets")),
+                count(counts, "unhealthy_before"));
+    }
+
+    private static int count(JsonObject object, String key) {
+        return (int) object.integer(key, Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
     static RolloutTarget target(Row row) {

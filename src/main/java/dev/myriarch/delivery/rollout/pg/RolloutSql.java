@@ -2,14 +2,25 @@ package dev.myriarch.delivery.rollout.pg;
 
 /** The statements about rollouts and their waves. */
 final class RolloutSql {
+    /** Of a rollout {@code r}, as JSON, so that one statement reads all of a rollout. */
+    private static final String WAVES =
+            """
+            SELECT json_agg(w ORDER BY wave) FROM (
+              SELECT wave, name, require_approval, status, approved_by, approved_at,
+                acknowledged_failures, started_at, finished_at, checks, data_flow,
+                (SELECT json_agg(c) FROM (SELECT status, targets, unhealthy_before FROM rollout_counts
+                  WHERE rollout_id = own.rollout_id AND wave = own.wave AND targets > 0) c) AS counts
+              FROM rollout_waves own WHERE rollout_id = r.id) w
+            """;
+
     private static final String COLUMNS =
             """
             r.id, %s AS kind, %s AS fleet, r.from_ref, r.to_ref, r.origin, r.created_by, r.request_reason,
             r.policy::text AS policy, r.annotations::text AS annotations, r.status,
             r.status_reason, r.current_wave, r.wake_at, r.created_at, r.started_at, r.finished_at,
-            r.updated_at, r.purpose, r.analysis::text AS analysis\
+            r.updated_at, r.purpose, r.analysis::text AS analysis, COALESCE((%s)::text, '[]') AS waves\
             """
-                    .formatted(StoredKey.KIND, StoredKey.FLEET);
+                    .formatted(StoredKey.KIND, StoredKey.FLEET, WAVES);
 
     private static final String LIVE =
             """
@@ -76,37 +87,27 @@ final class RolloutSql {
               OR (r.created_at, r.id) < (SELECT a.created_at, a.id FROM rollouts a WHERE a.id = ?))\
             """;
 
+    /** Waves are read only for the rollouts of the page. */
     static final String LIST =
             "SELECT "
                     + COLUMNS
-                    + " FROM rollouts r WHERE "
+                    + " FROM (SELECT * FROM rollouts r WHERE "
                     + FILTER
                     + AFTER
-                    + " ORDER BY r.created_at DESC, r.id DESC LIMIT ? OFFSET ?";
+                    + " ORDER BY r.created_at DESC, r.id DESC LIMIT ? OFFSET ?) r ORDER BY r.created_at DESC, r.id DESC";
+
+    /** The subqueries hide the values, so that PostgreSQL keeps one plan. */
+    static final String NEWEST =
+            """
+            SELECT %s FROM (SELECT r.* FROM unnest((SELECT ?::text[])) AS asked (fleet)
+              CROSS JOIN LATERAL (SELECT * FROM rollouts r WHERE r.fleet = asked.fleet AND %s = ANY ((SELECT ?)::text[])
+                ORDER BY created_at DESC, id DESC LIMIT (SELECT ?)) r
+              ORDER BY created_at DESC, id DESC LIMIT (SELECT ?)) r
+            ORDER BY r.created_at DESC, r.id DESC
+            """
+                    .formatted(COLUMNS, StoredKey.KIND);
 
     static final String COUNT = "SELECT count(*) AS total FROM rollouts r WHERE " + FILTER;
-
-    static final String WAVES =
-            """
-            SELECT rollout_id, wave, name, require_approval, status, approved_by, approved_at,
-              acknowledged_failures, started_at, finished_at, checks::text AS checks,
-              data_flow::text AS data_flow
-            FROM rollout_waves WHERE rollout_id = ANY (?) ORDER BY rollout_id, wave
-            """;
-
-    static final String COUNTS =
-            """
-            SELECT rollout_id, wave, status, targets AS count, unhealthy_before
-            FROM rollout_counts WHERE rollout_id = ANY (?) AND targets > 0
-            """;
-
-    /**
-     * PostgreSQL assumes ten elements in an array parameter. For a shorter array it therefore
-     * rejects its cached plan and plans each call, which costs more than the execution.
-     */
-    static final String WAVES_OF_ONE = WAVES.replace("ANY (?)", "?");
-
-    static final String COUNTS_OF_ONE = COUNTS.replace("ANY (?)", "?");
 
     /** Two writes of one microsecond have different times too: they guard updates. */
     private static final String UPDATED =

@@ -7,7 +7,6 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
-import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.backlog.UncheckedQueues;
 import dev.myriarch.delivery.rollout.expectation.RolloutDeclarations;
@@ -18,7 +17,6 @@ import dev.myriarch.lib.db.Row;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,11 +53,8 @@ public final class RolloutStorePg implements RolloutStore {
 
     @Override
     public Optional<Rollout> find(RolloutId id) {
-        return first(
-                database.list(
-                        RolloutSql.FIND,
-                        parameters -> parameters.uuid(id.uuid()),
-                        RolloutRows::rollout));
+        return database.one(
+                RolloutSql.FIND, parameters -> parameters.uuid(id.uuid()), RolloutRows::rollout);
     }
 
     @Override
@@ -82,11 +77,8 @@ public final class RolloutStorePg implements RolloutStore {
 
     @Override
     public Optional<Rollout> findLive(String fleet, RolloutKind kind) {
-        return first(
-                database.list(
-                        RolloutSql.FIND_LIVE,
-                        StoredKey.of(fleet, kind)::bind,
-                        RolloutRows::rollout));
+        return database.one(
+                RolloutSql.FIND_LIVE, StoredKey.of(fleet, kind)::bind, RolloutRows::rollout);
     }
 
     @Override
@@ -102,17 +94,16 @@ public final class RolloutStorePg implements RolloutStore {
 
     @Override
     public List<Rollout> live() {
-        return withWaves(
-                database.list(RolloutSql.ALL_LIVE, Jdbc.Binder.NONE, RolloutRows::rollout));
+        return database.list(RolloutSql.ALL_LIVE, Jdbc.Binder.NONE, RolloutRows::rollout);
     }
 
     @Override
     public List<Rollout> live(String fleet) {
-        return withWaves(
-                        database.list(
-                                RolloutSql.LIVE_OF_FLEET,
-                                parameters -> parameters.texts(StoredKey.fleets(List.of(fleet))),
-                                RolloutRows::rollout))
+        return database
+                .list(
+                        RolloutSql.LIVE_OF_FLEET,
+                        parameters -> parameters.texts(StoredKey.fleets(List.of(fleet))),
+                        RolloutRows::rollout)
                 .stream()
                 .sorted(Comparator.comparing(each -> each.change().kind()))
                 .toList();
@@ -120,20 +111,16 @@ public final class RolloutStorePg implements RolloutStore {
 
     @Override
     public List<Rollout> watched(Instant since) {
-        return withWaves(
-                database.list(
-                        RolloutSql.WATCHED,
-                        parameters -> parameters.instant(since),
-                        RolloutRows::rollout));
+        return database.list(
+                RolloutSql.WATCHED, parameters -> parameters.instant(since), RolloutRows::rollout);
     }
 
     @Override
     public List<Rollout> regressed(Instant now) {
-        return withWaves(
-                database.list(
-                        RolloutSql.REGRESSED,
-                        parameters -> parameters.instant(now.minus(MAX_REGRESSION_AGE)),
-                        RolloutRows::rollout));
+        return database.list(
+                RolloutSql.REGRESSED,
+                parameters -> parameters.instant(now.minus(MAX_REGRESSION_AGE)),
+                RolloutRows::rollout);
     }
 
     @Override
@@ -196,7 +183,24 @@ public final class RolloutStorePg implements RolloutStore {
                         },
                         RolloutRows::rollout);
         return new RolloutPage(
-                withWaves(items), total(RolloutSql.COUNT, parameters -> bind(query, parameters)));
+                items, total(RolloutSql.COUNT, parameters -> bind(query, parameters)));
+    }
+
+    @Override
+    public List<Rollout> newest(String fleet, List<RolloutKind> kinds, int limit) {
+        return database.list(
+                RolloutSql.NEWEST,
+                parameters ->
+                        parameters
+                                .texts(
+                                        kinds.stream()
+                                                .map(kind -> StoredKey.of(fleet, kind).fleet())
+                                                .distinct()
+                                                .toList())
+                                .texts(kinds.stream().map(RolloutKind::text).toList())
+                                .integer(limit)
+                                .integer(limit),
+                RolloutRows::rollout);
     }
 
     private static void bind(RolloutQuery query, Parameters parameters) {
@@ -321,73 +325,6 @@ public final class RolloutStorePg implements RolloutStore {
 
     private long total(String sql, Jdbc.Binder binder) {
         return database.one(sql, binder, row -> row.bigint("total")).orElse(0L);
-    }
-
-    private Optional<Rollout> first(List<Rollout> rollouts) {
-        return withWaves(rollouts).stream().findFirst();
-    }
-
-    /** Rollouts with their waves, in two statements however many they are. */
-    private List<Rollout> withWaves(List<Rollout> rollouts) {
-        if (rollouts.isEmpty()) {
-            return rollouts;
-        }
-        List<UUID> ids = rollouts.stream().map(rollout -> rollout.id().uuid()).toList();
-        Map<WaveKey, TargetCounts> counts = counts(ids);
-        Map<UUID, List<Rollout.Wave>> waves = new HashMap<>();
-        database.list(
-                        ids.size() == 1 ? RolloutSql.WAVES_OF_ONE : RolloutSql.WAVES,
-                        oneOrArray(ids),
-                        row -> {
-                            WaveKey key = new WaveKey(row.uuid("rollout_id"), row.integer("wave"));
-                            return Map.entry(
-                                    key,
-                                    RolloutRows.wave(
-                                            row, counts.getOrDefault(key, TargetCounts.NONE)));
-                        })
-                .forEach(wave ->
-                        waves.computeIfAbsent(wave.getKey().rollout(), _ -> new ArrayList<>())
-                                .add(wave.getValue()));
-        return rollouts.stream()
-                .map(each ->
-                        new Rollout(
-                                each.id(),
-                                each.change(),
-                                each.request(),
-                                each.policy(),
-                                each.annotations(),
-                                each.state(),
-                                waves.getOrDefault(each.id().uuid(), List.of()),
-                                each.analysis()))
-                .toList();
-    }
-
-    private Map<WaveKey, TargetCounts> counts(List<UUID> ids) {
-        Map<WaveKey, TargetCounts> counts = new HashMap<>();
-        database.list(
-                        ids.size() == 1 ? RolloutSql.COUNTS_OF_ONE : RolloutSql.COUNTS,
-                        oneOrArray(ids),
-                        StatusCount::read)
-                .forEach(each -> counts.merge(each.wave(), each.counts(), TargetCounts::plus));
-        return counts;
-    }
-
-    private static Jdbc.Binder oneOrArray(List<UUID> ids) {
-        return ids.size() == 1
-                ? parameters -> parameters.uuid(ids.getFirst())
-                : parameters -> parameters.uuids(ids);
-    }
-
-    private record WaveKey(UUID rollout, int wave) {}
-
-    private record StatusCount(WaveKey wave, TargetCounts counts) {
-        static StatusCount read(Row row) {
-            TargetStatus status = TargetStatus.of(row.text("status"));
-            return new StatusCount(
-                    new WaveKey(row.uuid("rollout_id"), row.integer("wave")),
-                    new TargetCounts(
-                            Map.of(status, row.integer("count")), row.integer("unhealthy_before")));
-        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.promotion;
 
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -49,16 +50,7 @@ public record UpstreamObserver(
             PromotionStore store, RolloutStore rollouts, RolloutViews views, SoakWatches watches) {
         return new UpstreamObserver(
                 store,
-                fleet ->
-                        rollouts.list(
-                                        new RolloutStore.RolloutQuery(
-                                                List.of(fleet),
-                                                List.of(),
-                                                List.of(),
-                                                Optional.empty(),
-                                                MAX_ROLLOUTS,
-                                                0))
-                                .items(),
+                fleet -> rollouts.newest(fleet, List.of(RolloutKind.values()), MAX_ROLLOUTS),
                 (fleet, hostPackage, version) ->
                         !views.fleetsLacking(hostPackage, Map.of(fleet, version)).isEmpty(),
                 watches);

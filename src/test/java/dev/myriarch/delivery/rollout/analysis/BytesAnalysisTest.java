@@ -18,6 +18,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.db.StoredText;
+import dev.myriarch.lib.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -255,7 +256,10 @@ class BytesAnalysisTest {
         second.result = both.summary();
         second.status = TargetStatus.FAILED;
         fleet.round(11, 0);
-        WaveFlow one = FlowJson.readWave(StoredText.json(FlowJson.write(fleet.wave(0))));
+        WaveFlow one =
+                FlowJson.readWave(
+                        JsonObject.readStored(
+                                StoredText.json(FlowJson.write(fleet.wave(0))), "a wave"));
         WaveFlow expired = new WaveFlow(Optional.empty(), FlowSummary.EMPTY, 0);
 
         assertThat(expired.withBytesOf(both, expired, 0).bytes(0).agents()).isEqualTo(2);
