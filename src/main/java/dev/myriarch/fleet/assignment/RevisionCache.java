@@ -42,6 +42,11 @@ public final class RevisionCache {
     private volatile Optional<Map<String, Pin>> pins = Optional.empty();
     private volatile Optional<Cached> cached = Optional.empty();
 
+    private volatile Optional<CachedFleet> lastFleet = Optional.empty();
+
+    private record CachedFleet(
+            FleetRevisions revisions, String askedFor, long changes, Instant at) {}
+
     private record Cached(RevisionStore.State state, String askedFor, long changes, Instant at) {}
 
     public RevisionCache(RevisionStore store, InstantSource clock) {
@@ -95,6 +100,30 @@ public final class RevisionCache {
     /** The history of the active revision. */
     public AssignmentHistory before(Snapshot active) {
         return history(active, () -> state(active.revision()), pins());
+    }
+
+    /**
+     * As {@code before(active).of(fleet)}, for a caller that changes one fleet after the other:
+     * each change invalidates the cache, and only the next fleet is read then.
+     */
+    public FleetRevisions of(Snapshot active, String fleet) {
+        AssignmentHistory history = before(active);
+        long known = changes.get();
+        if (cached.filter(each -> each.changes() == known).isPresent()) {
+            return history.of(fleet);
+        }
+        Instant now = clock.instant();
+        CachedFleet read =
+                lastFleet
+                        .filter(each ->
+                                each.revisions().fleet().equals(fleet)
+                                        && each.askedFor().equals(active.revision()))
+                        .filter(each ->
+                                each.changes() == known && each.at().isAfter(now.minus(MAX_AGE)))
+                        .orElseGet(() ->
+                                new CachedFleet(store.read(fleet), active.revision(), known, now));
+        lastFleet = Optional.of(read);
+        return read.revisions().withPin(history.pin(fleet));
     }
 
     /** The history of a revision that is not applied: every agent enrolled before it. */

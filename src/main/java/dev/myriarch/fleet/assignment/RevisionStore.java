@@ -27,6 +27,9 @@ public interface RevisionStore {
     /** It includes every decision so far, also those of replicas of earlier releases. */
     State read();
 
+    /** The entries and marks of one fleet, without its pin. */
+    FleetRevisions read(String fleet);
+
     /** By fleet; of the released ones only those that are {@link Pin#isSuspended suspended}. */
     Map<String, Pin> pins();
 

@@ -42,7 +42,9 @@ public final class StoppedChanges {
      * @param assigned what {@code evaluated} renders for agents of the fleet
      */
     public Set<AgentId> among(Snapshot evaluated, String fleet, Map<AgentId, ConfigHash> assigned) {
-        return assigned.isEmpty() ? Set.of() : among(revisions.before(evaluated), fleet, assigned);
+        return assigned.isEmpty() || revisions.of(evaluated, fleet).withheld().isEmpty()
+                ? Set.of()
+                : among(revisions.before(evaluated), fleet, assigned);
     }
 
     Set<AgentId> among(AssignmentHistory history, String fleet, Map<AgentId, ConfigHash> assigned) {

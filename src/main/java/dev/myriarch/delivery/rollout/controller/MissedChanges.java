@@ -53,7 +53,7 @@ record MissedChanges(RolloutRunner.Stores stores) {
      */
     private Map<AgentId, MissedTarget> beforeStop(
             Snapshot current, String fleet, FleetView.Goal goal) {
-        FleetRevisions revisions = stores.revisions().before(current).of(fleet);
+        FleetRevisions revisions = stores.revisions().of(current, fleet);
         // Outside a rollout, nothing keeps two agents from restarting together.
         if (revisions.stopped().isEmpty() || goal.policy().gates().oneAtATime()) {
             return Map.of();

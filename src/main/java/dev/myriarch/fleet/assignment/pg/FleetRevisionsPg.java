@@ -25,9 +25,6 @@ public final class FleetRevisionsPg {
               WHERE fleet = p.fleet AND state = 'good' ORDER BY position DESC LIMIT 1))
             """;
 
-    private static final String ENTRIES =
-            "SELECT fleet, revision, declared_as, state, rollout_id, by_revert, at FROM fleet_revisions ";
-
     private static final String PINS =
             """
             SELECT fleet, id, state, revision, reverted_revision, git_range, requested_by, reason, expedited,
@@ -69,31 +66,36 @@ public final class FleetRevisionsPg {
 
     private FleetRevisionsPg() {}
 
-    static Map<String, FleetRevisions> read(Jdbc jdbc) {
-        return read(jdbc, "", Jdbc.Binder.NONE, pins(jdbc, ""));
+    static Map<String, FleetRevisions> read(Jdbc jdbc, RevisionEntriesPg entries) {
+        Map<String, Pin> pins = pins(jdbc, "");
+        return withMarks(jdbc, "", Jdbc.Binder.NONE, entries.all(jdbc), pins);
     }
 
     /** Reads these fleets, and keeps other writers of entries out until the transaction ends. */
     public static Map<String, FleetRevisions> lock(
             Jdbc transaction, List<String> fleets, Map<String, Pin> pins) {
         var _ = transaction.list(LOCK, Jdbc.Binder.NONE, _ -> true);
-        Map<String, FleetRevisions> read =
-                read(
-                        transaction,
-                        "WHERE fleet = ANY (?)",
-                        parameters -> parameters.texts(fleets),
-                        pins);
+        Map<String, FleetRevisions> read = read(transaction, fleets, pins);
         fleets.forEach(fleet -> read.computeIfAbsent(fleet, FleetRevisions::none));
         return read;
     }
 
-    private static Map<String, FleetRevisions> read(
-            Jdbc jdbc, String filter, Jdbc.Binder binder, Map<String, Pin> pins) {
-        Map<String, List<FleetRevisions.Entry>> entries = new HashMap<>();
-        String sql = ENTRIES + filter + " ORDER BY fleet, position";
-        for (var row : jdbc.list(sql, binder, each -> Map.entry(each.text("fleet"), entry(each)))) {
-            entries.computeIfAbsent(row.getKey(), _ -> new ArrayList<>()).add(row.getValue());
-        }
+    static Map<String, FleetRevisions> read(Jdbc jdbc, List<String> fleets, Map<String, Pin> pins) {
+        return withMarks(
+                jdbc,
+                "WHERE fleet = ANY ((SELECT ?)::text[])",
+                parameters -> parameters.texts(fleets),
+                RevisionEntriesPg.of(jdbc, fleets),
+                pins);
+    }
+
+    private static Map<String, FleetRevisions> withMarks(
+            Jdbc jdbc,
+            String filter,
+            Jdbc.Binder binder,
+            Map<String, List<FleetRevisions.Entry>> read,
+            Map<String, Pin> pins) {
+        Map<String, List<FleetRevisions.Entry>> entries = new HashMap<>(read);
         pins.keySet().forEach(fleet -> entries.putIfAbsent(fleet, List.of()));
         // After the entries, so that none is read without its mark.
         Map<String, List<Mark>> marks = FleetMarksPg.read(jdbc, filter, binder);
@@ -108,16 +110,6 @@ public final class FleetRevisionsPg {
                                 Optional.ofNullable(pins.get(name)),
                                 marks.getOrDefault(name, List.of()))));
         return fleets;
-    }
-
-    private static FleetRevisions.Entry entry(Row row) {
-        return new FleetRevisions.Entry(
-                row.text("revision"),
-                row.text("declared_as"),
-                FleetRevisions.State.valueOf(row.text("state").toUpperCase(Locale.ROOT)),
-                row.optionalUuid("rollout_id"),
-                row.bool("by_revert"),
-                row.instant("at"));
     }
 
     static Map<String, Pin> pins(Jdbc jdbc, String locking) {
@@ -146,7 +138,10 @@ public final class FleetRevisionsPg {
                         row.instant("requested_at")));
     }
 
-    /** Replaces the entries and marks. The caller holds the {@link #lock}. */
+    /**
+     * Replaces all entries, as {@link RevisionEntriesPg} requires, and the marks. The caller holds
+     * the {@link #lock}.
+     */
     public static void write(Jdbc transaction, List<FleetRevisions> fleets) {
         if (fleets.isEmpty()) {
             return;

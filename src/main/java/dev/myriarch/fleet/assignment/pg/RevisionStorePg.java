@@ -99,6 +99,7 @@ public final class RevisionStorePg implements RevisionStore {
     private final Database database;
     private final Function<Database, AuditLog> audit;
     private final Consumer<Database> recorder;
+    private final RevisionEntriesPg entries = new RevisionEntriesPg();
 
     /**
      * @param audit creates the audit log on the database of a transaction
@@ -125,6 +126,19 @@ public final class RevisionStorePg implements RevisionStore {
 
     @Override
     public State read() {
+        Status status = recordedStatus();
+        return new State(
+                status.revision(), status.appliedAt(), FleetRevisionsPg.read(database, entries));
+    }
+
+    @Override
+    public FleetRevisions read(String fleet) {
+        Status _ = recordedStatus();
+        return FleetRevisionsPg.read(database, List.of(fleet), Map.of())
+                .getOrDefault(fleet, FleetRevisions.none(fleet));
+    }
+
+    private Status recordedStatus() {
         Status status = status(database, "");
         if (status.unrecorded()) {
             boolean _ =
@@ -133,7 +147,7 @@ public final class RevisionStorePg implements RevisionStore {
                         return true;
                     });
         }
-        return new State(status.revision(), status.appliedAt(), FleetRevisionsPg.read(database));
+        return status;
     }
 
     @Override

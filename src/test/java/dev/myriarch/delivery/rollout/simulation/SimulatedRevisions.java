@@ -282,4 +282,9 @@ final class SimulatedRevisions implements RevisionStore {
     public Map<ConfigHash, ConfigHash> replaced(UUID rollout) {
         return Map.of();
     }
+
+    @Override
+    public FleetRevisions read(String fleet) {
+        return read().of(fleet).withPin(Optional.empty());
+    }
 }
