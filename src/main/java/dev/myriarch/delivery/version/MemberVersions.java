@@ -2,7 +2,9 @@ package dev.myriarch.delivery.version;
 
 import dev.myriarch.lib.base.SemanticVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the collectors of a fleet run, and what they are to run. Thread-safe. */
 public interface MemberVersions {
@@ -15,4 +17,7 @@ public interface MemberVersions {
      * @return how many had
      */
     int retarget(String fleet, Optional<SemanticVersion> version);
+
+    /** Those of these fleets in which a collector has another target. */
+    Set<String> withOtherTarget(Map<String, Optional<SemanticVersion>> targets);
 }

@@ -35,6 +35,7 @@ import dev.myriarch.delivery.rollout.plan.CatchUpWait;
 import dev.myriarch.delivery.rollout.plan.OfflineFleet;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionCache;
@@ -55,6 +56,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,10 +161,24 @@ public final class RolloutRunner {
         if (current.isEmpty()) {
             return;
         }
-        Set<String> fleets = stores.views().fleetsWithOpenConfigs();
+        Set<String> fleets = fleetsToPlan(current.get());
         catchUpWaits.retain(fleets);
         withheld.keySet().retainAll(fleets);
         planning.run(fleets, fleet -> planConfigs(current.get(), fleet));
+    }
+
+    private Set<String> fleetsToPlan(Snapshot current) {
+        Set<String> fleets = new LinkedHashSet<>(stores.views().fleetsWithOpenConfigs());
+        if (!fleets.isEmpty()) {
+            Set<String> covered = stores.views().fleetsCoveredByRollout();
+            AssignmentHistory history = stores.revisions().before(current);
+            // After a stopped change, agents may catch up beside the live rollout.
+            fleets.removeIf(fleet ->
+                    covered.contains(fleet)
+                            && current.fleet(fleet).isPresent()
+                            && history.of(fleet).stopped().isEmpty());
+        }
+        return fleets;
     }
 
     private void planConfigs(Snapshot current, String fleet) {
@@ -377,7 +393,7 @@ public final class RolloutRunner {
     }
 
     private String previous(Snapshot current, Fleet fleet, String next) {
-        return stores.revisions().before(current).of(fleet.name()).replacedBy(next).orElse("");
+        return stores.revisions().of(current, fleet.name()).replacedBy(next).orElse("");
     }
 
     private FleetView.Goal goalOfGit(Snapshot current, Fleet fleet) {
@@ -401,8 +417,7 @@ public final class RolloutRunner {
     }
 
     private Value.Mapping withKeptChange(Value.Mapping annotations, Snapshot current, Fleet fleet) {
-        var entries =
-                stores.revisions().before(current).of(fleet.name()).afterGoodRevisionFirstRan();
+        var entries = stores.revisions().of(current, fleet.name()).afterGoodRevisionFirstRan();
         return entries.reversed().stream()
                 .filter(entry -> !entry.revision().equals(current.revisionOf(fleet.name())))
                 .flatMap(entry ->

@@ -142,16 +142,9 @@ public final class VersionPlans {
             if (current.lacksPromotion(fleet.name())) {
                 continue;
             }
-            RolloutRunner.attempt(
-                    failures,
-                    () -> {
-                        Want want = want(current, fleet);
-                        if (isThorough || !want.isRecorded()) {
-                            stores.members().retarget(fleet.name(), want.version());
-                        }
-                        wants.put(fleet.name(), want);
-                    });
+            RolloutRunner.attempt(failures, () -> wants.put(fleet.name(), want(current, fleet)));
         }
+        retarget(wants, isThorough, failures);
         Set<String> live = stores.rollouts().liveByFleet(RolloutKind.VERSION).keySet();
         live.stream()
                 .filter(fleet -> !current.lacksPromotion(fleet))
@@ -165,7 +158,7 @@ public final class VersionPlans {
                                 fleet -> {
                                     Want want = Objects.requireNonNull(wants.get(fleet));
                                     boolean isDue =
-                                            isThorough
+                                            (isThorough && want.goal().isPresent())
                                                     || !want.isRecorded()
                                                     || unplanned.contains(fleet);
                                     if (isDue
@@ -176,6 +169,26 @@ public final class VersionPlans {
                                 }));
         RolloutRunner.rethrow(failures);
         nextRepair = isThorough ? clock.instant().plus(REPAIR) : nextRepair;
+    }
+
+    /** Removes the fleets whose agents could not be given their target. */
+    private void retarget(
+            Map<String, Want> wants, boolean isThorough, List<RuntimeException> failures) {
+        Map<String, Optional<SemanticVersion>> targets = new TreeMap<>();
+        wants.forEach((fleet, want) -> {
+            if (isThorough || !want.isRecorded()) {
+                targets.put(fleet, want.version());
+            }
+        });
+        targets.keySet().retainAll(stores.members().withOtherTarget(targets));
+        targets.forEach((fleet, version) -> {
+            try {
+                stores.members().retarget(fleet, version);
+            } catch (RuntimeException e) {
+                failures.add(e);
+                wants.remove(fleet);
+            }
+        });
     }
 
     /**
@@ -232,13 +245,16 @@ public final class VersionPlans {
         for (int attempt = 0; attempt < RolloutRunner.ATTEMPTS; attempt++) {
             Instant now = clock.instant();
             Optional<RolloutView> live = runner.live(fleet, RolloutKind.VERSION);
+            List<FleetView.Candidate> candidates =
+                    goal.map(each -> candidates(fleet, each, live, isDue)).orElse(List.of());
             FleetView view =
                     new FleetView(
                             fleet,
                             RolloutKind.VERSION,
-                            goal,
-                            goal.map(each -> candidates(fleet, each, live, isDue))
-                                    .orElse(List.of()),
+                            candidates.isEmpty()
+                                    ? goal
+                                    : goal.map(each -> withAuthors(fleet, each)),
+                            candidates,
                             live,
                             known,
                             runner.nextId());
@@ -269,6 +285,23 @@ public final class VersionPlans {
             judged.remove(fleet);
         }
         throw RolloutRunner.lost("the version rollout of fleet " + fleet);
+    }
+
+    /** Only a new rollout needs them. */
+    private Goal withAuthors(String fleet, Goal goal) {
+        String revision = VersionNotes.of(goal.annotations()).commit();
+        Map<String, Value> entries =
+                new LinkedHashMap<>(
+                        runner.annotations(fleet, RolloutKind.VERSION, revision).entries());
+        entries.putAll(goal.annotations().entries());
+        return new Goal(
+                goal.from(),
+                goal.to(),
+                goal.origin(),
+                goal.by(),
+                goal.reason(),
+                goal.policy(),
+                new Value.Mapping(entries));
     }
 
     private boolean isGateReady(FleetView view) {
@@ -381,13 +414,7 @@ public final class VersionPlans {
     /** What the executor is given stays the same for the whole rollout. */
     private Value.Mapping annotations(
             Snapshot current, Fleet fleet, Optional<VersionSelection.Choice> choice) {
-        Map<String, Value> entries =
-                new LinkedHashMap<>(
-                        runner.annotations(
-                                        fleet.name(),
-                                        RolloutKind.VERSION,
-                                        current.revisionOf(fleet.name()))
-                                .entries());
+        Map<String, Value> entries = new LinkedHashMap<>();
         entries.put(VersionNotes.EXECUTOR, Value.of(fleet.updates().executor().text()));
         fleet.updates()
                 .executorReference()

@@ -99,6 +99,13 @@ public interface RolloutViews {
     Set<String> fleetsWithOpenConfigs();
 
     /**
+     * Fleets whose live rollout of configurations is known to need no plan: every agent that lacks
+     * its configuration is a target, every target is a member that is assigned what the rollout
+     * brings, and no approval follows a skipped target.
+     */
+    Set<String> fleetsCoveredByRollout();
+
+    /**
      * The agents of a fleet that are not offered what the active revision renders for them, except
      * where the rollout of just that was stopped. If there are any and no rollout covers them, also
      * the agents that got it from an unfinished rollout.

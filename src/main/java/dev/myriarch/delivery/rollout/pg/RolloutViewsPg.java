@@ -409,6 +409,11 @@ public final class RolloutViewsPg implements RolloutViews {
         return fleets(ViewSql.FLEETS_WITH_OPEN_VERSIONS);
     }
 
+    @Override
+    public Set<String> fleetsCoveredByRollout() {
+        return fleets(ViewSql.FLEETS_COVERED_BY_ROLLOUT);
+    }
+
     private Set<String> fleets(String sql) {
         return new LinkedHashSet<>(database.list(sql, Jdbc.Binder.NONE, row -> row.text("fleet")));
     }

@@ -286,6 +286,23 @@ final class ViewSql {
                     ORDER BY fleet
                     """;
 
+    /**
+     * A large rollout is left out: the planner reads only those of its targets that are unsettled.
+     */
+    static final String FLEETS_COVERED_BY_ROLLOUT =
+            """
+            SELECT r.fleet FROM rollouts r
+            WHERE r.kind = 'config' AND r.status IN ('pending', 'running', 'waiting_approval', 'paused') AND CASE
+              WHEN (SELECT sum(targets) BETWEEN 1 AND 500 FROM rollout_counts WHERE rollout_id = r.id) IS NOT TRUE THEN false
+              WHEN (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id
+                AND (r.status = 'waiting_approval' AND t.status = 'skipped'
+                  OR (SELECT a.fleet_name = r.fleet AND a.assigned_config_hash = t.to_ref
+                    FROM agents a WHERE a.id = t.agent_id) IS NOT TRUE) LIMIT 1) THEN false
+              ELSE (SELECT count(*) FROM agents a WHERE a.fleet_name = r.fleet AND %s
+                AND (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id) IS NULL) = 0 END
+            """
+                    .formatted(OPEN);
+
     static String these(RolloutKind kind) {
         boolean isVersion = kind.isVersioned();
         return "SELECT a.host_name, a.identifying, a.non_identifying, a.labels, "

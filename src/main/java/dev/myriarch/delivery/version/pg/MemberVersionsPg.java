@@ -5,7 +5,9 @@ import dev.myriarch.delivery.version.MemberVersions;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.db.Jdbc;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The version columns of {@code agents}. Thread-safe. */
 public final class MemberVersionsPg implements MemberVersions {
@@ -35,6 +37,16 @@ public final class MemberVersionsPg implements MemberVersions {
 
     private static final String CLEAR = RETARGET.formatted("target_version IS NOT NULL");
 
+    /** The two ends of a fleet in that index, which sorts null last. */
+    private static final String WITH_OTHER_TARGET =
+            """
+            SELECT f.fleet FROM unnest(?::text[], ?::text[]) AS f (fleet, target)
+            WHERE (SELECT target_version IS DISTINCT FROM f.target FROM agents
+                WHERE fleet_name = f.fleet AND kind = 'collector' ORDER BY target_version LIMIT 1)
+              OR (SELECT target_version IS DISTINCT FROM f.target FROM agents
+                WHERE fleet_name = f.fleet AND kind = 'collector' ORDER BY target_version DESC LIMIT 1)
+            """;
+
     private final Jdbc jdbc;
 
     public MemberVersionsPg(Jdbc jdbc) {
@@ -63,6 +75,20 @@ public final class MemberVersionsPg implements MemberVersions {
             changed += hits;
         }
         return changed;
+    }
+
+    @Override
+    public Set<String> withOtherTarget(Map<String, Optional<SemanticVersion>> targets) {
+        if (targets.isEmpty()) {
+            return Set.of();
+        }
+        List<Optional<String>> versions =
+                targets.values().stream().map(each -> each.map(SemanticVersion::toString)).toList();
+        return Set.copyOf(
+                jdbc.list(
+                        WITH_OTHER_TARGET,
+                        parameters -> parameters.texts(targets.keySet()).optionalTexts(versions),
+                        row -> row.text("fleet")));
     }
 
     private int set(String fleet, SemanticVersion version) {
