@@ -41,6 +41,13 @@ public final class AgentCountsPg {
                 .formatted(kind, table);
     }
 
+    private static final String HAS_CHANGES =
+            """
+            SELECT EXISTS (SELECT FROM agent_counts GROUP BY %s HAVING count(*) > 1)
+              OR EXISTS (SELECT FROM agent_tallies GROUP BY subject, key HAVING count(*) > 1) AS found
+            """
+                    .formatted(KIND);
+
     /** Fewer removed rows between two calls of {@link #vacuum} are left to autovacuum. */
     private static final int CROWD = 1000;
 
@@ -57,6 +64,9 @@ public final class AgentCountsPg {
 
     /** Puts the changes since the last time together; the counts stay what they are. */
     public void sumUp() {
+        if (!database.one(HAS_CHANGES, Jdbc.Binder.NONE, row -> row.bool("found")).orElseThrow()) {
+            return;
+        }
         sumUp(summingUp("agent_counts", KIND));
         sumUp(summingUp("agent_tallies", "subject, key"));
     }

@@ -27,12 +27,17 @@ public final class AuditChainPg {
             "SELECT head_position, head_hash, anchor_position, anchor_hash FROM audit_chain";
 
     /** Low half of the transaction that wrote the row, which is all that PostgreSQL keeps of it. */
+    private static final String IS_RESTORED =
+            "coalesce(xmin::text::bigint <> (written_by::text::numeric % 4294967296), false)";
+
     private static final String HEAD_TO_EXTEND =
-            """
-            SELECT head_position, head_hash,
-              coalesce(xmin::text::bigint <> (written_by::text::numeric % 4294967296), false) AS restored
-            FROM audit_chain FOR UPDATE
-            """;
+            "SELECT head_position, head_hash, %s AS restored FROM audit_chain FOR UPDATE"
+                    .formatted(IS_RESTORED);
+
+    /** Locking the head is a write, which a server at rest should not make every second. */
+    private static final String IS_COMPLETE =
+            "SELECT NOT %s AND (SELECT min(id) FROM audit_events WHERE position IS NULL) IS NULL AS complete FROM audit_chain"
+                    .formatted(IS_RESTORED);
 
     private static final String TIMELINE =
             "SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) AS timeline";
@@ -78,6 +83,10 @@ public final class AuditChainPg {
      * backup first gets an entry that says so.
      */
     public int extend(Instant now) {
+        if (database.one(IS_COMPLETE, Jdbc.Binder.NONE, row -> row.bool("complete"))
+                .orElseThrow()) {
+            return 0;
+        }
         return database.inTransaction(transaction -> {
             Head found =
                     transaction
