@@ -81,7 +81,7 @@ public final class RevisionLosses implements FleetLosses {
         AgentFacts facts = AgentFacts.of(snapshot, agent);
         return snapshot.match(facts.view()) instanceof FleetMatcher.Match.Member(Fleet fleet)
                         && facts.lock(fleet).isEmpty()
-                        && snapshot.render(fleet, facts.context(components.of(agent)), time)
+                        && snapshot.renderShared(fleet, facts.context(components.of(agent)), time)
                                 instanceof RenderResult.Rendered rendered
                 ? Optional.of(rendered.hash())
                 : Optional.empty();

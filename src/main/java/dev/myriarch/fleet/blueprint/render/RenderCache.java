@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.blueprint.render;
 
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
  * @param <K> everything that a result depends on
  */
 final class RenderCache<K> {
-    private static final int MAX_ENTRIES = 64;
+    private static final int MAX_TOTAL_BYTES = 4 << 20;
 
     /** Larger ones are few, and their trees take many times as much memory. */
     static final int MAX_BYTES = 1 << 16;
@@ -23,12 +24,15 @@ final class RenderCache<K> {
     /** The one that was used last is the last one. */
     private final Map<K, RenderResult> results = new LinkedHashMap<>(16, 0.75f, true);
 
+    private final int maxEntries;
     private final Predicate<K> keepsFailure;
+    private int bytes;
 
     /**
      * @param keepsFailure whether it is remembered that there was no configuration for this key
      */
-    RenderCache(Predicate<K> keepsFailure) {
+    RenderCache(int maxEntries, Predicate<K> keepsFailure) {
+        this.maxEntries = maxEntries;
         this.keepsFailure = keepsFailure;
     }
 
@@ -37,7 +41,7 @@ final class RenderCache<K> {
         return known.isPresent() ? known.get() : keep(key, render.get());
     }
 
-    private Optional<RenderResult> known(K key) {
+    Optional<RenderResult> known(K key) {
         lock.lock();
         try {
             return Optional.ofNullable(results.get(key));
@@ -46,15 +50,19 @@ final class RenderCache<K> {
         }
     }
 
-    private RenderResult keep(K key, RenderResult result) {
+    RenderResult keep(K key, RenderResult result) {
         if (!isWorthKeeping(key, result)) {
             return result;
         }
         lock.lock();
         try {
-            results.put(key, result);
-            if (results.size() > MAX_ENTRIES) {
-                results.remove(results.keySet().iterator().next());
+            if (results.putIfAbsent(key, result) == null) {
+                bytes += size(result);
+            }
+            Iterator<RenderResult> oldest = results.values().iterator();
+            while (results.size() > maxEntries || bytes > MAX_TOTAL_BYTES) {
+                bytes -= size(oldest.next());
+                oldest.remove();
             }
             return result;
         } finally {
@@ -67,5 +75,9 @@ final class RenderCache<K> {
             case RenderResult.Rendered rendered -> rendered.body().length <= MAX_BYTES;
             case RenderResult.Failed _ -> keepsFailure.test(key);
         };
+    }
+
+    private static int size(RenderResult result) {
+        return result instanceof RenderResult.Rendered rendered ? rendered.body().length : 0;
     }
 }

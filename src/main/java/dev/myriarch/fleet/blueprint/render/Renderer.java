@@ -35,26 +35,43 @@ public final class Renderer {
     /** Largest rendered configuration in bytes. */
     public static final int MAX_BYTES = 1 << 20;
 
+    private static final int CACHED = 64;
+
+    /** Agents are evaluated in no order of fleets, and a fleet has a few collector releases. */
+    private static final int CACHED_PER_FLEET = 4;
+
     private final BlueprintLibrary library;
     private final Map<String, AgentInputs> inputs = new ConcurrentHashMap<>();
     private final Map<RequiredProcessor, RequiredSettings> requiredSettings =
             new ConcurrentHashMap<>();
 
     /** A template may fail because its time was over, and succeed the next time. */
-    private final RenderCache<RenderRequest> byRequest = new RenderCache<>(_ -> false);
+    private final RenderCache<RenderRequest> byRequest;
 
     /** Requests that differ may still come to one tree, which is checked and written once. */
-    private final RenderCache<EvaluatedTree> byTree = new RenderCache<>(EvaluatedTree::isSmall);
+    private final RenderCache<EvaluatedTree> byTree =
+            new RenderCache<>(CACHED, EvaluatedTree::isSmall);
 
-    public Renderer(BlueprintLibrary library) {
+    public Renderer(BlueprintLibrary library, int fleets) {
+        this.byRequest = new RenderCache<>(CACHED + CACHED_PER_FLEET * fleets, _ -> false);
         this.library = library;
     }
 
     /** Renders one configuration; with any error there is none. */
     public RenderResult render(RenderRequest request) {
-        return shareable(request)
-                .map(shared -> byRequest.find(shared, () -> render(shared, () -> false)))
-                .orElseGet(() -> render(request, () -> false));
+        return renderShared(request, () -> false);
+    }
+
+    /** The same, ended when the time is over. A result that may have been cut short is not kept. */
+    public RenderResult renderShared(RenderRequest request, BooleanSupplier isOver) {
+        Optional<RenderRequest> shared = shareable(request);
+        return shared.flatMap(byRequest::known)
+                .orElseGet(() -> {
+                    RenderResult result = render(shared.orElse(request), isOver);
+                    return shared.isEmpty() || isOver.getAsBoolean()
+                            ? result
+                            : byRequest.keep(shared.get(), result);
+                });
     }
 
     /** What somebody typed in for a preview is not kept. */
@@ -67,7 +84,8 @@ public final class Renderer {
     }
 
     /**
-     * The same, ended when the time is over, with the error {@code time_budget_exceeded}.
+     * Renders a request that no agent shares. When the time is over, it ends with the error {@code
+     * time_budget_exceeded}.
      *
      * @param isOver asked before each template, which itself is bounded
      */

@@ -108,7 +108,7 @@ public final class Snapshot {
                         of(BlueprintObject.class).stream()
                                 .map(BlueprintObject::blueprint)
                                 .toList());
-        this.renderer = new Renderer(blueprints);
+        this.renderer = new Renderer(blueprints, fleets.size());
         this.publicUrl = SelfTelemetry.PLACEHOLDER_URL;
         this.secrets = new Lazy<>(() -> new RepositorySecrets(this.objects, blueprints));
         this.hasUpstreams = fleets.stream().anyMatch(fleet -> !fleet.upstreams().isEmpty());
@@ -536,6 +536,12 @@ public final class Snapshot {
      */
     public RenderResult render(Fleet fleet, RenderRequest.AgentContext agent, TimeBudget budget) {
         return renderer.render(request(fleet, agent, Map.of()), budget::isExceeded);
+    }
+
+    /** The same for a real agent, whose configuration is needed again. */
+    public RenderResult renderShared(
+            Fleet fleet, RenderRequest.AgentContext agent, TimeBudget budget) {
+        return renderer.renderShared(request(fleet, agent, Map.of()), budget::isExceeded);
     }
 
     /** The same as if the fleet had another name. */

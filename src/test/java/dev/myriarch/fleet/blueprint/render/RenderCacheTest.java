@@ -116,4 +116,39 @@ final class RenderCacheTest {
             }
         }
     }
+
+    @Test
+    void eachOfManyFleetsIsRenderedOnce() {
+        TestRepository repository = TestRepository.empty().object("Blueprint", "b", BLUEPRINT);
+        for (int i = 0; i < 200; i++) {
+            repository =
+                    repository.object(
+                            "Fleet",
+                            "f" + i,
+                            "{blueprint: b, selector: {matchAttributes: {team: t%1$d}}, parameters: {site: s%1$d}}"
+                                    .formatted(i));
+        }
+        Snapshot many = repository.snapshot();
+        var agent = new RenderRequest.AgentContext("", Map.of(), Map.of(), Optional.empty());
+        List<RenderResult> first =
+                many.fleets().stream().map(fleet -> many.render(fleet, agent)).toList();
+
+        assertThat(many.fleets())
+                .hasSize(200)
+                .zipSatisfy(
+                        first,
+                        (fleet, result) -> assertThat(many.render(fleet, agent)).isSameAs(result));
+    }
+
+    @Test
+    void largeConfigurationsAreEvictedBeforeTheEntriesRunOut() {
+        RenderResult large = rendered(render(Map.of("site", "x".repeat(30_000)), Optional.empty()));
+        var cache = new RenderCache<Integer>(1000, _ -> false);
+        for (int i = 0; i < 100; i++) {
+            cache.keep(i, large);
+        }
+
+        assertThat(cache.known(0)).isEmpty();
+        assertThat(cache.known(50)).isPresent();
+    }
 }
