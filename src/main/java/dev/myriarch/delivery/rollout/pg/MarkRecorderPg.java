@@ -21,7 +21,7 @@ final class MarkRecorderPg {
     /** Most rollouts have no failure, and cost only this query. */
     private static final String CONCERNED =
             """
-            SELECT r.id FROM rollouts r WHERE r.id = ANY (?)
+            SELECT r.id FROM rollouts r WHERE r.id = ANY ((SELECT ?)::uuid[])
               AND (r.status NOT IN ('pending', 'running', 'waiting_approval')
                 OR r.analysis @> '{"findings": [{"severity": "pause"}]}'
                 OR r.id IN (SELECT rollout_id FROM fleet_marks WHERE ended_at IS NULL))

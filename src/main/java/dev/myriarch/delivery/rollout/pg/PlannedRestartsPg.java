@@ -32,7 +32,7 @@ record PlannedRestartsPg(Jdbc jdbc) {
               (c.created_at, LEAST(c.removal_started_at, c.removed_at,
                 CASE WHEN NOT c.on_host THEN c.finished_at END), true),
               (c.removal_started_at, c.removed_at + interval '30 seconds', false)) AS p (since, until, is_temporary)
-            WHERE c.agent_id = ANY (?) AND p.since IS NOT NULL
+            WHERE c.agent_id = ANY ((SELECT ?)::uuid[]) AND p.since IS NOT NULL
             """;
 
     /**
@@ -42,13 +42,13 @@ record PlannedRestartsPg(Jdbc jdbc) {
     private static final String COMMANDS =
             """
             SELECT agent_id, at AS since, at + interval '1 minute' AS until, false AS is_temporary FROM agent_events
-            WHERE agent_id = ANY (?) AND at > ?
+            WHERE agent_id = ANY ((SELECT ?)::uuid[]) AND at > ?
               AND (type = 'restart_sent' OR type = 'config_offered' AND details ->> 'reason' IS NULL)
             UNION ALL SELECT t.agent_id, p.since, p.until, false
             FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id CROSS JOIN LATERAL (VALUES
               (t.started_at, COALESCE(t.verified_at, t.finished_at) + interval '5 seconds'),
               ((t.observations ->> 'returningSince')::timestamptz, t.updated_at + interval '5 seconds')) AS p (since, until)
-            WHERE t.agent_id = ANY (?) AND p.until > ? AND p.since IS NOT NULL AND %s <> 'updater'
+            WHERE t.agent_id = ANY ((SELECT ?)::uuid[]) AND p.until > ? AND p.since IS NOT NULL AND %s <> 'updater'
             """
                     .formatted(StoredKey.KIND);
 

@@ -88,7 +88,9 @@ public final class RolloutViewsPg implements RolloutViews {
                 return read(ViewSql.targetsForRollback(kind), rollout, needed, around);
             }
         }
-        return read(ViewSql.targets(kind), rollout, needed, around);
+        boolean areFew = rollout.counts().total() <= ViewSql.FEW_TARGETS;
+        return read(
+                areFew ? ViewSql.fewTargets(kind) : ViewSql.targets(kind), rollout, needed, around);
     }
 
     @Override

@@ -208,7 +208,7 @@ final class TargetSql {
                    WHERE id = o.rollout_id AND kind = 'config' AND purpose <> 'restart' LIMIT 1) r
                  WHERE o.agent_id = wanted.id AND o.attempt > 0 AND (SELECT kind FROM asked) = 'config'
                  ORDER BY r.created_at DESC, o.rollout_id DESC LIMIT 1)) AS place
-              FROM unnest(?::uuid[]) AS wanted (id))
+              FROM unnest((SELECT ?::uuid[])) AS wanted (id))
             SELECT CASE WHEN r.fleet = (SELECT fleet FROM asked) OR r.status = 'completed' THEN r.status ELSE 'superseded' END AS rollout_status,
               r.purpose = 'revert' AS is_revert, %s,
               CASE WHEN t.status = 'skipped' AND r.annotations -> 'catchUp' IS NULL THEN (SELECT true FROM rollout_counts c WHERE c.rollout_id = r.id

@@ -8,6 +8,9 @@ import dev.myriarch.lib.base.names.HostPackage;
 
 /** The statements that join rollouts and agents. */
 final class ViewSql {
+    /** Up to this many, sending and planning a statement costs more than reading the targets. */
+    static final int FEW_TARGETS = 500;
+
     private static final String COLUMNS =
             "SELECT " + TargetSql.COLUMNS + ", " + AgentViewRow.COLUMNS;
 
@@ -100,7 +103,7 @@ final class ViewSql {
     /** Each by its key, see {@link TargetSql#UPDATE}. */
     private static final String OF_AGENTS =
             """
-             FROM (SELECT DISTINCT id FROM unnest(?::uuid[]) AS id) wanted
+             FROM (SELECT DISTINCT id FROM unnest((SELECT ?::uuid[])) AS id) wanted
             CROSS JOIN LATERAL (SELECT * FROM rollout_targets
               WHERE rollout_id = (SELECT ?::uuid) AND agent_id = wanted.id LIMIT 1) t
             LEFT JOIN LATERAL (SELECT * FROM agents WHERE id = wanted.id LIMIT 1) a ON true
@@ -119,6 +122,16 @@ final class ViewSql {
     /** Those in some statuses, in all waves or up to one. */
     static String targets(RolloutKind kind) {
         return select(kind, OF_ROLLOUT) + " WHERE " + NEEDED + IN_ORDER;
+    }
+
+    /** The same for a few. The array hides how many they are, so that PostgreSQL keeps one plan. */
+    static String fewTargets(RolloutKind kind) {
+        String from =
+                """
+                 FROM unnest(ARRAY(SELECT t FROM rollout_targets t WHERE t.rollout_id = ? AND %s)) t
+                LEFT JOIN LATERAL (SELECT * FROM agents WHERE id = t.agent_id LIMIT 1) a ON true
+                """;
+        return select(kind, from.formatted(NEEDED)) + IN_ORDER;
     }
 
     /** The same without the queue, and of the failed ones only those that did not get back. */
@@ -293,7 +306,7 @@ final class ViewSql {
             """
             SELECT r.fleet FROM rollouts r
             WHERE r.kind = 'config' AND r.status IN ('pending', 'running', 'waiting_approval', 'paused') AND CASE
-              WHEN (SELECT sum(targets) BETWEEN 1 AND 500 FROM rollout_counts WHERE rollout_id = r.id) IS NOT TRUE THEN false
+              WHEN (SELECT sum(targets) BETWEEN 1 AND %d FROM rollout_counts WHERE rollout_id = r.id) IS NOT TRUE THEN false
               WHEN (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id
                 AND (r.status = 'waiting_approval' AND t.status = 'skipped'
                   OR (SELECT a.fleet_name = r.fleet AND a.assigned_config_hash = t.to_ref
@@ -301,7 +314,7 @@ final class ViewSql {
               ELSE (SELECT count(*) FROM agents a WHERE a.fleet_name = r.fleet AND %s
                 AND (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id) IS NULL) = 0 END
             """
-                    .formatted(OPEN);
+                    .formatted(FEW_TARGETS, OPEN);
 
     static String these(RolloutKind kind) {
         boolean isVersion = kind.isVersioned();
@@ -310,7 +323,7 @@ final class ViewSql {
                 + (isVersion ? ", " + AgentViewRow.BUILD : "")
                 + (kind.isHostPackage() ? ", " + UpdaterViewRow.COLUMNS : "")
                 + """
-                 FROM unnest(?::uuid[]) AS wanted (id)
+                 FROM unnest((SELECT ?::uuid[])) AS wanted (id)
                 CROSS JOIN LATERAL (SELECT * FROM agents WHERE id = wanted.id LIMIT 1) a
                 """
                 + (isVersion ? UPDATER : "")
@@ -414,7 +427,7 @@ final class ViewSql {
                 WHERE status = 'completed' AND purpose <> 'restart'),
               (SELECT max(at) FROM fleet_revisions JOIN asked USING (fleet)
                 WHERE kind = 'config' AND state = 'good' AND rollout_id IS NULL)) AS at)
-            SELECT wanted.id AS agent_id FROM unnest(?::uuid[]) AS wanted (id)
+            SELECT wanted.id AS agent_id FROM unnest((SELECT ?::uuid[])) AS wanted (id)
             CROSS JOIN LATERAL (SELECT t.rollout_id, t.wave, t.started_at, t.status FROM rollout_targets t
               CROSS JOIN LATERAL (SELECT created_at FROM rollouts WHERE id = t.rollout_id AND kind = (SELECT kind FROM asked) AND purpose <> 'restart'
                     AND split_part(fleet, '/', 2) = (SELECT split_part(fleet, '/', 2) FROM asked) LIMIT 1) r

@@ -49,7 +49,7 @@ public final class RevisionStorePg implements RevisionStore {
 
     private static final String SETTLED =
             """
-            SELECT f.fleet FROM unnest(?::text[], ?::text[]) AS f (fleet, stopped) WHERE CASE
+            SELECT f.fleet FROM unnest((SELECT ?::text[]), ?::text[]) AS f (fleet, stopped) WHERE CASE
               WHEN (SELECT true FROM rollouts r WHERE r.fleet = f.fleet AND r.kind = 'config' AND r.purpose <> 'restart'
                 AND r.status IN ('pending', 'running', 'waiting_approval', 'paused', 'failed', 'rolling_back')) THEN false
               WHEN (SELECT true FROM agents a WHERE a.fleet_name = f.fleet AND %s LIMIT 1) THEN false

@@ -33,15 +33,34 @@ public final class FlowStorePg implements FlowStore {
     static final String DROPPING_COLUMNS =
             "d.since, d.component_kind, d.component_id, d.signal, d.reason, d.is_silent";
 
-    /** For {@link #currentFlow}; needs a WHERE clause. */
-    static final String CURRENT =
+    private static final String SELECT_CURRENT =
             """
             SELECT f.agent_id, a.host_name, coalesce(a.fleet_name, '') AS fleet, f.rates, f.errors,
               (f.is_queued AND d.reason = 'queue_stalled') IS TRUE AS is_queued, f.queue_full_at, %s
-            FROM agent_flows f JOIN agents a ON a.id = f.agent_id
-            LEFT JOIN agent_dropping d ON d.agent_id = f.agent_id
             """
                     .formatted(DROPPING_COLUMNS);
+
+    /** For {@link #currentFlow}; needs a WHERE clause. */
+    static final String CURRENT =
+            SELECT_CURRENT
+                    + """
+                    FROM agent_flows f JOIN agents a ON a.id = f.agent_id
+                    LEFT JOIN agent_dropping d ON d.agent_id = f.agent_id
+                    """;
+
+    /** Each by its key. The subquery hides how many they are, so that one plan is kept for all. */
+    private static final String THESE =
+            """
+            (SELECT DISTINCT id FROM unnest((SELECT ?::uuid[])) AS id) wanted
+            CROSS JOIN LATERAL (SELECT * FROM agent_flows WHERE agent_id = wanted.id LIMIT 1) f
+            LEFT JOIN agent_dropping d ON d.agent_id = f.agent_id
+            """;
+
+    private static final String CURRENT_OF_THESE =
+            SELECT_CURRENT
+                    + "FROM "
+                    + THESE
+                    + "CROSS JOIN LATERAL (SELECT * FROM agents WHERE id = wanted.id LIMIT 1) a";
 
     private static final int PAGE = 2_000;
 
@@ -57,10 +76,9 @@ public final class FlowStorePg implements FlowStore {
     private static final String FIND =
             """
             SELECT f.agent_id, f.history, f.errors, %s
-            FROM agent_flows f LEFT JOIN agent_dropping d ON d.agent_id = f.agent_id
-            WHERE f.agent_id = ANY (?)
+            FROM %s
             """
-                    .formatted(DROPPING_COLUMNS);
+                    .formatted(DROPPING_COLUMNS, THESE);
 
     private static final String LOGS =
             """
@@ -74,7 +92,7 @@ public final class FlowStorePg implements FlowStore {
             FROM (
               SELECT l.*, row_number() OVER (PARTITION BY agent_id ORDER BY last_at DESC, fingerprint) AS place
               FROM agent_logs l
-              WHERE agent_id = ANY (?) AND last_at >= ? AND repeats >= 2 AND component_kind IS NOT NULL
+              WHERE agent_id = ANY ((SELECT ?)::uuid[]) AND last_at >= ? AND repeats >= 2 AND component_kind IS NOT NULL
             ) repeated WHERE place <= ? ORDER BY agent_id, place
             """;
 
@@ -113,7 +131,7 @@ public final class FlowStorePg implements FlowStore {
     @Override
     public List<CurrentFlow> current(Collection<AgentId> agents) {
         return jdbc.list(
-                CURRENT + "WHERE f.agent_id = ANY (?)",
+                CURRENT_OF_THESE,
                 parameters -> parameters.uuids(uuids(agents)),
                 FlowStorePg::currentFlow);
     }
