@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.CheckTexts;
@@ -107,6 +108,8 @@ public final class DecisionStorePg implements DecisionStore {
                 keep(transaction, decision.effects(), now);
                 if (!decision.changes().stream().allMatch(DecisionStorePg::keepsVerdict)) {
                     RevisionRecorderPg.record(transaction);
+                }
+                if (!decision.changes().stream().allMatch(DecisionStorePg::keepsMarks)) {
                     MarkRecorderPg.record(transaction, rollouts(decision), now);
                 }
                 records.forEach(audit.apply(transaction)::record);
@@ -181,6 +184,11 @@ public final class DecisionStorePg implements DecisionStore {
     }
 
     private static boolean write(Jdbc transaction, Change.OfRollout of, Instant now) {
+        // Most decisions only set the time to wake up.
+        if (of.changes().size() == 1
+                && of.changes().getFirst() instanceof RolloutChange.SetProgress set) {
+            return new RolloutWriter(transaction, of.rollout(), now).setProgress(set, of.readAt());
+        }
         Instant at = isProgress(of) ? now : of.readAt();
         int claimed =
                 transaction.update(
@@ -210,6 +218,24 @@ public final class DecisionStorePg implements DecisionStore {
 
     /** Most decisions only start targets or set a time; a recorded rollout then stays recorded. */
     private static boolean keepsVerdict(Change change) {
+        return keepsMarks(change)
+                || (change instanceof Change.OfRollout of && isRoundWithoutResult(of.changes()));
+    }
+
+    /** Findings count for the verdict only once the rollout has paused. */
+    private static boolean isRoundWithoutResult(List<RolloutChange> changes) {
+        return changes.stream()
+                        .allMatch(each ->
+                                endsNothing(each) || each instanceof RolloutChange.SetAnalysis)
+                && changes.stream()
+                        .anyMatch(each ->
+                                each instanceof RolloutChange.SetProgress set
+                                        && (set.expected() == RolloutStatus.RUNNING
+                                                || set.expected()
+                                                        == RolloutStatus.WAITING_APPROVAL));
+    }
+
+    private static boolean keepsMarks(Change change) {
         return change instanceof Change.OfRollout of
                 ? of.changes().stream().allMatch(DecisionStorePg::endsNothing)
                 : !(change instanceof Change.Create);

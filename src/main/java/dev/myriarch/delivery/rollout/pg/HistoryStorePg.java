@@ -39,7 +39,8 @@ public final class HistoryStorePg implements HistoryStore {
 
     /**
      * A retry can reopen and finish a rollout between two reads, so a finished one counts with its
-     * time.
+     * time. {@code wake_at} shows that a wait has changed. A rollout that is changing a host does
+     * not wait, and moves it with every round of the analysis.
      */
     private static final String FINGERPRINTS =
             """
@@ -47,7 +48,9 @@ public final class HistoryStorePg implements HistoryStore {
               SELECT fleet, concat_ws(' ', config_sync, version, status, state, sum(agents)) AS fact FROM agent_counts
               GROUP BY fleet, config_sync, version, status, state HAVING sum(agents) <> 0
               UNION ALL
-              SELECT h.fleet, concat_ws(' ', r.id, r.status, r.current_wave, r.wake_at, r.finished_at)
+              SELECT h.fleet, concat_ws(' ', r.id, r.status, r.current_wave, r.finished_at, COALESCE(
+                CASE r.status WHEN 'running' THEN (SELECT string_agg(status || targets, ' ' ORDER BY wave, status) FROM rollout_counts
+                  WHERE rollout_id = r.id AND targets > 0 HAVING bool_or(status IN ('in_progress', 'verifying'))) END, r.wake_at::text))
               FROM fleet_histories h, unnest(ARRAY['', '/supervisor', '/updater']) AS suffix,
                 LATERAL (SELECT * FROM rollouts WHERE fleet = h.fleet || suffix ORDER BY created_at DESC, id DESC LIMIT 3) r
               UNION ALL

@@ -128,6 +128,8 @@ final class RolloutSql {
                     + " recorded_at = recorded_at + interval '1 microsecond',"
                     + " updated_at = updated_at + interval '1 microsecond' WHERE id = ? AND status = ?";
 
+    static final String SET_PROGRESS_IF_UNCHANGED = SET_PROGRESS + " AND updated_at = ?";
+
     static final String SET_WAVE_STATUS =
             """
             UPDATE rollout_waves SET status = ?,

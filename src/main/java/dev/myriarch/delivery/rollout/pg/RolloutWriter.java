@@ -231,15 +231,23 @@ final class RolloutWriter {
     }
 
     private boolean setProgress(RolloutChange.SetProgress set) {
+        return hit(RolloutSql.SET_PROGRESS, parameters -> bind(parameters, set));
+    }
+
+    /** False also when the rollout was written after {@code readAt}. */
+    boolean setProgress(RolloutChange.SetProgress set, Instant readAt) {
         return hit(
-                RolloutSql.SET_PROGRESS,
-                parameters ->
-                        parameters
-                                .integer(set.currentWave())
-                                .instant(set.wakeAt().orElse(null))
-                                .json(StoredText.json(set.annotations()))
-                                .uuid(id.uuid())
-                                .text(set.expected().text()));
+                RolloutSql.SET_PROGRESS_IF_UNCHANGED,
+                parameters -> bind(parameters, set).instant(readAt));
+    }
+
+    private Parameters bind(Parameters parameters, RolloutChange.SetProgress set) {
+        return parameters
+                .integer(set.currentWave())
+                .instant(set.wakeAt().orElse(null))
+                .json(StoredText.json(set.annotations()))
+                .uuid(id.uuid())
+                .text(set.expected().text());
     }
 
     private boolean setWaveStatus(RolloutChange.SetWaveStatus set) {
