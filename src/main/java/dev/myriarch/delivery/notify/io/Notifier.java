@@ -3,6 +3,7 @@ package dev.myriarch.delivery.notify.io;
 import dev.myriarch.delivery.notify.ChannelState;
 import dev.myriarch.delivery.notify.MessageBodies;
 import dev.myriarch.delivery.notify.Notification;
+import dev.myriarch.delivery.notify.NotificationEvent;
 import dev.myriarch.delivery.notify.io.ChannelSender.Result;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
@@ -108,6 +109,15 @@ public final class Notifier implements AutoCloseable {
         this.observer = observer;
     }
 
+    public boolean hasChannelFor(NotificationEvent event) {
+        return channels.stream().anyMatch(channel -> channel.takes(event));
+    }
+
+    /** Whether this replica is sending that notification, so that {@link #send} would ignore it. */
+    public boolean isSending(NotificationEvent event, String key) {
+        return inFlight.contains(mark(event, key));
+    }
+
     /** Sends it soon, unless it was sent already; returns at once. */
     public void send(Notification notification) {
         send(notification, () -> {});
@@ -185,8 +195,11 @@ public final class Notifier implements AutoCloseable {
     }
 
     private static String mark(Notification notification) {
-        String text = notification.event().text() + " " + notification.key();
-        return Sha256.hex(text);
+        return mark(notification.event(), notification.key());
+    }
+
+    private static String mark(NotificationEvent event, String key) {
+        return Sha256.hex(event.text() + " " + key);
     }
 
     /** What this was about is over: when it comes again, it is sent again. */

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.notify.trigger;
 import dev.myriarch.delivery.notify.CommitNotices;
 import dev.myriarch.delivery.notify.Notices;
 import dev.myriarch.delivery.notify.Notification;
+import dev.myriarch.delivery.notify.NotificationEvent;
 import dev.myriarch.delivery.notify.PromotionNotices;
 import dev.myriarch.delivery.notify.io.Notifier;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -43,8 +44,13 @@ public final class RolloutNotifier {
     /** Starts sending every pending notification. */
     public void sendPending() {
         for (PendingNotices.Pending each : pending.list()) {
+            Optional<NotificationEvent> event =
+                    NotificationEvent.of(each.notice().type()).filter(notifier::hasChannelFor);
+            if (event.filter(wanted -> notifier.isSending(wanted, each.key())).isPresent()) {
+                continue;
+            }
             // Some kinds have no notification, and neither have deleted rollouts.
-            message(each)
+            event.flatMap(_ -> message(each))
                     .ifPresentOrElse(
                             message -> notifier.send(message, () -> pending.remove(each)),
                             () -> pending.remove(each));
