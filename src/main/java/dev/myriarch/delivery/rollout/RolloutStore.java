@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** The stored rollouts. Thread-safe. */
@@ -34,8 +35,16 @@ public interface RolloutStore {
     /** The live rollouts of one fleet, in the order of their kinds. */
     List<Rollout> live(String fleet);
 
-    /** Rollouts with an analysis that completed after this time. */
-    List<Rollout> watched(Instant since);
+    /**
+     * The completed rollouts whose analysis goes on: recent ones, those with an open regression,
+     * and those that soak.
+     */
+    List<Watched> watched(Instant now, Set<RolloutId> soaking);
+
+    /**
+     * @param round the stored time of its next round, which stands still after completion
+     */
+    record Watched(RolloutId id, int wave, Instant round) {}
 
     /** Completed rollouts with an open regression, the oldest first. */
     List<Rollout> regressed(Instant now);

@@ -35,7 +35,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Runs the rounds of the data flow analysis on the stored state of rollouts. Thread-safe; a rollout
@@ -161,26 +160,18 @@ public final class AnalysisRounds implements SoakWatches {
         Instant now = clock.instant();
         idle.values().removeIf(each -> each.since().plus(MAX_IDLE).isBefore(now));
         List<Effect.AskCheck> due = new ArrayList<>();
-        Map<RolloutId, Rollout> watched = new LinkedHashMap<>();
-        Stream.concat(
-                        rollouts.watched(now.minus(Analysis.WATCH)).stream(),
-                        rollouts.regressed(now).stream())
-                .forEach(each -> watched.put(each.id(), each));
-        soaking.stream()
-                .filter(id -> !watched.containsKey(id))
-                .flatMap(id -> rollouts.find(id).stream())
-                .filter(each -> mode(each) == RoundInput.Mode.WATCH)
-                .forEach(each -> watched.put(each.id(), each));
+        Map<RolloutId, RolloutStore.Watched> watched = new LinkedHashMap<>();
+        rollouts.watched(now, soaking).forEach(each -> watched.put(each.id(), each));
         watchedAt.keySet().retainAll(watched.keySet());
         judgedUntil.keySet().retainAll(watched.keySet());
         shown.keySet().retainAll(watched.keySet());
-        for (Rollout rollout : watched.values()) {
+        for (RolloutStore.Watched rollout : watched.values()) {
             Idle last = idle.get(rollout.id());
             if (last == null || !now.isBefore(last.watch().nextAt())) {
-                Instant round = rollout.analysis().orElseThrow().schedule().nextAt();
+
                 due.add(
                         new Effect.AskCheck(
-                                rollout.id(), rollout.state().currentWave(), Analysis.NAME, round));
+                                rollout.id(), rollout.wave(), Analysis.NAME, rollout.round()));
             }
         }
         return due;

@@ -62,16 +62,22 @@ final class RolloutSql {
     static final String ALL_LIVE =
             "SELECT " + COLUMNS + " FROM rollouts r WHERE " + LIVE + " ORDER BY r.created_at, r.id";
 
+    private static final String IS_REGRESSED =
+            """
+            r.finished_at > ? AND r.analysis @> '{"findings": [{"severity": "regression"}]}'
+            """;
+
     static final String WATCHED =
-            "SELECT "
-                    + COLUMNS
-                    + " FROM rollouts r WHERE r.status = 'completed' AND r.finished_at > ? AND r.analysis IS NOT NULL";
+            """
+            SELECT id, current_wave, analysis ->> 'nextAt' AS round FROM rollouts r
+            WHERE status = 'completed' AND analysis IS NOT NULL AND (finished_at > ? OR id = ANY (?) OR %s)
+            ORDER BY finished_at, id
+            """
+                    .formatted(IS_REGRESSED);
 
     static final String REGRESSED =
-            WATCHED
-                    + """
-                     AND r.analysis @> '{"findings": [{"severity": "regression"}]}' ORDER BY r.finished_at, r.id
-                    """;
+            "SELECT %s FROM rollouts r WHERE r.status = 'completed' AND %s ORDER BY r.finished_at, r.id"
+                    .formatted(COLUMNS, IS_REGRESSED);
 
     private static final String FILTER =
             """

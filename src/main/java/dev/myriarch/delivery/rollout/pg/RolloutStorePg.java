@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.backlog.UncheckedQueues;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.expectation.RolloutDeclarations;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Rollouts in PostgreSQL. Thread-safe. */
@@ -110,9 +112,19 @@ public final class RolloutStorePg implements RolloutStore {
     }
 
     @Override
-    public List<Rollout> watched(Instant since) {
+    public List<Watched> watched(Instant now, Set<RolloutId> soaking) {
         return database.list(
-                RolloutSql.WATCHED, parameters -> parameters.instant(since), RolloutRows::rollout);
+                RolloutSql.WATCHED,
+                parameters ->
+                        parameters
+                                .instant(now.minus(Analysis.WATCH))
+                                .uuids(soaking.stream().map(RolloutId::uuid).toList())
+                                .instant(now.minus(MAX_REGRESSION_AGE)),
+                row ->
+                        new Watched(
+                                new RolloutId(row.uuid("id")),
+                                row.integer("current_wave"),
+                                Instant.parse(row.text("round"))));
     }
 
     @Override
