@@ -13,6 +13,7 @@ import dev.myriarch.delivery.notify.pg.ChannelStatePg;
 import dev.myriarch.delivery.notify.pg.DroppingFleetsPg;
 import dev.myriarch.delivery.notify.pg.OfflineAgentsPg;
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.pg.PendingNotices;
 import dev.myriarch.distribution.release.Release;
@@ -48,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -336,6 +338,45 @@ class NotificationsPgTest {
             }
         }
         assertThat(heard).containsExactly("rollout.started: A rollout started in f");
+        assertThat(pending.list()).isEmpty();
+    }
+
+    @Test
+    void messageIsBuiltOnceWhileItsReceiverIsSlow() {
+        var release = new CompletableFuture<Boolean>();
+        receiver.removeContext("/");
+        receiver.createContext(
+                "/",
+                exchange -> {
+                    release.join();
+                    exchange.sendResponseHeaders(204, -1);
+                    exchange.close();
+                });
+        lab.report(1, "0.149.0");
+        lab.run();
+        PendingNotices pending = new PendingNotices(values);
+        List<Rollout> built = new ArrayList<>();
+
+        try (Notifier notifier = notifier()) {
+            var notices =
+                    new RolloutNotifier(
+                            pending,
+                            lab.rollouts(),
+                            List::of,
+                            rollout -> {
+                                built.add(rollout);
+                                return List.of();
+                            },
+                            notifier);
+            try {
+                notices.sendPending();
+                notices.sendPending();
+            } finally {
+                release.complete(true);
+            }
+        }
+
+        assertThat(built).hasSize(1);
         assertThat(pending.list()).isEmpty();
     }
 
