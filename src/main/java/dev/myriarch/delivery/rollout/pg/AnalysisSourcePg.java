@@ -119,7 +119,7 @@ public record AnalysisSourcePg(
 
     private static final String STORED =
             """
-            FROM unnest(?::uuid[]) AS wanted (id) CROSS JOIN LATERAL (SELECT * FROM rollout_flows
+            FROM unnest((SELECT ?::uuid[])) AS wanted (id) CROSS JOIN LATERAL (SELECT * FROM rollout_flows
               WHERE rollout_id = (SELECT ?::uuid) AND agent_id = wanted.id LIMIT 1) f
             """;
 

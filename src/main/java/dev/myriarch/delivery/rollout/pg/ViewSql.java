@@ -130,8 +130,9 @@ final class ViewSql {
                 """
                  FROM unnest(ARRAY(SELECT t FROM rollout_targets t WHERE t.rollout_id = ? AND %s)) t
                 LEFT JOIN LATERAL (SELECT * FROM agents WHERE id = t.agent_id LIMIT 1) a ON true
-                """;
-        return select(kind, from.formatted(NEEDED)) + IN_ORDER;
+                """
+                        .formatted(NEEDED);
+        return select(kind, from) + IN_ORDER;
     }
 
     /** The same without the queue, and of the failed ones only those that did not get back. */
