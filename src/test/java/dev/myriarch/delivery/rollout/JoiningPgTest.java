@@ -88,9 +88,9 @@ class JoiningPgTest {
 
         assertThat(offers(3, 22)).containsExactly("good-host-3", "good-host-22");
         assertThat(watched.takeStatements())
-                .as("status, revisions, marks and files, once for all agents")
+                .as("status, row versions, revisions, marks and files, once for all agents")
                 .filteredOn(sql -> !sql.contains("fleet_pins"))
-                .hasSize(4);
+                .hasSize(5);
         assertThat(fleet.rollouts().live()).isEmpty();
         assertThat(
                         fleet.previewer()
