@@ -1,8 +1,11 @@
 package main
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"fmt"
+	"math/rand/v2"
 	"net/http"
 	"strings"
 	"sync"
@@ -15,25 +18,45 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-const collectorCapabilities = 0x1 | 0x2 | 0x4 | 0x800 | 0x1000 | 0x2000
-
-// agent is one connection: what a supervisor says, without the supervisor.
+// agent is the OpAMP client of one host. It behaves as opamp-go's.
 type agent struct {
 	load       *load
-	uid        []byte
-	name       string
-	socket     *websocket.Conn
+	number     int
+	uid        uuid.UUID
+	attributes markers
+	// fraction is a random number below 1, for what differs between hosts.
+	fraction   float64
+	supervisor supervisor
 	poller     *poller
-	writing    sync.Mutex
-	sequence   uint64
 	asked      atomic.Bool
 	registered atomic.Bool
-	applied    atomic.Pointer[protobufs.RemoteConfigStatus]
+	// retryAt is the end of its latest backoff, in Unix milliseconds.
+	retryAt atomic.Int64
+
+	writing  sync.Mutex
+	socket   *websocket.Conn
+	sequence uint64
+	// state has the latest value of each field, and pending those that wait for a connection.
+	state, pending *protobufs.AgentToServer
 }
 
 func newAgent(l *load, number int) *agent {
-	uid := uuid.Must(uuid.NewV7())
-	return &agent{load: l, uid: uid[:], name: fmt.Sprintf("load-%d", number)}
+	a := &agent{load: l, number: number, fraction: rand.Float64(), uid: uuid.Must(uuid.NewV7()), attributes: markers{
+		"host": fmt.Sprintf("bench-host-%06d", number),
+		"site": fmt.Sprintf("bench-site-%04d", number/l.siteSize),
+	}}
+	a.supervisor.agent = a
+	introduction := a.own(l.recording.Introduction)
+	a.state, a.pending = decode(introduction), decode(introduction)
+	return a
+}
+
+// own is a copy of a recorded message with this host's ID and attributes.
+func (a *agent) own(recorded []byte) []byte {
+	body := bytes.Clone(recorded)
+	overwriteText(body, a.load.recording.InstanceID, a.uid.String())
+	a.attributes.writeTo(body)
+	return body
 }
 
 func (a *agent) start() {
@@ -44,24 +67,22 @@ func (a *agent) start() {
 	}
 }
 
-// stayConnected connects and registers, and does so again whenever the connection is lost.
+// stayConnected connects again at once when the connection is lost, and then sends only what has changed.
 func (a *agent) stayConnected() {
 	// The timeout is that of gorilla's default dialer, which opamp-go uses. It offers no ALPN.
 	dialer := &websocket.Dialer{
-		HandshakeTimeout: 45 * time.Second, ReadBufferSize: 1024, WriteBufferSize: 1024,
-		TLSClientConfig: a.load.tlsConfig(),
+		HandshakeTimeout: 45 * time.Second, ReadBufferSize: 1024,
+		TLSClientConfig: a.load.tlsConfig(), NetDialContext: a.dial,
 	}
 	url := strings.Replace(a.load.url, "http", "ws", 1) + "/v1/opamp"
 	for failures := 0; ; failures++ {
 		socket, response, err := dialer.Dial(url, http.Header{"Authorization": {"Bearer " + a.load.token}})
 		if err != nil {
-			exitOn(a.load.awaitRetry(response, failures))
+			exitOn(a.awaitRetry(response, failures))
 			continue
 		}
-		a.writing.Lock()
-		a.socket = socket
-		a.writing.Unlock()
-		if a.send(a.introduction()) == nil {
+		a.use(socket)
+		if a.send() == nil {
 			a.read(socket)
 		}
 		if a.registered.Swap(false) {
@@ -69,44 +90,45 @@ func (a *agent) stayConnected() {
 		}
 		a.load.lost.Add(1)
 		_ = socket.Close()
+		a.use(nil)
 		failures = -1
 	}
 }
 
-func (a *agent) disconnect() {
+func (a *agent) use(socket *websocket.Conn) {
 	a.writing.Lock()
 	defer a.writing.Unlock()
-	if a.socket != nil {
-		_ = a.socket.NetConn().Close()
-	}
+	a.socket = socket
 }
 
-func text(key, value string) *protobufs.KeyValue {
-	return &protobufs.KeyValue{Key: key, Value: &protobufs.AnyValue{Value: &protobufs.AnyValue_StringValue{StringValue: value}}}
+func update(message, change *protobufs.AgentToServer) {
+	message.AgentDescription = cmp.Or(change.AgentDescription, message.AgentDescription)
+	message.Health = cmp.Or(change.Health, message.Health)
+	message.EffectiveConfig = cmp.Or(change.EffectiveConfig, message.EffectiveConfig)
+	message.RemoteConfigStatus = cmp.Or(change.RemoteConfigStatus, message.RemoteConfigStatus)
+	message.PackageStatuses = cmp.Or(change.PackageStatuses, message.PackageStatuses)
+	message.CustomCapabilities = cmp.Or(change.CustomCapabilities, message.CustomCapabilities)
+	message.AvailableComponents = cmp.Or(change.AvailableComponents, message.AvailableComponents)
 }
 
-func (a *agent) introduction() *protobufs.AgentToServer {
-	return &protobufs.AgentToServer{
-		AgentDescription: &protobufs.AgentDescription{
-			IdentifyingAttributes:    []*protobufs.KeyValue{text("service.name", "otelcol"), text("service.version", "0.149.0")},
-			NonIdentifyingAttributes: []*protobufs.KeyValue{text("os.type", "linux"), text("host.arch", "amd64"), text("host.name", a.name), text("region", "r0")},
-		},
-		Health:             &protobufs.ComponentHealth{Healthy: true, Status: "StatusOK"},
-		RemoteConfigStatus: a.applied.Load(),
-	}
-}
-
-func (a *agent) send(message *protobufs.AgentToServer) error {
+// send merges the changes into one message. One that cannot be written is lost, and leaves a gap in the sequence.
+func (a *agent) send(changes ...*protobufs.AgentToServer) error {
 	a.writing.Lock()
 	defer a.writing.Unlock()
-	message.InstanceUid = a.uid
+	for _, change := range changes {
+		update(a.state, change)
+		update(a.pending, change)
+	}
+	if a.socket == nil && a.poller == nil {
+		return nil
+	}
+	message := a.pending
+	a.pending = &protobufs.AgentToServer{}
+	message.InstanceUid = a.uid[:]
 	message.SequenceNum = a.sequence
 	a.sequence++
-	message.Capabilities = collectorCapabilities
-	framed, err := proto.MarshalOptions{}.MarshalAppend([]byte{0}, message)
-	if err != nil {
-		return err
-	}
+	message.Capabilities = a.state.Capabilities
+	framed := must(proto.MarshalOptions{}.MarshalAppend([]byte{0}, message))
 	if a.poller != nil {
 		return a.poll(framed[1:])
 	}
@@ -117,10 +139,10 @@ func (a *agent) sendHeartbeats(until context.Context, interval time.Duration) {
 	if interval == 0 {
 		return
 	}
-	every(until, interval, func() {
+	every(until, rand.N(interval), interval, func() {
 		if a.registered.Load() {
 			a.asked.Store(true)
-			_ = a.send(&protobufs.AgentToServer{})
+			_ = a.send()
 		}
 	})
 }
@@ -142,7 +164,6 @@ func (a *agent) read(socket *websocket.Conn) {
 func (a *agent) answered(message *protobufs.ServerToAgent) {
 	if !a.registered.Swap(true) {
 		a.load.connected.Add(1)
-		a.load.registrations.Add(1)
 	}
 	if a.asked.Swap(false) {
 		a.load.heartbeats.Add(1)
@@ -151,18 +172,19 @@ func (a *agent) answered(message *protobufs.ServerToAgent) {
 		a.load.errors.Add(1)
 	}
 	if message.Flags&uint64(protobufs.ServerToAgentFlags_ServerToAgentFlags_ReportFullState) != 0 {
-		_ = a.send(a.introduction())
+		a.load.fullStates.Add(1)
+		_ = a.send(a.state, a.load.components)
+	} else if message.Flags&uint64(protobufs.ServerToAgentFlags_ServerToAgentFlags_ReportAvailableComponents) != 0 {
+		_ = a.send(a.load.components)
 	}
-	config := message.RemoteConfig
-	if config == nil {
-		return
+	// A real supervisor restarts its collector for both. No benchmark expects them.
+	if message.Command != nil {
+		a.supervisor.note("restart-command")
 	}
-	status := &protobufs.RemoteConfigStatus{
-		LastRemoteConfigHash: config.ConfigHash,
-		Status:               protobufs.RemoteConfigStatuses_RemoteConfigStatuses_APPLIED,
+	if message.AgentIdentification != nil {
+		a.supervisor.note("new-instance-uid")
 	}
-	if a.applied.Swap(status) == nil {
-		a.load.configured.Add(1)
+	if message.RemoteConfig != nil {
+		a.supervisor.offered(message.RemoteConfig)
 	}
-	_ = a.send(&protobufs.AgentToServer{RemoteConfigStatus: status})
 }

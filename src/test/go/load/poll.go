@@ -17,9 +17,9 @@ type poller struct {
 }
 
 func (a *agent) beginPolling() error {
-	client := &http.Client{Transport: &http.Transport{TLSClientConfig: a.load.tlsConfig()}}
+	client := &http.Client{Transport: &http.Transport{DialContext: a.dial, TLSClientConfig: a.load.tlsConfig()}}
 	a.poller = &poller{client: client, url: a.load.url + "/v1/opamp", token: a.load.token}
-	return a.send(a.introduction())
+	return a.send()
 }
 
 // poll sends one message, with retries, and hands over the response.
@@ -38,7 +38,7 @@ func (a *agent) poll(message []byte) error {
 		if err != nil {
 			response = nil
 		}
-		if err := a.load.awaitRetry(response, failures); err != nil {
+		if err := a.awaitRetry(response, failures); err != nil {
 			return err
 		}
 	}

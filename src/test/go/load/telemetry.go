@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
-	"crypto/tls"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -13,101 +11,60 @@ import (
 	"net/http"
 	"net/http/httptrace"
 	"os"
-	"regexp"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/google/uuid"
-	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// reportTimeout is that of the collector's exporter, for the connection and the response together.
-const reportTimeout = 10 * time.Second
-
-const reportInterval = 30 * time.Second
-
-// pointTime is the path of field numbers to time_unix_nano in an OTLP metrics request: resource,
-// scope, metric, gauge or sum or histogram, data point, time.
-var pointTime = [][]protowire.Number{{1}, {2}, {2}, {5, 7, 9}, {1}, {3}}
-
-var instanceID = regexp.MustCompile(`service\.instance\.id\x12&\n\$([0-9a-f-]{36})`)
-
 // compressors are reused, because a new one allocates a megabyte on the cores of the server.
-var compressors = sync.Pool{New: func() any { return must(gzip.NewWriterLevel(nil, gzip.HuffmanOnly)) }}
+var compressors = sync.Pool{New: func() any { return must(gzip.NewWriterLevel(nil, gzip.BestSpeed)) }}
 
-// telemetry replays a real collector's metrics report for each agent, with its ID and the time.
+// telemetry posts the self-telemetry of all collectors, and counts their metrics reports.
 type telemetry struct {
-	url      string
-	token    string
-	recorded []byte
-	id       []byte
-	cancel   context.CancelFunc
-	running  sync.WaitGroup
+	url   string
+	token string
+	// schedule is nil while self-telemetry is off.
+	schedule atomic.Pointer[schedule]
 	accepted atomic.Int64
-	// kept counts the agents whose last report went over a connection that was already open.
+	// kept counts the collectors whose last report went over a connection that was already open.
 	kept   atomic.Int64
 	mu     sync.Mutex
 	failed map[string]int
 }
 
+type schedule struct {
+	interval time.Duration
+	active   context.Context
+	cancel   context.CancelFunc
+	running  sync.WaitGroup
+}
+
 func newTelemetry(url, token string) *telemetry {
-	return &telemetry{url: url + "/otlp/v1/metrics", token: token, cancel: func() {}, failed: map[string]int{}}
+	return &telemetry{url: url + "/otlp/v1/", token: token, failed: map[string]int{}}
 }
 
-func (t *telemetry) read(file string) error {
-	zipped, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	reader, err := gzip.NewReader(bytes.NewReader(zipped))
-	if err != nil {
-		return fmt.Errorf("%s: %w", file, err)
-	}
-	if t.recorded, err = io.ReadAll(reader); err != nil {
-		return fmt.Errorf("%s: %w", file, err)
-	}
-	match := instanceID.FindSubmatch(t.recorded)
-	if match == nil {
-		return errors.New(file + " has no service.instance.id")
-	}
-	t.id = match[1]
-	return nil
-}
-
-// start lets all agents report, over at most this many keep-alive connections.
-func (t *telemetry) start(file string, agents []*agent, connections int) error {
-	if err := t.read(file); err != nil {
-		return err
-	}
-	clients := make([]*http.Client, min(connections, len(agents)))
-	for i := range clients {
-		// As a collector's exporter, it offers h2 by ALPN.
-		transport := &http.Transport{
-			TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, ForceAttemptHTTP2: true,
-			TLSHandshakeTimeout: reportTimeout, MaxConnsPerHost: 1,
-		}
-		clients[i] = &http.Client{Transport: transport, Timeout: reportTimeout}
-	}
-	var reporting context.Context
-	reporting, t.cancel = context.WithCancel(context.Background())
+// start turns self-telemetry on. Collectors that already run are spread over the interval, and
+// share at most this many connections.
+func (t *telemetry) start(interval time.Duration, agents []*agent, connections int) {
+	t.stop()
+	s := &schedule{interval: interval}
+	s.active, s.cancel = context.WithCancel(context.Background())
+	t.schedule.Store(s)
 	for i, a := range agents {
-		t.running.Go(func() {
-			wasKept := false
-			every(reporting, reportInterval, func() {
-				isKept, failure := t.post(clients[i%len(clients)], a)
-				t.count(failure, wasKept, isKept)
-				wasKept = isKept
-			})
-		})
+		c := a.supervisor.collector.Load()
+		if c == nil {
+			exitOn(errors.New("send \"report\" before the agents connect, or when all are configured"))
+		}
+		c.metrics = agents[i%connections].supervisor.collector.Load().metrics
+		c.report(s, time.Duration(a.fraction*float64(interval)))
 	}
-	return nil
 }
 
 func (t *telemetry) stop() {
-	t.cancel()
-	t.running.Wait()
+	if s := t.schedule.Swap(nil); s != nil {
+		s.cancel()
+		s.running.Wait()
+	}
 }
 
 func (t *telemetry) count(failure string, wasKept, isKept bool) {
@@ -133,7 +90,7 @@ func (t *telemetry) failures() map[string]int {
 }
 
 // post says whether the connection was already open, and why the report failed, if it did.
-func (t *telemetry) post(client *http.Client, a *agent) (bool, string) {
+func (t *telemetry) post(client *http.Client, signal string, report []byte) (bool, string) {
 	var connected, reused atomic.Bool
 	trace := &httptrace.ClientTrace{
 		GetConn: func(string) {
@@ -146,7 +103,9 @@ func (t *telemetry) post(client *http.Client, a *agent) (bool, string) {
 		},
 	}
 	request := must(http.NewRequestWithContext(
-		httptrace.WithClientTrace(context.Background(), trace), http.MethodPost, t.url, t.report(a)))
+		httptrace.WithClientTrace(context.Background(), trace), http.MethodPost, t.url+signal, compress(report)))
+	// A collector sends it chunked.
+	request.ContentLength = -1
 	request.Header.Set("Authorization", "Bearer "+t.token)
 	request.Header.Set("Content-Type", "application/x-protobuf")
 	request.Header.Set("Content-Encoding", "gzip")
@@ -181,9 +140,7 @@ func cause(err error) string {
 	return err.Error()
 }
 
-func (t *telemetry) report(a *agent) io.Reader {
-	report := bytes.ReplaceAll(t.recorded, t.id, []byte(uuid.UUID(a.uid).String()))
-	overwrite(report, pointTime, uint64(time.Now().UnixNano()))
+func compress(report []byte) io.Reader {
 	var zipped bytes.Buffer
 	writer := compressors.Get().(*gzip.Writer)
 	defer compressors.Put(writer)
@@ -191,20 +148,4 @@ func (t *telemetry) report(a *agent) io.Reader {
 	must(writer.Write(report))
 	exitOn(writer.Close())
 	return &zipped
-}
-
-// overwrite sets every fixed64 field at the path, in place.
-func overwrite(message []byte, path [][]protowire.Number, value uint64) {
-	for len(message) > 0 {
-		number, kind, tagSize := protowire.ConsumeTag(message)
-		field := message[tagSize:]
-		onPath := slices.Contains(path[0], number)
-		if onPath && len(path) == 1 && kind == protowire.Fixed64Type {
-			binary.LittleEndian.PutUint64(field, value)
-		} else if onPath && len(path) > 1 && kind == protowire.BytesType {
-			inner, _ := protowire.ConsumeBytes(field)
-			overwrite(inner, path[1:], value)
-		}
-		message = field[protowire.ConsumeFieldValue(number, kind, field):]
-	}
 }

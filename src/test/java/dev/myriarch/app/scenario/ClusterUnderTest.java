@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
 /** Processes of {@code myriarchd serve} that share a database and a repository. */
@@ -41,10 +42,11 @@ public final class ClusterUnderTest implements AutoCloseable {
     private final Path folder;
     private final QuickstartCopy repository;
     private final Path config;
-    private final List<Runnable> open = new ArrayList<>();
-    private final List<Replica> replicas = new ArrayList<>();
+    private final List<Runnable> open = new CopyOnWriteArrayList<>();
+    private final List<Replica> replicas = new CopyOnWriteArrayList<>();
     private final HttpClient client = HttpClient.newHttpClient();
     private String interval = "1s";
+    private boolean probesMetricsListener;
     private List<String> java = JavaCommand.options();
     private Optional<Path> packaged = Optional.empty();
     private String build = JavaCommand.CLASS_PATH;
@@ -139,7 +141,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Replicas that start from now on are of the build with this class path. */
-    void runFrom(String classPath) {
+    public void runFrom(String classPath) {
         build = classPath;
     }
 
@@ -188,10 +190,22 @@ public final class ClusterUnderTest implements AutoCloseable {
         return ProcessUnderTest.start(wrapper.apply(command), folder, all);
     }
 
+    /** Also without TLS, as the manual recommends for a replica under load. */
+    public void probeMetricsListener() {
+        probesMetricsListener = true;
+    }
+
+    /** Includes those that have ended or never became ready. */
+    public List<Replica> started() {
+        return List.copyOf(replicas);
+    }
+
     void awaitReady(Replica replica) {
         // In a reconnect storm, the TLS listener closes probes like other new connections.
         URI listener =
-                replica.url().getScheme().equals("https") ? replica.metrics() : replica.url();
+                probesMetricsListener || replica.url().getScheme().equals("https")
+                        ? replica.metrics()
+                        : replica.url();
         Await.until(
                 replica.id() + " is ready",
                 SOON,

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -31,32 +33,38 @@ final class BrowserProbe implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final int MAX_BODY_BYTES = 16 << 20;
-    private static final List<String> PAGES = ScaleProbe.PAGES.values().stream().sorted().toList();
+    static final List<String> PAGES = ScaleProbe.PAGES.values().stream().sorted().toList();
 
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService requests = Executors.newCachedThreadPool();
     private final Queue<Request> done = new ConcurrentLinkedQueue<>();
 
-    record Request(double millis, Optional<String> failure) {}
+    record Request(Instant at, URI page, double millis, Optional<String> failure) {}
 
     /**
      * Warms up this process's side of TLS, whose compilation would count as the time of the first
      * pages.
      *
-     * @param other any server but the one that is measured
+     * @param other any server but one that has to stay cold
      */
-    static void warmUp(URI other) {
-        for (int round = 0; round < 200; round++) {
-            Request _ = request(other.resolve("/"));
+    static void warmUp(URI other, Duration limit) {
+        long end = System.nanoTime() + limit.toNanos();
+        for (int round = 0; round < 200 && System.nanoTime() < end; round++) {
+            Request _ = request(other.resolve("/"), false);
         }
     }
 
-    BrowserProbe(URI server) {
+    /**
+     * @param offerHttp2 false for a proxy that would choose it, because the probe speaks only
+     *     HTTP/1.1
+     */
+    BrowserProbe(Supplier<URI> server, List<String> pages, boolean offerHttp2) {
         AtomicInteger turn = new AtomicInteger();
         Runnable next =
                 () -> {
-                    URI page = server.resolve(PAGES.get(turn.getAndIncrement() % PAGES.size()));
-                    done.add(request(page));
+                    URI page =
+                            server.get().resolve(pages.get(turn.getAndIncrement() % pages.size()));
+                    done.add(request(page, offerHttp2));
                 };
         var _ =
                 clock.scheduleAtFixedRate(
@@ -69,24 +77,34 @@ final class BrowserProbe implements AutoCloseable {
         return List.copyOf(done);
     }
 
-    private static Request request(URI page) {
+    static Figures put(List<Request> pages, Figures figures) {
+        return figures.put(Figure.PAGES, pages.size())
+                .put(
+                        Figure.PAGE_P99_MILLIS,
+                        ScaleProbe.percentile(pages.stream().map(Request::millis).toList(), 0.99))
+                .failed(Figures.count(pages.stream().flatMap(page -> page.failure().stream())));
+    }
+
+    private static Request request(URI page, boolean offerHttp2) {
+        Instant at = Instant.now();
         long start = System.nanoTime();
         Optional<String> failure;
         try {
-            int status = fetch(page);
+            int status = fetch(page, offerHttp2);
             failure = status == 200 ? Optional.empty() : Optional.of("status " + status);
         } catch (IOException | RuntimeException e) {
             failure = Optional.of(e.toString());
         }
-        return new Request((System.nanoTime() - start) / 1e6, failure);
+        return new Request(at, page, (System.nanoTime() - start) / 1e6, failure);
     }
 
-    private static int fetch(URI page) throws IOException {
+    private static int fetch(URI page, boolean offerHttp2) throws IOException {
         // A context of its own has no session to resume.
         try (SSLSocket socket =
                 (SSLSocket) InsecureTrustManager.context().getSocketFactory().createSocket()) {
             SSLParameters parameters = socket.getSSLParameters();
-            parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
+            parameters.setApplicationProtocols(
+                    offerHttp2 ? new String[] {"h2", "http/1.1"} : new String[] {"http/1.1"});
             parameters.setNamedGroups(new String[] {"x25519"});
             socket.setSSLParameters(parameters);
             socket.setSoTimeout(TIMEOUT_MILLIS);

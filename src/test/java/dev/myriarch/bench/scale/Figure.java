@@ -6,21 +6,31 @@ package dev.myriarch.bench.scale;
  */
 enum Figure {
     AGENTS,
+    FLEETS,
+    /** Agents that a rollout is changing or verifying. */
+    TARGETS,
     SECONDS,
+    OUTAGE_SECONDS,
+    BACKOFF_SECONDS,
+    FULL_STATES,
     HANDSHAKES,
     REFUSALS,
     UNANSWERED,
     PAGES,
     PAGE_P99_MILLIS,
     REPORTS,
-    /** Of pages or reports. */
+    FAILED_REPORTS,
+    /** Of pages, reports or verdicts. */
     FAILURES,
     KEPT_CONNECTIONS,
     LOST_CONNECTIONS,
     ENROLLMENT_SERVER,
     ENROLLMENT_DATABASE,
-    RECONNECT_SERVER,
-    RECONNECT_DATABASE,
+    /** All work during an event. */
+    USED_SERVER,
+    USED_DATABASE,
+    PROXY_SECONDS,
+    CLIENT_SECONDS,
     REGISTRATION_SERVER,
     REGISTRATION_DATABASE,
     ROLLOUT_SERVER,

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The figures of one server in one run, and its failures by reason. Confined to one thread. */
 final class Figures {
@@ -32,6 +34,11 @@ final class Figures {
     Figures failed(Map<String, Long> byReason) {
         failures.putAll(byReason);
         return put(Figure.FAILURES, failures.values().stream().mapToLong(each -> each).sum());
+    }
+
+    static Map<String, Long> count(Stream<String> texts) {
+        return texts.collect(
+                Collectors.groupingBy(text -> text, TreeMap::new, Collectors.counting()));
     }
 
     /** Fails for a figure that was not measured. */

@@ -8,9 +8,11 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A process of {@code src/test/go/load}. Its agents have the TLS and the retries of a supervisor,
@@ -19,6 +21,8 @@ import java.util.TreeMap;
 final class GoAgents implements AutoCloseable {
     /** The default of both heartbeats and self-telemetry. */
     static final Duration INTERVAL = Duration.ofSeconds(30);
+
+    static final String PROGRAM = "target/go/load";
 
     private static final Path REPORT =
             Path.of("src/test/resources/self-telemetry/0.164-healthy-metrics-2.pb.gz");
@@ -29,6 +33,16 @@ final class GoAgents implements AutoCloseable {
     record Counts(Value json) {
         long of(String name) {
             return number(json.at(name), name);
+        }
+
+        double cpuSeconds() {
+            return json.at("cpuSeconds") instanceof Value.Decimal(double seconds)
+                    ? seconds
+                    : (double) of("cpuSeconds");
+        }
+
+        long allFailedReports() {
+            return failedReports().values().stream().mapToLong(each -> each).sum();
         }
 
         /** By reason. */
@@ -55,13 +69,15 @@ final class GoAgents implements AutoCloseable {
         }
     }
 
+    /** Agents with minimal messages, which share an address. */
     GoAgents(URI server, String token, boolean polling) {
+        this(server, token, List.of("-polling=" + polling, "-report=" + REPORT));
+    }
+
+    GoAgents(URI server, String token, List<String> flags) {
         List<String> command =
-                List.of(
-                        "target/go/load",
-                        "-url=" + server,
-                        "-token=" + token,
-                        "-polling=" + polling);
+                new ArrayList<>(List.of(PROGRAM, "-url=" + server, "-token=" + token));
+        command.addAll(flags);
         try {
             process =
                     new ProcessBuilder(ScaleMachine.asService(command))
@@ -82,13 +98,28 @@ final class GoAgents implements AutoCloseable {
         ask("heartbeat %dms".formatted(interval.toMillis()));
     }
 
-    void dropConnections() {
-        ask("reconnect");
+    /** Each new connection goes to a random one of these, or is refused if there is none. */
+    void connectTo(List<URI> endpoints) {
+        ask(
+                endpoints.stream()
+                        .map(URI::getAuthority)
+                        .collect(Collectors.joining(" ", "endpoints ", "")));
     }
 
-    /** Each agent sends its first report within {@link #INTERVAL}. */
-    void startReports(int maxConnections) {
-        ask("report %s %d".formatted(REPORT, maxConnections));
+    /**
+     * Each collector sends its first report within the interval. Before the agents connect, or when
+     * all are configured.
+     */
+    void startReports(Duration interval, int maxConnections) {
+        ask("report %dms %d".formatted(interval.toMillis(), maxConnections));
+    }
+
+    /**
+     * For each agent, the cause of each start of its collector, such as {@code revision-0 rejected
+     * revision-0}.
+     */
+    List<String> histories() {
+        return ask("histories").json().at("histories").textsOrEmpty();
     }
 
     /** Returns when every report has been counted. */

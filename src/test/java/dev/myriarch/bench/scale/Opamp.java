@@ -1,6 +1,7 @@
 package dev.myriarch.bench.scale;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +55,12 @@ final class Opamp implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        ProductionOptions.check(command.commandLine(), server, agents, seconds);
         SingleReplica.Setup setup =
-                ProductionOptions.setup(command.commandLine(), server, agents, seconds);
+                new SingleReplica.Setup(
+                        server,
+                        Duration.ofSeconds(seconds),
+                        Diagnostics.in(Path.of("target/opamp"), false));
         // Reports share connections where open files are short.
         int connections = Math.clamp((ScaleMachine.here().openFiles() - agents) / 2, 1, agents);
         List<Figures> reports = new ArrayList<>();

@@ -1,13 +1,13 @@
 package dev.myriarch.bench.scale;
 
 import dev.myriarch.lib.json.Json;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
-/** The same agents against myriarchd and a bare opamp-go server, which take turns. */
+/** The same agents against myriarchd and a bare opamp-go server, which run side by side. */
 final class OpampComparison {
     private static final int RUNS = 3;
 
@@ -25,58 +25,56 @@ final class OpampComparison {
     }
 
     /**
-     * @param afterRest measures more on each replica, while its agents are connected
+     * @param afterRest measures more on the replica, while its agents are connected
      * @return the runs of myriarchd, then those of opamp-go
      */
     List<Figures> measure(BiConsumer<SingleReplica, GoAgents> afterRest) {
-        List<Figures> ours = new ArrayList<>();
-        List<Figures> bare = new ArrayList<>();
-        for (int run = 1; run <= RUNS; run++) {
-            System.err.printf("run %d of %d: myriarchd%n", run, RUNS);
-            List<Path> certificateAndKey;
-            try (SingleReplica replica = new SingleReplica(setup, count, kind)) {
-                certificateAndKey = replica.fleet().certificateAndKey();
-                ours.add(measure(replica, afterRest));
-            }
-            System.err.printf("run %d of %d: opamp-go%n", run, RUNS);
-            try (BareServer server = new BareServer(certificateAndKey, kind.polling())) {
-                Figures figures = new Figures();
-                try (GoAgents agents = server.newAgents()) {
-                    measureRest(server, agents, figures);
+        List<Figures> ours = Stream.generate(Figures::new).limit(RUNS).toList();
+        List<Figures> bare = Stream.generate(Figures::new).limit(RUNS).toList();
+        try (SingleReplica replica = new SingleReplica(setup, count, kind);
+                BareServer server =
+                        new BareServer(replica.fleet().certificateAndKey(), kind.polling())) {
+            Footprint empty = Footprint.before(replica.fleet());
+            try (GoAgents ourAgents = replica.newAgents();
+                    GoAgents bareAgents = server.newAgents()) {
+                enroll(replica, ourAgents, ours.getFirst());
+                enroll(server, bareAgents, bare.getFirst());
+                for (Duration heartbeat : List.of(WARM_UP_HEARTBEAT, GoAgents.INTERVAL)) {
+                    ourAgents.heartbeatEvery(heartbeat);
+                    bareAgents.heartbeatEvery(heartbeat);
+                    replica.rest(setup.period().dividedBy(6));
                 }
-                bare.add(measureRegistrations(server, figures));
+                for (int run = 0; run < RUNS; run++) {
+                    Figures ofBare = bare.get(run);
+                    CompletableFuture<Void> beside =
+                            CompletableFuture.runAsync(
+                                    () -> measureRest(server, bareAgents, ofBare));
+                    measureRest(replica, ourAgents, ours.get(run));
+                    beside.join();
+                }
+                empty.putGrowth(replica.fleet(), count, ours.getLast());
+                afterRest.accept(replica, ourAgents);
+            }
+            for (int run = 0; run < RUNS; run++) {
+                measureRegistrations(replica, run, ours.get(run));
+                measureRegistrations(server, run, bare.get(run));
             }
         }
-        ours.addAll(bare);
-        return ours;
+        return Stream.concat(ours.stream(), bare.stream()).toList();
     }
 
-    private Figures measure(SingleReplica replica, BiConsumer<SingleReplica, GoAgents> afterRest) {
-        Figures figures = new Figures();
-        Footprint empty = Footprint.before(replica);
-        try (GoAgents agents = replica.newAgents()) {
-            measureRest(replica, agents, figures);
-            empty.putGrowth(replica, count, figures);
-            afterRest.accept(replica, agents);
-        }
-        return measureRegistrations(replica, figures);
-    }
-
-    private void measureRest(MeasuredServer server, GoAgents agents, Figures figures) {
+    private void enroll(MeasuredServer server, GoAgents agents, Figures figures) {
         Cpu cold = server.cpu();
         agents.connect(count, Duration.ZERO);
         server.awaitCount(agents, "configured", count);
         server.awaitStored(count);
-        figures.put(Figure.AGENTS, count)
-                .put(
-                        Figure.ENROLLMENT_SERVER,
-                        Figure.ENROLLMENT_DATABASE,
-                        server.cpu().minus(cold).per(count));
-        agents.heartbeatEvery(WARM_UP_HEARTBEAT);
-        server.rest(setup.period().dividedBy(6));
-        agents.heartbeatEvery(GoAgents.INTERVAL);
-        server.rest(setup.period().dividedBy(6));
+        figures.put(
+                Figure.ENROLLMENT_SERVER,
+                Figure.ENROLLMENT_DATABASE,
+                server.cpu().minus(cold).per(count));
+    }
 
+    private void measureRest(MeasuredServer server, GoAgents agents, Figures figures) {
         GoAgents.Counts before = agents.counts();
         long start = System.nanoTime();
         Cpu cores = server.cores(setup.period());
@@ -95,20 +93,21 @@ final class OpampComparison {
                                     Json.write(before.json()),
                                     Json.write(after.json())));
         }
-        figures.put(Figure.REST_SERVER, Figure.REST_DATABASE, cores.per(count));
+        figures.put(Figure.AGENTS, count)
+                .put(Figure.REST_SERVER, Figure.REST_DATABASE, cores.per(count));
     }
 
     /** New agents come at the rate of admission, so that none has to wait or to try again. */
-    private Figures measureRegistrations(MeasuredServer server, Figures figures) {
+    private void measureRegistrations(MeasuredServer server, int run, Figures figures) {
         server.awaitDisconnected();
-        int more = Math.ceilDiv(count, 2);
+        int more = Math.ceilDiv(count, 5);
         try (GoAgents agents = server.newAgents()) {
             agents.heartbeatEvery(Duration.ZERO);
             Cpu before = server.cpu();
             agents.connect(more, Duration.ofSeconds(1).dividedBy(SingleReplica.ADMISSION_RATE));
             server.awaitCount(agents, "configured", more);
-            server.awaitStored(count + more);
-            return figures.put(
+            server.awaitStored(count + (run + 1) * more);
+            figures.put(
                     Figure.REGISTRATION_SERVER,
                     Figure.REGISTRATION_DATABASE,
                     server.cpu().minus(before).per(more));

@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "production",
         description = {
-            "Measures one replica with TLS, PostgreSQL and the default limits, and prints whether it meets its goals.",
-            "Exits with 0 also if it misses a goal, and with 1 if a part has no valid results."
+            "Measures restarts during rollouts and the CPU of the server, with TLS, PostgreSQL and the default limits.",
+            "Exits with 0 also if it misses a goal, and with 1 if a part has no valid results or a wrong verdict."
         },
         mixinStandardHelpOptions = true)
 final class Production implements Callable<Integer> {
@@ -44,21 +44,35 @@ final class Production implements Callable<Integer> {
             paramLabel = "PART",
             split = ",",
             description =
-                    "Measures only these, and takes the others from the last run of this size: ${COMPLETION-CANDIDATES}.")
-    private Set<ProductionPart> parts = EnumSet.allOf(ProductionPart.class);
+                    "Measures only these, and takes the others from the last run of this size: ${COMPLETION-CANDIDATES} (default: the first five).")
+    private Set<ProductionPart> parts =
+            EnumSet.range(ProductionPart.RESTART, ProductionPart.FLEETS);
 
     @Option(
             names = "--agents",
             paramLabel = "NUMBER",
             description =
-                    "For a quick check. The small rollout has a tenth of them, and capacity 1.8 times as many (default: 5000).")
+                    "For a quick check. The fleets and the agents of every part keep their ratio to it (default: 5000).")
     private int agents = 5_000;
 
     @Option(
             names = "--seconds",
             paramLabel = "NUMBER",
-            description = "Length of each measurement at rest (default: 60).")
+            description =
+                    "For a quick check. Measurements, report intervals and bake times keep their ratio to it (default: 60).")
     private int seconds = 60;
+
+    @Option(
+            names = "--earlier",
+            paramLabel = "JAR",
+            description = "The build that the part report compares with (default: 3dc3a5e9).")
+    private Optional<Path> earlier = Optional.empty();
+
+    @Option(
+            names = "--jfr",
+            description =
+                    "Profiles each replica with Flight Recorder, and counts SQL statements. Runs the classes of this build, with results of its own.")
+    private boolean flightRecorder;
 
     @Spec private CommandSpec command = CommandSpec.create();
 
@@ -68,11 +82,18 @@ final class Production implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        SingleReplica.Setup setup =
-                ProductionOptions.setup(command.commandLine(), server, agents, seconds);
+        ProductionOptions.check(command.commandLine(), server, agents, seconds);
+        if (flightRecorder && server.isPresent()) {
+            throw new CommandLine.ParameterException(
+                    command.commandLine(),
+                    "an archive has no Flight Recorder; leave out --jfr or the program");
+        }
         Path folder =
                 Files.createDirectories(
-                        Path.of("target/production", "%d-agents-%d-s".formatted(agents, seconds)));
+                        Path.of(
+                                "target/production",
+                                "%d-agents-%d-s%s"
+                                        .formatted(agents, seconds, flightRecorder ? "-jfr" : "")));
         ProductionTable table = new ProductionTable();
         StringBuilder origins = new StringBuilder("\n");
         List<String> errors = new ArrayList<>();
@@ -80,10 +101,18 @@ final class Production implements Callable<Integer> {
             Path file = folder.resolve(part + ".json");
             try {
                 if (parts.contains(part)) {
-                    measure(part, setup, file);
+                    measure(
+                            part,
+                            new SingleReplica.Setup(
+                                    server,
+                                    Duration.ofSeconds(seconds),
+                                    Diagnostics.in(
+                                            folder.resolve(part.toString()), flightRecorder)),
+                            file);
                 }
                 if (!Files.exists(file)) {
-                    throw new AssertionError("it has not run; measure it with --part " + part);
+                    origins.append("- %s: not measured%n".formatted(part));
+                    continue;
                 }
                 Value stored = Json.read(Files.readString(file));
                 table.add(
@@ -105,9 +134,10 @@ final class Production implements Callable<Integer> {
         String text = table.markdown() + origins;
         Files.writeString(folder.resolve("table.md"), text);
         System.out.print(text);
-        System.err.println("also in " + folder.resolve("table.md"));
+        System.err.println(
+                "also in " + folder.resolve("table.md") + ", beside the logs of each part");
         errors.forEach(System.err::println);
-        return errors.isEmpty() ? 0 : 1;
+        return errors.isEmpty() && !table.hasWrongVerdicts() ? 0 : 1;
     }
 
     private void measure(ProductionPart part, SingleReplica.Setup setup, Path file)
@@ -116,13 +146,17 @@ final class Production implements Callable<Integer> {
         Files.deleteIfExists(file);
         System.err.println("measuring: " + part);
         Instant start = Instant.now();
-        List<Value> runs = part.measure(setup, agents).stream().map(Figures::json).toList();
+        List<Value> runs =
+                part.measure(setup, agents, earlier).stream().map(Figures::json).toList();
         String origin =
                 "measured at %s in %d s, with %s"
                         .formatted(
                                 start.truncatedTo(ChronoUnit.SECONDS),
                                 Duration.between(start, Instant.now()).toSeconds(),
-                                server.map(Path::toString).orElse("the classes of this build"));
+                                part == ProductionPart.REPORT
+                                        ? "the jar of this build against " + earlier.orElseThrow()
+                                        : server.map(Path::toString)
+                                                .orElse("the classes of this build"));
         Value results =
                 new Value.Mapping(
                         Map.of("origin", Value.of(origin), "runs", new Value.Sequence(runs)));

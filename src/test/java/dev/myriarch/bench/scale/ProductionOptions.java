@@ -2,7 +2,6 @@ package dev.myriarch.bench.scale;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -13,8 +12,7 @@ final class ProductionOptions {
 
     private ProductionOptions() {}
 
-    static SingleReplica.Setup setup(
-            CommandLine line, Optional<Path> server, int agents, int seconds) {
+    static void check(CommandLine line, Optional<Path> server, int agents, int seconds) {
         if (agents < MIN_AGENTS || seconds < 1) {
             throw new ParameterException(
                     line, "give at least %d agents and 1 second".formatted(MIN_AGENTS));
@@ -23,6 +21,5 @@ final class ProductionOptions {
             throw new ParameterException(
                     line, server.get() + " is no program; give bin/myriarchd of an archive");
         }
-        return new SingleReplica.Setup(server, Duration.ofSeconds(seconds));
     }
 }

@@ -1,21 +1,40 @@
 package dev.myriarch.bench.scale;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** What {@link Production} can measure on its own. */
 enum ProductionPart {
-    STORM,
+    RESTART,
+    NGINX,
+    REPORT,
     COMPARE,
+    FLEETS,
+    STORM,
     ROLLOUT,
     CAPACITY;
 
     /**
      * @param agents 5,000 for the goals, whose other sizes keep their ratio to it
+     * @param earlier the jar that reports are compared with
      * @return its runs, in the order in which {@link ProductionTable} reads them
      */
-    List<Figures> measure(SingleReplica.Setup setup, int agents) {
+    List<Figures> measure(SingleReplica.Setup setup, int agents, Optional<Path> earlier) {
         return switch (this) {
+            case RESTART -> RestartRun.measure(setup, agents, false);
+            case NGINX -> RestartRun.measure(setup, agents, true);
+            case REPORT ->
+                    ReportComparison.measure(
+                            setup,
+                            agents,
+                            earlier.filter(Files::isRegularFile)
+                                    .orElseThrow(() ->
+                                            new AssertionError(
+                                                    "--earlier must name the jar of a build")));
+            case FLEETS -> CommitComparison.measure(setup, Math.ceilDiv(agents, 250));
             case STORM -> List.of(StormRun.measure(setup, agents));
             case COMPARE ->
                     new OpampComparison(setup, agents, new ScaleFleet.Agents(false, false))

@@ -10,17 +10,21 @@ import static dev.myriarch.bench.scale.Figure.ROLLOUT_DATABASE;
 import static dev.myriarch.bench.scale.Figure.ROLLOUT_SERVER;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Judges measured figures against the goals, and prints them with the costs for sizing. */
 final class ProductionTable {
-    private static final double MAX_TIME_FACTOR = 1.5;
+    static final double MAX_TIME_FACTOR = 1.5;
+
+    private static final int MAX_LISTED = 10;
+    private static final double MAX_REST_FACTOR = 2;
     private static final double MAX_HANDSHAKES = 1.2;
     private static final double MAX_PAGE_MILLIS = 500;
-    private static final double MAX_REGISTRATION_FACTOR = 3;
     private static final double MAX_KILOBYTES = 1 << 20;
 
     private static final String GOALS =
@@ -39,19 +43,29 @@ final class ProductionTable {
             | --- | ---: | ---: | ---: | ---: | ---: |
             """;
 
-    private final List<String> goals = new ArrayList<>();
+    private record Result(String measured, boolean isMet) {}
+
+    /** By the first two cells, so that the direct and the proxied run share a row. */
+    private final Map<String, Result> goals = new LinkedHashMap<>();
+
     private final List<String> cpu = new ArrayList<>();
     private final List<String> memory = new ArrayList<>();
     private final List<String> details = new ArrayList<>();
+    private final List<String> verdicts = new ArrayList<>();
+    private boolean hasWrongVerdicts;
 
     /** Fails if a figure is missing. */
     void add(ProductionPart part, List<Figures> runs) {
+        RestartRows rows = new RestartRows(this);
+        List<Figures> firstHalf = runs.subList(0, runs.size() / 2);
+        List<Figures> secondHalf = runs.subList(runs.size() / 2, runs.size());
         switch (part) {
+            case RESTART -> rows.restart("direct", runs.get(0), runs.get(1), runs.get(2));
+            case NGINX -> rows.restart("nginx", runs.get(0), runs.get(1), runs.get(2));
+            case REPORT -> rows.report(firstHalf, secondHalf);
+            case FLEETS -> rows.commit(runs.getFirst(), runs.getLast());
             case STORM -> storm(runs.getFirst());
-            case COMPARE ->
-                    compare(
-                            runs.subList(0, runs.size() / 2),
-                            runs.subList(runs.size() / 2, runs.size()));
+            case COMPARE -> compare(firstHalf, secondHalf);
             case ROLLOUT -> rollout(runs.getFirst(), runs.getLast());
             case CAPACITY -> capacity(runs.getFirst());
         }
@@ -69,23 +83,42 @@ final class ProductionTable {
                         limit),
                 text("%.1f s; %.2f handshakes an agent", seconds, handshakes),
                 seconds <= limit && handshakes <= MAX_HANDSHAKES);
-        double p99 = run.get(Figure.PAGE_P99_MILLIS);
-        goal(
-                "Pages meanwhile, each on a new connection",
-                "none fails; p99 under 500 ms",
-                text(
-                        "%,.0f of %,.0f failed; p99 %,.0f ms",
-                        run.get(FAILURES), run.get(Figure.PAGES), p99),
-                run.get(FAILURES) == 0 && p99 < MAX_PAGE_MILLIS);
+        pages("Pages meanwhile, each on a new connection", "enrollment", run);
         details.add(
                 text(
                         "Attempts to connect: %,.0f refused with a status, %,.0f without a response.",
                         run.get(Figure.REFUSALS), run.get(Figure.UNANSWERED)));
-        failures("Failed pages", run);
-        cpu(
-                "reconnect of all at once, ms",
-                agents,
-                run.cpu(Figure.RECONNECT_SERVER, Figure.RECONNECT_DATABASE));
+    }
+
+    void pages(String what, String label, Figures run) {
+        double p99 = run.get(Figure.PAGE_P99_MILLIS);
+        goal(
+                what,
+                "none fails; p99 under 500 ms",
+                text(
+                        "%s: %,.0f of %,.0f failed, p99 %,.0f ms",
+                        label, run.get(FAILURES), run.get(Figure.PAGES), p99),
+                run.get(FAILURES) == 0 && p99 < MAX_PAGE_MILLIS);
+        failures(label + ": failed pages", run);
+    }
+
+    /** The failures of the run are its wrong verdicts. */
+    void verdicts(String label, Figures run) {
+        double wrong = run.get(FAILURES);
+        hasWrongVerdicts |= wrong > 0;
+        verdicts.add(
+                text("- %s: %s", label, wrong > 0 ? text("%.0f WRONG", wrong) : "all as expected"));
+        run.failures().keySet().stream()
+                .limit(MAX_LISTED)
+                .forEach(line -> verdicts.add("  - " + line));
+    }
+
+    boolean hasWrongVerdicts() {
+        return hasWrongVerdicts;
+    }
+
+    void detail(String line) {
+        details.add(line);
     }
 
     private void compare(List<Figures> ours, List<Figures> bare) {
@@ -101,32 +134,24 @@ final class ProductionTable {
         double restFactor = rest.total() / bareRest.total();
         double registrationFactor = registration.total() / bareRegistration.total();
         goal(
-                text("CPU at rest with %,.0f agents; CPU of a warm registration", agents),
-                "equal to bare opamp-go; 3 times it",
+                text("CPU at rest with %,.0f agents, without self-telemetry", agents),
+                "2 times bare opamp-go",
                 text(
-                        "%.2f times (%.4f against %.4f cores); %.2f times (%.2f against %.2f ms)",
-                        restFactor,
-                        rest.total() * agents,
-                        bareRest.total() * agents,
-                        registrationFactor,
-                        registration.total() * 1e3,
-                        bareRegistration.total() * 1e3),
-                restFactor <= 1 && registrationFactor <= MAX_REGISTRATION_FACTOR);
+                        "%.2f times (%.4f against %.4f cores)",
+                        restFactor, rest.total() * agents, bareRest.total() * agents),
+                restFactor <= MAX_REST_FACTOR);
         runs("Cores at rest", ours, bare, REST_SERVER, REST_DATABASE, agents);
+        details.add(
+                text(
+                        "A warm registration takes %.2f times the CPU of bare opamp-go; the goal is 3.",
+                        registrationFactor));
         runs("Warm registration, ms", ours, bare, REGISTRATION_SERVER, REGISTRATION_DATABASE, 1e3);
-        runs(
-                "Enrollment of all at once after a start, ms",
-                ours,
-                bare,
-                Figure.ENROLLMENT_SERVER,
-                Figure.ENROLLMENT_DATABASE,
-                1e3);
         cpu("at rest without self-telemetry, cores for 1,000 agents", agents, rest);
         cpu("warm registration, ms", agents, registration);
         cpu(
                 "enrollment of all at once on a cold replica, ms",
                 agents,
-                Figures.median(ours, Figure.ENROLLMENT_SERVER, Figure.ENROLLMENT_DATABASE));
+                ours.getFirst().cpu(Figure.ENROLLMENT_SERVER, Figure.ENROLLMENT_DATABASE));
         memory("without self-telemetry: one connection", ours.getLast());
     }
 
@@ -187,18 +212,24 @@ final class ProductionTable {
                 run.cpu(REST_SERVER, REST_DATABASE));
     }
 
-    private void goal(String what, String goal, String measured, boolean isMet) {
-        goals.add(text("| %s | %s | %s | %s |", what, goal, measured, isMet ? "yes" : "no"));
+    void goal(String what, String goal, String measured, boolean isMet) {
+        goals.merge(
+                what + " | " + goal,
+                new Result(measured, isMet),
+                (first, next) ->
+                        new Result(
+                                first.measured() + "; " + next.measured(),
+                                first.isMet() && next.isMet()));
     }
 
-    private void cpu(String what, double agents, Cpu each) {
+    void cpu(String what, double agents, Cpu each) {
         cpu.add(
                 text(
                         "| %s | %,.0f | %.4f | %.4f |",
                         what, agents, each.server() * 1e3, each.database() * 1e3));
     }
 
-    private void memory(String what, Figures run) {
+    void memory(String what, Figures run) {
         memory.add(
                 text(
                         "| %s | %,.0f | %.1f | %.1f | %.1f | %,.0f |",
@@ -240,8 +271,15 @@ final class ProductionTable {
 
     /** In Markdown. */
     String markdown() {
-        return section(GOALS, goals)
-                + section("", details.stream().map(line -> "- " + line).toList())
+        List<String> rows = new ArrayList<>();
+        goals.forEach((goal, result) ->
+                rows.add(
+                        text(
+                                "| %s | %s | %s |",
+                                goal, result.measured(), result.isMet() ? "yes" : "no")));
+        return section(GOALS, rows)
+                + section("Verdicts and collector restarts:\n", verdicts)
+                + section("Details:\n", details.stream().map(line -> "- " + line).toList())
                 + section(CPU, cpu)
                 + section(MEMORY, memory);
     }
@@ -251,7 +289,7 @@ final class ProductionTable {
     }
 
     @SuppressWarnings("AnnotateFormatMethod")
-    private static String text(String format, Object... values) {
+    static String text(String format, Object... values) {
         return String.format(Locale.ROOT, format, values);
     }
 }

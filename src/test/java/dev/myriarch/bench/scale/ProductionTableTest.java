@@ -54,10 +54,42 @@ class ProductionTableTest {
 
     @Test
     void comparisonTakesMediansAndCountsTheDatabase() {
-        assertThat(compare(Figure.REST_DATABASE, 9, 1, 0)).containsExactly(true);
-        assertThat(compare(Figure.REST_DATABASE, 9, 0, 1.1)).containsExactly(false);
-        assertThat(compare(Figure.REGISTRATION_DATABASE, 5, 9, 0)).containsExactly(true);
-        assertThat(compare(Figure.REGISTRATION_DATABASE, 0, 9, 5.1)).containsExactly(false);
+        assertThat(compare(Figure.REST_DATABASE, 9, 3, 0)).containsExactly(true);
+        assertThat(compare(Figure.REST_DATABASE, 9, 0, 3.1)).containsExactly(false);
+    }
+
+    @Test
+    void restartMeetsAGoalOnlyIfBothPathsDo() {
+        ProductionTable table = new ProductionTable();
+        table.add(ProductionPart.RESTART, List.of(run(), run().put(Figure.SECONDS, 18.7), run()));
+        assertThat(table.markdown()).contains("| direct: 18.7 s | yes |");
+        assertThat(table.hasWrongVerdicts()).isFalse();
+        table.add(
+                ProductionPart.NGINX,
+                List.of(
+                        run(),
+                        run().put(Figure.SECONDS, 18.8),
+                        run().failed(Map.of("web paused", 1L))));
+        assertThat(table.markdown())
+                .contains("| direct: 18.7 s; nginx: 18.8 s | no |", "web paused");
+        assertThat(table.hasWrongVerdicts()).isTrue();
+    }
+
+    @Test
+    void reportCountsOnlyTheCpuAboveRest() {
+        // The rest takes 75 of them.
+        assertThat(met(ProductionPart.REPORT, used(84), used(95))).containsExactly(true);
+        assertThat(met(ProductionPart.REPORT, used(86), used(95))).containsExactly(false);
+    }
+
+    @Test
+    void commitCountsAllCpu() {
+        assertThat(met(ProductionPart.FLEETS, used(150), used(100))).containsExactly(true);
+        assertThat(met(ProductionPart.FLEETS, used(151), used(100))).containsExactly(false);
+    }
+
+    private static Figures used(double seconds) {
+        return run().put(Figure.USED_DATABASE, seconds - 1);
     }
 
     private static List<Boolean> compare(Figure figure, double... ours) {

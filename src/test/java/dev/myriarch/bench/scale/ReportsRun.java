@@ -20,12 +20,12 @@ final class ReportsRun {
         try (SingleReplica replica =
                         new SingleReplica(setup, count, new ScaleFleet.Agents(false, true));
                 GoAgents agents = replica.newAgents()) {
-            Footprint empty = Footprint.before(replica);
+            Footprint empty = Footprint.before(replica.fleet());
             agents.connect(count, Duration.ZERO);
             replica.awaitCount(agents, "configured", count);
             replica.awaitStored(count);
             Figures figures = measure(replica, agents, count, setup.period());
-            empty.putGrowth(replica, count, figures);
+            empty.putGrowth(replica.fleet(), count, figures);
             return figures;
         }
     }
@@ -35,7 +35,7 @@ final class ReportsRun {
             SingleReplica replica, GoAgents agents, int maxConnections, Duration period) {
         GoAgents.Counts before = agents.counts();
         int count = Math.toIntExact(before.of("configured"));
-        agents.startReports(maxConnections);
+        agents.startReports(GoAgents.INTERVAL, maxConnections);
         // The first reports, and second ones for the JIT compiler.
         replica.rest(GoAgents.INTERVAL.multipliedBy(2));
         Cpu cores = replica.cores(period);
@@ -43,7 +43,7 @@ final class ReportsRun {
 
         long accepted = after.of("reportsAccepted");
         Map<String, Long> failures = after.failedReports();
-        long sent = accepted + failures.values().stream().mapToLong(each -> each).sum();
+        long sent = accepted + after.allFailedReports();
         if (sent < 2L * count) {
             throw new AssertionError("%d collectors sent only %d reports".formatted(count, sent));
         }

@@ -126,6 +126,10 @@ final class ScaleDatabase implements AutoCloseable {
                 });
     }
 
+    Jdbc jdbc() {
+        return database;
+    }
+
     DatabaseUrl url() {
         return url;
     }

@@ -29,13 +29,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A database, replicas on addresses of their own, and a simulator for each. */
-final class ScaleFleet implements AutoCloseable {
+final class ScaleFleet implements AutoCloseable, Footprint.Source {
 
     private static final String VERSION = "0.162.0";
     private static final String PLATFORM = "linux/amd64";
 
+    /** Restores the defaults that {@link ClusterUnderTest} shortens. */
+    static final Map<String, String> DEFAULT_TIMES =
+            Map.of(
+                    "MYRIARCH_HA_HEARTBEAT_INTERVAL",
+                    "10s",
+                    "MYRIARCH_SERVER_SHUTDOWN_TIMEOUT",
+                    "30s",
+                    "MYRIARCH_HA_REPLICA_TIMEOUT",
+                    "30s",
+                    "MYRIARCH_DATABASE_STATEMENT_TIMEOUT",
+                    "15s");
+
     /** As in scripts/package/server. */
-    private static final List<String> SHIPPED =
+    static final List<String> SHIPPED =
             List.of(
                     "-XX:+UseG1GC",
                     "-XX:+UseCompactObjectHeaders",
@@ -204,12 +216,7 @@ final class ScaleFleet implements AutoCloseable {
 
     /** The limits that are shipped, but for what follows from having all agents on one machine. */
     private Map<String, String> settings(boolean standby) {
-        Map<String, String> all = new HashMap<>();
-        all.put("MYRIARCH_HA_HEARTBEAT_INTERVAL", "10s");
-        all.put("MYRIARCH_SERVER_SHUTDOWN_TIMEOUT", "30s");
-        all.put("MYRIARCH_HA_REPLICA_TIMEOUT", "30s");
-        all.put("MYRIARCH_DATABASE_STATEMENT_TIMEOUT", "15s");
-
+        Map<String, String> all = new HashMap<>(DEFAULT_TIMES);
         all.put("MYRIARCH_OPAMP_CONNECT_RATE_PER_IP", "100000");
         int most = shares.getLast() * (updaters ? 2 : 1);
         if (most > DEFAULT_MAX_CONNECTIONS) {
@@ -258,7 +265,8 @@ final class ScaleFleet implements AutoCloseable {
         return agents() * (updaters ? 2 : 1);
     }
 
-    List<Replica> replicas() {
+    @Override
+    public List<Replica> replicas() {
         return List.copyOf(replicas);
     }
 
@@ -271,9 +279,9 @@ final class ScaleFleet implements AutoCloseable {
                 .orElseThrow(() -> new AssertionError("no replica runs"));
     }
 
-    /** Of the first replica. */
-    double metric(String series) {
-        return cluster.metric(replicas.getFirst(), series);
+    @Override
+    public double metric(Replica replica, String series) {
+        return cluster.metric(replica, series);
     }
 
     /** The replicas' own certificate and key, for a server that they are compared with. */
@@ -296,7 +304,8 @@ final class ScaleFleet implements AutoCloseable {
                         database.openRollouts());
     }
 
-    ScaleDatabase database() {
+    @Override
+    public ScaleDatabase database() {
         return database;
     }
 

@@ -5,7 +5,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -21,12 +20,13 @@ final class SingleReplica implements MeasuredServer {
     private final ScaleFleet fleet;
     private final boolean polling;
     private final String token;
+    private final Diagnostics diagnostics;
 
     /**
      * @param program bin/myriarchd of an archive; empty for the classes of this build
      * @param period of a measurement at rest
      */
-    record Setup(Optional<Path> program, Duration period) {}
+    record Setup(Optional<Path> program, Duration period, Diagnostics diagnostics) {}
 
     /** For {@link GoAgents}. The repository does not change, and is polled as by default. */
     SingleReplica(Setup setup, int agents, ScaleFleet.Agents kind) {
@@ -40,12 +40,13 @@ final class SingleReplica implements MeasuredServer {
             Setup setup, int agents, ScaleFleet.Agents kind, Consumer<ScaleFleet> preparation) {
         Path folder = BenchProgram.newFolder();
         polling = kind.polling();
+        diagnostics = setup.diagnostics();
         watch = new ScaleWatch(Duration.ofMinutes(10).plus(setup.period().multipliedBy(5)), false);
         fleet =
                 new ScaleFleet(
                         folder,
                         List.of(agents),
-                        ScaleFleet.javaOptions(folder, "600m", List.of()),
+                        ScaleFleet.javaOptions(folder, "600m", diagnostics.javaOptions()),
                         Set.of(),
                         kind,
                         false,
@@ -92,26 +93,6 @@ final class SingleReplica implements MeasuredServer {
         return process.process().toHandle();
     }
 
-    long residentKilobytes() {
-        return ScaleUsage.residentKilobytes(process());
-    }
-
-    long peakKilobytes() {
-        return ScaleUsage.peakKilobytes(process());
-    }
-
-    /** After a full collection, which also changes CPU and resident memory: measure those first. */
-    double liveHeapKilobytes() {
-        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        List<String> command = List.of(jcmd, Long.toString(process().pid()), "GC.run");
-        try (ProcessUnderTest run = ProcessUnderTest.start(command, Path.of("."), Map.of())) {
-            if (run.awaitEnd(Duration.ofMinutes(1)) != 0) {
-                throw new AssertionError("jcmd failed: " + run.output() + run.errors());
-            }
-        }
-        return fleet.metric("myriarch_jvm_memory_used_bytes{area=\"heap\"}") / 1024;
-    }
-
     @Override
     public void awaitStored(int agents) {
         ScaleDatabase database = fleet.database();
@@ -138,6 +119,8 @@ final class SingleReplica implements MeasuredServer {
 
     @Override
     public void close() {
-        fleet.close();
+        try (fleet) {
+            fleet.replicas().forEach(diagnostics::keep);
+        }
     }
 }
