@@ -7,6 +7,7 @@ import static dev.myriarch.myrctl.remote.ResponseFields.text;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class CompletedChangeInvariant {
     private final Map<FleetId, List<Settings>> requested = new EnumMap<>(FleetId.class);
 
     private final Map<FleetId, String> completedRollouts = new EnumMap<>(FleetId.class);
-    private final Set<World.Delivery> rollbacks = new HashSet<>();
+    private final Set<FleetId> rolledBack = EnumSet.noneOf(FleetId.class);
 
     CompletedChangeInvariant(World world) {
         this.world = world;
@@ -43,34 +44,39 @@ final class CompletedChangeInvariant {
                 completed.put(fleet, text(rollout, "toRef"));
                 requested.remove(fleet);
                 completedRollouts.put(fleet, text(rollout, "id"));
-                rollbacks.removeIf(each -> each.host().fleet == fleet);
+                rolledBack.remove(fleet);
             }
         }
     }
 
-    /**
-     * A host that the completed rollout skipped gets its change with the next one. An operator who
-     * rolls that back asks for exactly what the host had before.
-     */
     void allowRollback(FleetId fleet) {
-        String rollout = completedRollouts.get(fleet);
-        if (rollout == null) {
-            return;
-        }
-        for (Value target :
-                list(
-                        world.leader().get("/rollouts/" + rollout + "/targets?status=skipped"),
-                        "items")) {
-            world.deliveries(0).reversed().stream()
-                    .filter(each -> each.host().id.toString().equals(text(target, "agentId")))
-                    .findFirst()
-                    .ifPresent(last ->
-                            rollbacks.add(
-                                    new World.Delivery(
-                                            last.host(),
-                                            /* before= */ last.offered(),
-                                            /* offered= */ last.before())));
-        }
+        rolledBack.add(fleet);
+    }
+
+    /**
+     * A host on which the completed rollout did not succeed gets its change with the next one. An
+     * operator or a policy that rolls that back asks for exactly what the host had before.
+     */
+    private boolean isRequestedRollback(World.Delivery delivery) {
+        Host host = delivery.host();
+        boolean isRequested =
+                rolledBack.contains(host.fleet)
+                        || world.git
+                                .active()
+                                .tree()
+                                .values(host.fleet + "-policy")
+                                .containsKey("restore");
+        List<World.Delivery> own =
+                world.deliveries(0).stream().filter(each -> each.host().equals(host)).toList();
+        int index = own.lastIndexOf(delivery);
+        String targets = "/rollouts/" + completedRollouts.get(host.fleet) + "/targets";
+        return isRequested
+                && index > 0
+                && own.get(index - 1).before().equals(delivery.offered())
+                && list(world.leader().get(targets), "items").stream()
+                        .anyMatch(target ->
+                                text(target, "agentId").equals(host.id.toString())
+                                        && !text(target, "status").equals("succeeded"));
     }
 
     void allowReturn(FleetId fleet, Settings target) {
@@ -83,7 +89,7 @@ final class CompletedChangeInvariant {
     void check(World.Delivery delivery) {
         Host host = delivery.host();
         String revision = completed.get(host.fleet);
-        if (revision == null || rollbacks.remove(delivery)) {
+        if (revision == null) {
             return;
         }
         Settings kept = world.git.tree(revision).settings(host.fleet).on(host);
@@ -93,7 +99,8 @@ final class CompletedChangeInvariant {
                             || delivery.before().get(key).equals(kept.get(key));
             if (loses
                     && askedFor(host.fleet, revision, key)
-                            .noneMatch(each -> each.get(key).equals(delivery.offered().get(key)))) {
+                            .noneMatch(each -> each.get(key).equals(delivery.offered().get(key)))
+                    && !isRequestedRollback(delivery)) {
                 throw new Violation(
                         3,
                         "completed change is lost",
