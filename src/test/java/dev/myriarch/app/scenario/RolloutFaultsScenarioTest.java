@@ -47,6 +47,7 @@ class RolloutFaultsScenarioTest {
 
     @BeforeEach
     void start() {
+        requireTime();
         postgres = opened(PostgresUnderTest.start(folder));
         cluster = opened(new ClusterUnderTest(folder, postgres.url(), "10s"));
         cluster.policy(
@@ -110,7 +111,7 @@ class RolloutFaultsScenarioTest {
 
     @Test
     void leadersThatAreKilledInEachPhaseFailNobody() {
-        requireTime();
+
         cluster.change("1234ms");
         Value _ = rollouts().awaitTarget(FLEET, "verifying");
         killLeader();
@@ -132,7 +133,7 @@ class RolloutFaultsScenarioTest {
 
     @Test
     void aDatabaseThatIsAwayForAMinuteFailsNobody() throws InterruptedException {
-        requireTime();
+
         cluster.change("1234ms");
         Value _ = rollouts().awaitTarget(FLEET, "verifying");
 
