@@ -25,15 +25,9 @@ final class KindProgress {
     private final int completed;
 
     /** A rollout, and the index of the entry that it brings. */
-    private record Delivery(Rollout rollout, int index) {
+    private record Delivery(Rollout rollout, int index, boolean hasSucceeded) {
         RolloutStatus status() {
             return rollout.state().status();
-        }
-
-        /** A rollout also completes when all its hosts are offline. */
-        boolean hasSucceeded() {
-            return status() == RolloutStatus.COMPLETED
-                    && rollout.counts().of(TargetStatus.SUCCEEDED) > 0;
         }
 
         boolean wasStopped() {
@@ -62,10 +56,20 @@ final class KindProgress {
                                         history.indexOf(
                                                 FleetFacts.revisionOf(each),
                                                 each.request().createdAt(),
-                                                facts.syncs())))
+                                                facts.syncs()),
+                                        hasReachedHosts(each)))
                         .filter(each -> each.index() >= 0)
                         .toList();
         this.completed = advance();
+    }
+
+    /** A rollout also completes when all its hosts are offline. They can catch up later. */
+    private boolean hasReachedHosts(Rollout rollout) {
+        Optional<RolloutId> id = Optional.of(rollout.id());
+        return rollout.state().status() == RolloutStatus.COMPLETED
+                && (rollout.counts().of(TargetStatus.SUCCEEDED) > 0
+                        || facts.rolledBackTo().equals(id)
+                        || before().rollout().equals(id));
     }
 
     private FleetHistory.Completed before() {
@@ -287,7 +291,8 @@ final class KindProgress {
         return withheld()
                 .map(each ->
                         RolloutReasons.stopped(
-                                each.rollout(), undo(new Delivery(each.rollout(), target), index)))
+                                each.rollout(),
+                                undo(new Delivery(each.rollout(), target, false), index)))
                 .or(this::catchUp)
                 .orElse(FleetReasons.UNPLANNED);
     }

@@ -196,6 +196,30 @@ final class FleetHistoryPgTest {
     }
 
     @Test
+    void aCommitThatHostsCatchUpWithAfterARollbackHasRun() {
+        policy = "waves: [{name: all, percent: 100, requireApproval: true}]\nhealthWait: 1s\n";
+        online.forEach(database::disconnect);
+        online.clear();
+        commit("r2", PPROF);
+        act(OperatorAction.APPROVE);
+        database.clock().advance(Duration.ofDays(2));
+        settle();
+        commit("r3", ZPAGES);
+        act(OperatorAction.ROLLBACK);
+        assertThat(fleet()).startsWith("runs r1");
+
+        online.addAll(Set.of(1, 2));
+        online.forEach(database::reconnect);
+        settle();
+        assertThat(fleet()).startsWith("runs r2; 1 commit behind");
+        assertThat(outcome("r2")).isEqualTo("ran");
+
+        commit("r4", BOTH);
+        assertThat(fleet()).startsWith("runs r2");
+        assertThat(outcome("r2")).isEqualTo("ran");
+    }
+
+    @Test
     void aRevertedCommitHasRunAndALaterOneWaitsForThePin() {
         commit("r2", PPROF);
         act(OperatorAction.APPROVE);
