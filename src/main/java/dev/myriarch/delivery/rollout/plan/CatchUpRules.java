@@ -148,6 +148,10 @@ public final class CatchUpRules {
 
         private Optional<Code> obstacle(Missed missed) {
             AgentView agent = missed.candidate().agent();
+            if (TargetRefMatcher.has(view.kind(), agent, missed.target().refs().to())) {
+                // This withdraws an offer that the agent has not received, and restarts nothing.
+                return Optional.empty();
+            }
             if (goal.policy().gates().oneAtATime()) {
                 // Only a rollout knows when the restart of a peer has ended.
                 return Optional.of(agent.link().online() ? Code.CONCURRENCY : Code.OFFLINE);

@@ -179,6 +179,32 @@ class RolloutPlannerTest {
     }
 
     @Test
+    void anOfflineAgentsOfferIsWithdrawnEvenIfThePolicyAllowsNoRestart() {
+        TestAgent agent =
+                agent(0).offered(TestAgent.NEW)
+                        .applies(NOW)
+                        .offered(NEWER)
+                        .offline(DisconnectCause.NETWORK, NOW);
+        PolicySnapshot policy = Policies.plain(RolloutKind.CONFIG).oneAtATime().policy();
+
+        Decision decision =
+                plan(
+                        new FleetView(
+                                TestAgent.FLEET,
+                                RolloutKind.CONFIG,
+                                Optional.of(goal(policy, "r3")),
+                                List.of(after(agent, "skipped", "completed", "offline")),
+                                Optional.empty(),
+                                Optional.empty(),
+                                NEXT));
+
+        assertThat(decision.changes())
+                .containsExactly(
+                        new Change.OfferConfig(
+                                agent.id(), TestAgent.FLEET, Optional.of(NEWER), TestAgent.NEW));
+    }
+
+    @Test
     void aFixReplacesARolloutThatPausedOnItsCanary() {
         RolloutLab lab = RolloutLab.config(Policies.plain(RolloutKind.CONFIG).policy(), 1).tick();
         lab.agent(0, agent -> agent.refuses("no", lab.now)).tick();
@@ -346,13 +372,10 @@ class RolloutPlannerTest {
     }
 
     private static Goal goal(RolloutKind kind, String to) {
-        return new Goal(
-                "",
-                to,
-                RolloutOrigin.GITOPS,
-                "gitops",
-                "",
-                PolicySnapshot.builtIn(kind, "UTC"),
-                Value.emptyMapping());
+        return goal(PolicySnapshot.builtIn(kind, "UTC"), to);
+    }
+
+    private static Goal goal(PolicySnapshot policy, String to) {
+        return new Goal("", to, RolloutOrigin.GITOPS, "gitops", "", policy, Value.emptyMapping());
     }
 }
