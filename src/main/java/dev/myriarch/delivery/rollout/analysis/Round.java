@@ -161,7 +161,8 @@ final class Round {
                     List.of(),
                     lateProofs.result());
         }
-        List<TargetFlow> results = targetResults.results(candidates, findings);
+        boolean holdsSuccess = awaited.holdsRelease() && tally.dependsOnAwaited();
+        List<TargetFlow> results = targetResults.results(candidates, findings, holdsSuccess);
         TrialHosts trialHosts = new TrialHosts(input, source, changes, tally, proven, undecided);
         trialHosts.withdrawUnbacked(targets);
         List<TrialHosts.Unproven> unproven = new ArrayList<>(trialHosts.unproven(targets));
@@ -173,7 +174,8 @@ final class Round {
                         new FailureCharts(input, source, changes, control)
                                 .continued(findings, targets),
                         unproven);
-        RoundSchedule schedule = new RoundSchedule(input, targets, nextBakeEnd, hasMore);
+        RoundSchedule schedule =
+                new RoundSchedule(input, targets, nextBakeEnd, hasMore && !holdsSuccess);
         Analysis.Progress progress = schedule.progress(tally, isPartial);
         // Only a round that has judged every agent, and suspects none, releases further targets.
         boolean isHeld =

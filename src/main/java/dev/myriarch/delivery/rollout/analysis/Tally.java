@@ -157,25 +157,41 @@ final class Tally {
     List<CheckFinding> raised(Set<Subject> open) {
         Map<Subject, CheckFinding> findings = new LinkedHashMap<>();
         certain.forEach((key, finding) -> {
-            int agents = finding.extent().agents();
-            double share = agents >= MANY ? MANY_SHARE : ControlGroup.COMMON;
-            if (agents >= share * comparable(key) || open.contains(family(key.subject()))) {
+            if (isCommon(finding, comparable(key) + members(key).awaited)
+                    || open.contains(family(key.subject()))) {
                 findings.merge(key.subject(), finding, CheckFinding::plus);
             }
         });
         return List.copyOf(findings.values());
     }
 
+    /** Whether the agents that report would raise a finding, were it not for the awaited ones. */
+    boolean dependsOnAwaited() {
+        return certain.entrySet().stream()
+                .anyMatch(each -> {
+                    int present = comparable(each.getKey());
+                    return isCommon(each.getValue(), present)
+                            && !isCommon(each.getValue(), present + members(each.getKey()).awaited);
+                });
+    }
+
+    private static boolean isCommon(CheckFinding finding, int comparable) {
+        int agents = finding.extent().agents();
+        return agents >= (agents >= MANY ? MANY_SHARE : ControlGroup.COMMON) * comparable;
+    }
+
+    private Members members(Key key) {
+        return cohorts.getOrDefault(key.cohort(), new Members());
+    }
+
     private int comparable(Key key) {
-        Members members = cohorts.getOrDefault(key.cohort(), new Members());
+        Members members = members(key);
         Subject subject = key.subject();
         return subject.component()
-                        .flatMap(component ->
-                                subject.signal()
-                                        .map(signal -> new ComponentSignal(component, signal)))
-                        .map(members.withTraffic::get)
-                        .orElse(members.agents)
-                + members.awaited;
+                .flatMap(component ->
+                        subject.signal().map(signal -> new ComponentSignal(component, signal)))
+                .map(members.withTraffic::get)
+                .orElse(members.agents);
     }
 
     /**

@@ -61,8 +61,13 @@ record TargetResults(RoundInput input, int firstWave, Set<String> proven, Set<St
         return isBaked(target) || target.wave() == firstWave;
     }
 
-    /** Also notes what the agents have proven that no open finding is about. */
-    List<TargetFlow> results(List<Judged> candidates, List<CheckFinding> findings) {
+    /**
+     * Also notes what the agents have proven that no open finding is about.
+     *
+     * @param holdsSuccess no target may succeed, which would give its slot to a further one
+     */
+    List<TargetFlow> results(
+            List<Judged> candidates, List<CheckFinding> findings, boolean holdsSuccess) {
         List<CheckFinding> open = findings.stream().filter(CheckFinding::pauses).toList();
         List<TargetFlow> results = new ArrayList<>();
         for (Judged each : candidates) {
@@ -70,8 +75,8 @@ record TargetResults(RoundInput input, int firstWave, Set<String> proven, Set<St
             TargetFlow.Verdict verdict = verdict(each, open);
             boolean isClean =
                     verdict == TargetFlow.Verdict.PASS || verdict == TargetFlow.Verdict.UNPROVEN;
-            if (isClean && each.judgement().result() == CheckResult.PENDING) {
-                // The finding that made it news has ended in this round.
+            // A pending agent is a candidate if its finding has ended in this round.
+            if (isClean && (holdsSuccess || each.judgement().result() == CheckResult.PENDING)) {
                 undecided.add(each.change());
                 continue;
             }

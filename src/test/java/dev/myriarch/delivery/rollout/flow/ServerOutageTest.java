@@ -3,10 +3,12 @@ package dev.myriarch.delivery.rollout.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
 import dev.myriarch.platform.cluster.AvailabilityMonitor;
 import dev.myriarch.platform.domain.DisconnectCause;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -18,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An outage of the server before each step of a rollout leaves its result as it is without one. */
 final class ServerOutageTest {
@@ -65,6 +68,49 @@ final class ServerOutageTest {
                     .as("seed %d, step %d", seed, seed % steps)
                     .isEqualTo(plain.result());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWaveStartsNoFurtherHostWhileAFindingDependsOnAwaitedAgents(boolean deviates) {
+        var lab =
+                new AnalysisLab(
+                        10,
+                        "waves: [{name: all, percent: 100}]\nmaxConcurrent: 1\nhealthWait: 1m",
+                        Rates.HEALTHY);
+        lab.commit("next");
+        lab.engine().surroundings =
+                lab.engine()
+                        .surroundings
+                        .with(ServerAvailability.uninterrupted(Duration.ofHours(1)));
+        for (int step = 0; step < 200 && lab.started().size() < 8; step++) {
+            lab.step(STEP);
+        }
+        List<Integer> away =
+                IntStream.rangeClosed(1, 10)
+                        .filter(host -> lab.engine().status(host - 1) == TargetStatus.SUCCEEDED)
+                        .boxed()
+                        .toList();
+        assertThat(away).hasSize(7);
+        for (int host : away) {
+            lab.cutOff(host);
+            lab.engine()
+                    .agent(
+                            AnalysisLab.id(host),
+                            agent ->
+                                    agent.offline(
+                                            DisconnectCause.REPLICA_STOPPED, lab.engine().now));
+        }
+        lab.rates =
+                running -> deviates && running.equals("next") ? Rates.sending(5) : Rates.HEALTHY;
+
+        lab.runFor(Duration.ofMinutes(8));
+        assertThat(lab.engine().status()).isEqualTo(RolloutStatus.RUNNING);
+        assertThat(lab.started()).hasSize(deviates ? 8 : 10);
+
+        away.forEach(lab::reconnect);
+        assertThat(lab.runUntilStopped().state().status())
+                .isEqualTo(deviates ? RolloutStatus.PAUSED : RolloutStatus.COMPLETED);
     }
 
     private static final class Run {
