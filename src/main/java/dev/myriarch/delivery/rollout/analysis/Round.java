@@ -159,7 +159,8 @@ final class Round {
                             .closing(replaced, "when the agents were changed again"),
                     waves(List.of()),
                     List.of(),
-                    lateProofs.result());
+                    lateProofs.result(),
+                    tally.suspected() > 0);
         }
         boolean holdsSuccess = awaited.holdsRelease() && tally.dependsOnAwaited();
         List<TargetFlow> results = targetResults.results(candidates, findings, holdsSuccess);
@@ -199,7 +200,8 @@ final class Round {
                         changes.notChecked()),
                 waves(all),
                 results,
-                Map.of());
+                Map.of(),
+                tally.suspected() > 0);
     }
 
     private void judge(List<AnalyzedTarget> page, ControlGroup control, SenderAnalysis senders) {

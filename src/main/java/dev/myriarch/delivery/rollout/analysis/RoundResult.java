@@ -14,12 +14,15 @@ import java.util.Map;
  * @param targets those whose result is new
  * @param shown only after a completion with unproven parts: by the name of each part that an agent
  *     has shown to work, whether that holds for every distinct change
+ * @param hasSuspicion an agent shows what may become a finding. After completion, the progress of
+ *     the analysis does not say so
  */
 public record RoundResult(
         Analysis analysis,
         Map<Integer, WaveFlow> waves,
         List<TargetFlow> targets,
-        Map<String, Boolean> shown) {
+        Map<String, Boolean> shown,
+        boolean hasSuspicion) {
     public RoundResult {
         shown = Map.copyOf(shown);
         waves = Map.copyOf(waves);

@@ -230,7 +230,7 @@ public final class AnalysisRounds implements SoakWatches {
                 Instant observedAt =
                         interruptedAt.plus(
                                 settings.interval().multipliedBy(Analyzer.DELAY_INTERVALS));
-                judgedUntil(result.analysis(), settings.interval(), now)
+                judgedUntil(result, settings.interval(), now)
                         .filter(_ -> now.isAfter(observedAt) || !wasInterrupted)
                         .ifPresent(until -> judgedUntil.put(rollout.id(), until));
             }
@@ -252,12 +252,11 @@ public final class AnalysisRounds implements SoakWatches {
      * A fault needs some reports to be suspected, and some more to become a finding. Empty with a
      * regression, which is not stored yet.
      */
-    private static Optional<Instant> judgedUntil(Analysis round, Duration interval, Instant now) {
-        boolean isOpen =
-                round.progress().pending() > 0 || round.progress().suspectedSince().isPresent();
-        int intervals = isOpen ? Analyzer.DELAY_INTERVALS : Analyzer.TRIAL_INTERVALS;
+    private static Optional<Instant> judgedUntil(
+            RoundResult round, Duration interval, Instant now) {
+        int intervals = round.hasSuspicion() ? Analyzer.DELAY_INTERVALS : Analyzer.TRIAL_INTERVALS;
         return Optional.of(now.minus(interval.multipliedBy(intervals)))
-                .filter(_ -> round.regressions().isEmpty());
+                .filter(_ -> round.analysis().regressions().isEmpty());
     }
 
     static RoundInput.Mode mode(Rollout rollout) {

@@ -2,10 +2,14 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
 import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -65,6 +69,23 @@ final class ServerOutagePgTest {
             fleet.step(ReportingFleet.STEP);
             assertThat(fleet.started()).containsExactly("verifying");
             assertThat(fleet.runUntilStopped().state().status()).isEqualTo(RolloutStatus.COMPLETED);
+        }
+    }
+
+    @Test
+    void aSuspicionAfterTheCompletionShortensTheTimeThatCountsAsJudged() {
+        try (var fleet = new ReportingFleet(1, POLICY, ReportingFleet.ON, Rates.HEALTHY)) {
+            RolloutId rollout = fleet.rollOut("next", Rates.HEALTHY).id();
+            run(fleet, 2);
+            Instant clean = fleet.database.watch().judgedUntil(rollout).orElseThrow();
+
+            fleet.ownRates.put(1, Rates.UNREACHABLE);
+            List<Instant> judged = new ArrayList<>();
+            for (int report = 0; report < 3; report++) {
+                run(fleet, 1);
+                judged.add(fleet.database.watch().judgedUntil(rollout).orElseThrow());
+            }
+            assertThat(judged).anyMatch(clean::isAfter);
         }
     }
 
