@@ -46,7 +46,6 @@ public final class ReplicasCapability implements Capability {
         this.lifecycle = lifecycle;
         this.replicas = core.stores().replicas();
         this.startedAt = core.clock().instant();
-
         ServerSettings.Timings timings = settings.timings();
         Duration third = timings.replicaTimeout().dividedBy(3);
         this.interval = third.compareTo(LONGEST_LOOK) < 0 ? third : LONGEST_LOOK;
@@ -61,7 +60,8 @@ public final class ReplicasCapability implements Capability {
      * would wait behind them all for a connection.
      */
     public void register() {
-        // A killed process with this ID has left them online, and the heartbeat would hide that.
+        // A killed process with this ID has left its agents online, and the heartbeat would hide
+        // that.
         markLost(settings.replica());
         heartbeat();
         watchReplicas();
@@ -92,7 +92,8 @@ public final class ReplicasCapability implements Capability {
     }
 
     private void watchReplicas() {
-        Map<String, Instant> heartbeats = core.availability().poll(replicas::heartbeats);
+        Map<String, Instant> heartbeats =
+                core.availability().poll(replicas::heartbeats, replicas::hasAgents);
         detector.look(heartbeats, System.nanoTime());
         opamp.onlyReplica(heartbeats.size() <= 1);
     }
@@ -118,13 +119,16 @@ public final class ReplicasCapability implements Capability {
     private void reap() {
         for (Map.Entry<String, Instant> gone : detector.lost().entrySet()) {
             String id = gone.getKey();
+            // It may have sent a heartbeat since the last poll.
+            if (!gone.getValue().equals(replicas.heartbeats().get(id))) {
+                continue;
+            }
+            LOG.log(
+                    Level.WARNING,
+                    "replica " + id + " missed its heartbeats: its agents are offline");
             // First, because without the replica's row its agents would count as confirmed.
             markLost(id);
-            if (replicas.removeSilent(id, gone.getValue())) {
-                LOG.log(
-                        Level.WARNING,
-                        "replica " + id + " missed its heartbeats: its agents are offline");
-            }
+            boolean _ = replicas.removeSilent(id, gone.getValue());
         }
     }
 

@@ -62,6 +62,7 @@ public final class Server {
 
     /** Starts everything on listeners that are bound, and lets people and agents in. */
     public void start(Listeners listeners) {
+        core.availability().expectRegularPolls();
         start(listeners, Scheduling.onThreads(core));
     }
 

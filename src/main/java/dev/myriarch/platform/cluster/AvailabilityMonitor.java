@@ -5,9 +5,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -26,10 +27,10 @@ public final class AvailabilityMonitor {
     private static final Duration CATCH_UP = Duration.ofSeconds(10);
 
     /**
-     * How long failures of other replicas count in a row, and the pause that ends such a row.
-     * Otherwise one replica in a crash loop would stop every rollout.
+     * How long failures of other replicas extend timeouts in a row, and the pause that ends such a
+     * row. Otherwise one replica in a crash loop would stop every rollout.
      */
-    private static final Duration MAX_PEER_FAILURES = Duration.ofMinutes(10);
+    private static final Duration MAX_PEER_FAILURE_TIME = Duration.ofMinutes(10);
 
     private final String replica;
     private final Duration reconnectGrace;
@@ -42,9 +43,10 @@ public final class AvailabilityMonitor {
     private Instant peerFailedAt = Instant.EPOCH;
     private Instant silentSince = Instant.EPOCH;
     private Instant caughtUpAt = Instant.EPOCH;
-    private Optional<Instant> polledAt = Optional.empty();
+    private boolean hasPolled;
+    private boolean expectsPolls;
 
-    /** From when the poll that has no result yet counts as an outage of the database. */
+    /** From when the lack of the next poll's result counts as an outage. */
     private Instant outageFrom = Instant.MAX;
 
     public AvailabilityMonitor(
@@ -59,12 +61,39 @@ public final class AvailabilityMonitor {
         this.restoredAt = clock.instant();
     }
 
-    /** Reads and returns the last heartbeat of each replica. One caller at a time. */
-    public Map<String, Instant> poll(Supplier<Map<String, Instant>> read) {
+    /**
+     * Polls run on a timer, so a missing one means that the process was paused. Call it before the
+     * first.
+     */
+    public synchronized void expectRegularPolls() {
+        expectsPolls = true;
+    }
+
+    /**
+     * Reads and returns the last heartbeat of each replica. One caller at a time.
+     *
+     * @param hasAgents whether agents are stored as online on a replica; asked only about silent
+     *     ones
+     */
+    public Map<String, Instant> poll(
+            Supplier<Map<String, Instant>> read, Predicate<String> hasAgents) {
         assumeOutageFrom(clock.instant().plus(INTERVAL));
         try {
             Map<String, Instant> heartbeats = read.get();
-            update(heartbeats, clock.instant());
+            Instant overdue = clock.instant().minus(OVERDUE);
+            List<Map.Entry<String, Instant>> silent =
+                    heartbeats.entrySet().stream()
+                            .filter(each ->
+                                    !each.getKey().equals(replica)
+                                            && overdue.isAfter(each.getValue()))
+                            .toList();
+            Instant unconfirmedBefore =
+                    silent.stream()
+                            .filter(each -> hasAgents.test(each.getKey()))
+                            .map(each -> each.getValue().plus(INTERVAL))
+                            .max(Comparator.naturalOrder())
+                            .orElse(Instant.EPOCH);
+            update(heartbeats.keySet(), !silent.isEmpty(), unconfirmedBefore);
             return heartbeats;
         } catch (RuntimeException e) {
             assumeOutageFrom(Instant.MIN);
@@ -76,41 +105,30 @@ public final class AvailabilityMonitor {
         outageFrom = at.isBefore(outageFrom) ? at : outageFrom;
     }
 
-    private synchronized void update(Map<String, Instant> heartbeats, Instant now) {
-        Instant overdue = now.minus(OVERDUE);
-        boolean hadOutage =
-                now.isAfter(outageFrom) || polledAt.filter(overdue::isAfter).isPresent();
-        Optional<Instant> silent =
-                heartbeats.entrySet().stream()
-                        .filter(each -> !each.getKey().equals(replica))
-                        .map(Map.Entry::getValue)
-                        .filter(overdue::isAfter)
-                        .max(Comparator.naturalOrder());
+    private synchronized void update(
+            Set<String> replicas, boolean hasSilent, Instant unconfirmedBefore) {
+        Instant now = clock.instant();
         boolean isInterrupted =
-                (silent.isPresent() || !heartbeats.keySet().containsAll(known))
-                        && countPeerFailure(now);
+                (hasSilent || !replicas.containsAll(known)) && countPeerFailure(now);
         // The clock of the database may also have been set back.
-        if (hadOutage || now.isBefore(restoredAt)) {
+        if (now.isAfter(outageFrom) || now.isBefore(restoredAt)) {
             caughtUpAt = now.plus(CATCH_UP);
             restoredAt = now;
-        } else if (polledAt.isEmpty() || isInterrupted) {
+        } else if (!hasPolled || isInterrupted) {
             restoredAt = now;
         }
-        silentSince =
-                silent.filter(_ -> isInterrupted)
-                        .map(last -> last.plus(INTERVAL))
-                        .orElse(Instant.EPOCH);
-        known = Set.copyOf(heartbeats.keySet());
-        polledAt = Optional.of(now);
-        outageFrom = Instant.MAX;
+        silentSince = unconfirmedBefore;
+        known = Set.copyOf(replicas);
+        hasPolled = true;
+        outageFrom = expectsPolls ? now.plus(OVERDUE) : Instant.MAX;
     }
 
     private boolean countPeerFailure(Instant now) {
-        if (now.isAfter(peerFailedAt.plus(MAX_PEER_FAILURES))) {
+        if (now.isAfter(peerFailedAt.plus(MAX_PEER_FAILURE_TIME))) {
             peersFailSince = now;
         }
         peerFailedAt = now;
-        return now.isBefore(peersFailSince.plus(MAX_PEER_FAILURES));
+        return now.isBefore(peersFailSince.plus(MAX_PEER_FAILURE_TIME));
     }
 
     public ServerAvailability current() {

@@ -17,7 +17,7 @@ final class AvailabilityMonitorTest {
 
     private ServerAvailability pollAfter(int seconds, Map<String, Instant> heartbeats) {
         now = now.plusSeconds(seconds);
-        var _ = monitor.poll(() -> heartbeats);
+        var _ = monitor.poll(() -> heartbeats, "other"::equals);
         return monitor.current();
     }
 
@@ -41,9 +41,11 @@ final class AvailabilityMonitorTest {
     void nothingIsConfirmedFromAFailedPollUntilReplicasHaveCaughtUp() {
         assertThatIllegalStateException()
                 .isThrownBy(() ->
-                        monitor.poll(() -> {
-                            throw new IllegalStateException("no database");
-                        }));
+                        monitor.poll(
+                                () -> {
+                                    throw new IllegalStateException("no database");
+                                },
+                                _ -> true));
         now = now.plusSeconds(600);
         assertThat(monitor.current().isRecovering(START, now)).isTrue();
         assertThat(pollAfter(1, Map.of()).confirmsAll()).isFalse();
@@ -57,11 +59,21 @@ final class AvailabilityMonitorTest {
         }
         assertThat(monitor.current().confirmsAll()).isTrue();
         assertThat(monitor.current().isRecovering(now)).isFalse();
+
+        assertThat(pollAfter(10, Map.of("other", now.minusSeconds(30))).confirms(START))
+                .as("beside a silent replica that has agents")
+                .isFalse();
     }
 
     @Test
-    void aFrozenProcessWasAnInterruption() {
+    void aFrozenProcessWasAnInterruptionEvenBeforeItsNextPoll() {
+        monitor.expectRegularPolls();
         pollAfter(0, Map.of());
-        assertThat(pollAfter(600, Map.of()).restoredAt()).isEqualTo(now);
+        assertThat(pollAfter(15, Map.of()).restoredAt()).isEqualTo(START);
+
+        now = now.plusSeconds(600);
+        assertThat(monitor.current().confirmsAll()).isFalse();
+        assertThat(monitor.current().restoredAt()).isEqualTo(now);
+        assertThat(pollAfter(1, Map.of()).restoredAt()).isEqualTo(now);
     }
 }

@@ -70,6 +70,9 @@ public final class ReplicasPg implements Replicas {
 
     private static final String HEARTBEATS = "SELECT id, heartbeat_at FROM replicas";
 
+    private static final String HAS_AGENTS =
+            "SELECT EXISTS (SELECT FROM agents WHERE replica = ? AND online) AS found";
+
     private static final String REMOVE_SILENT =
             "DELETE FROM replicas WHERE id = ? AND heartbeat_at = ?";
 
@@ -158,6 +161,12 @@ public final class ReplicasPg implements Replicas {
                         row -> Map.entry(row.text("id"), row.instant("heartbeat_at")))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Whether agents are stored as online on the replica. */
+    public boolean hasAgents(String id) {
+        return jdbc.one(HAS_AGENTS, parameters -> parameters.text(id), row -> row.bool("found"))
+                .orElseThrow();
     }
 
     /**

@@ -2,10 +2,14 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.Policies;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutLab;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.platform.cluster.AvailabilityMonitor;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.domain.ServerAvailability;
@@ -18,6 +22,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -113,6 +118,38 @@ final class ServerOutageTest {
                 .isEqualTo(deviates ? RolloutStatus.PAUSED : RolloutStatus.COMPLETED);
     }
 
+    @Test
+    void onlyARevertProceedsWhileAReplicaIsSilent() {
+        PolicySnapshot policy = Policies.plain(RolloutKind.CONFIG).policy();
+        RolloutLab change = RolloutLab.config(policy, 1);
+        RolloutLab revert = RolloutLab.revert(policy, 1);
+        for (RolloutLab lab : List.of(change, revert)) {
+            lab.surroundings =
+                    lab.surroundings.with(
+                            new ServerAvailability(
+                                    RolloutLab.GRACE, lab.now, Instant.EPOCH, lab.now));
+            lab.tick().allApply().after(policy.timing().healthWait());
+        }
+        assertThat(change.target(0).state().startedAt()).isEmpty();
+        assertThat(revert.status()).isEqualTo(RolloutStatus.COMPLETED);
+    }
+
+    @Test
+    void aRevertCompletesAfterAnOutageLongerThanItsApplyTimeout() {
+        PolicySnapshot policy = Policies.plain(RolloutKind.CONFIG).policy();
+        RolloutLab lab = RolloutLab.revert(policy, 1).tick();
+        lab.agent(0, agent -> agent.offline(DisconnectCause.REPLICA_STOPPED, lab.now));
+        lab.now = lab.now.plus(Duration.ofHours(2));
+        lab.surroundings =
+                lab.surroundings.with(
+                        new ServerAvailability(
+                                RolloutLab.GRACE, lab.now, Instant.EPOCH, Instant.EPOCH));
+        assertThat(lab.tick().status(0)).isEqualTo(TargetStatus.IN_PROGRESS);
+
+        lab.agent(0, agent -> agent.online(lab.now)).allApply().after(policy.timing().healthWait());
+        assertThat(lab.status()).isEqualTo(RolloutStatus.COMPLETED);
+    }
+
     private static final class Run {
         private final Change change;
         private final AnalysisLab lab;
@@ -185,7 +222,7 @@ final class ServerOutageTest {
         }
 
         private void poll(AvailabilityMonitor monitor, Map<String, Instant> heartbeats) {
-            var _ = monitor.poll(() -> heartbeats);
+            var _ = monitor.poll(() -> heartbeats, _ -> true);
             lab.engine().surroundings = lab.engine().surroundings.with(monitor.current());
         }
 

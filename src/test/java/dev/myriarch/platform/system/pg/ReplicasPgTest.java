@@ -74,6 +74,8 @@ final class ReplicasPgTest {
         assertThat(replicas.alive(Optional.of(Set.of())))
                 .extracting(Replicas.Replica::connections)
                 .containsExactly(0);
+        assertThat(replicas.hasAgents("c")).isTrue();
+        assertThat(replicas.hasAgents("other")).isFalse();
         assertThat(replicas.remove("c")).isTrue();
     }
 }
