@@ -289,7 +289,13 @@ final class Admission implements AdmissionCapacity {
             Ticket ticket,
             boolean wasQueued,
             BooleanSupplier mayWait) {
-        if (!tryTakeReplica(wasQueued) && !(mayWait.getAsBoolean() && waiting.await())) {
+        boolean isBehindOthers = !wasQueued && !waiting.isEmpty() && mayWait.getAsBoolean();
+        boolean isAdmitted =
+                isBehindOthers
+                        ? waiting.await()
+                        : (tryTakeReplica(wasQueued)
+                                || (mayWait.getAsBoolean() && waiting.await()));
+        if (!isAdmitted) {
             return tooFast();
         }
         if (stopping) {

@@ -29,6 +29,10 @@ final class WaitingUpgrades {
         this.tryAdmit = tryAdmit;
     }
 
+    synchronized boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
     /** Blocks; false if the request was not admitted in time. */
     boolean await() {
         var turn = new CompletableFuture<Boolean>();

@@ -9,6 +9,7 @@ import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.platform.auth.token.AgentCredentials;
+import dev.myriarch.testing.Await;
 import dev.myriarch.testing.FakeAgentAuthenticator;
 import dev.myriarch.testing.LogCapture;
 import dev.myriarch.testing.SettableClock;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -114,6 +116,39 @@ class AdmissionTest {
         }
         assertThat(admission.total()).isZero();
         assertThat(admission.connections()).isEqualTo(stops ? 2 : 3);
+    }
+
+    @Test
+    void aNewAgentBehindAProxyDoesNotOvertakeOneThatWaits() throws Exception {
+        Admission admission = admission(10, 1, 100, 0);
+        ask(admission);
+        ask(admission);
+        Supplier<Verdict> proxied =
+                () ->
+                        admission.admit(
+                                CLIENT,
+                                Optional.of("Bearer x"),
+                                AgentCredentials.Certificate.None::new,
+                                OpampTransport.WEBSOCKET,
+                                false,
+                                () -> true);
+        var first = new FutureTask<Verdict>(proxied::get);
+        Thread thread = Thread.startVirtualThread(first);
+        Await.until(
+                "the first agent waits",
+                Duration.ofMinutes(1),
+                () -> thread.getState() == Thread.State.WAITING);
+
+        var second =
+                new FutureTask<Verdict>(() -> {
+                    clock.advance(Duration.ofSeconds(1));
+                    return proxied.get();
+                });
+        Thread.startVirtualThread(second);
+
+        assertThat(first.get()).isInstanceOf(Verdict.Admitted.class);
+        admission.stop();
+        assertThat(second.get()).isEqualTo(refused(503, 10, "shutdown"));
     }
 
     @Test
