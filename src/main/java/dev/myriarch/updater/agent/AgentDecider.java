@@ -227,7 +227,21 @@ public final class AgentDecider {
                     .collector()
                     .ifPresent(offered -> remember(state.memory().withInstalled(offered.hash())));
         }
+        if (hasLostServerInDownload(rested)) {
+            // The server then gets no failure, and repeats its offer if that still stands.
+            remember(state.memory().withOffered(Offered.NOTHING));
+        }
         changed(before, state.with(rested));
+    }
+
+    private boolean hasLostServerInDownload(Work rested) {
+        return !state.link().isOpen()
+                && state.work().now() instanceof Work.Task.Installing(OfferedPackage offer, _)
+                && !offer.sha256().isEmpty()
+                && rested.installed(offer.name())
+                        .attempt()
+                        .filter(Progress::hasFailedToDownload)
+                        .isPresent();
     }
 
     /** Of an installation the server hears only what it did not hear before. */

@@ -1,5 +1,6 @@
 package dev.myriarch.updater.host;
 
+import dev.myriarch.lib.base.ReconnectDelay;
 import dev.myriarch.lib.outbound.HttpCall;
 import dev.myriarch.lib.outbound.HttpCaller;
 import dev.myriarch.lib.outbound.HttpStream;
@@ -24,6 +25,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Downloads an archive to a file, and resumes after a broken connection or a restart. The size and
@@ -43,7 +45,8 @@ public final class PackageDownload {
 
     private static final Duration MAX_PAUSE = Duration.ofSeconds(60);
 
-    private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(1);
+    /** The pause between attempts to connect grows to about nine seconds. */
+    private static final int MAX_BACKOFF_STEPS = 7;
 
     /** How long the server may be down: five minutes by default. */
     private static final int OUTAGE_IN_IDLE_TIMEOUTS = 5;
@@ -177,18 +180,20 @@ public final class PackageDownload {
             throws IOException {
         long before = size(file);
         long deadline = System.nanoTime() + OUTAGE_IN_IDLE_TIMEOUTS * rules.idleTimeout().toNanos();
-        for (boolean wasDown = false; ; wasDown = true) {
+        for (int failures = 0; ; failures++) {
             IdleTimeout idle = new IdleTimeout(rules.idleTimeout());
             try {
                 return idle.run(() -> once(offer, file, idle, meter));
             } catch (IOException e) {
                 // A server that starts accepts connections before it answers them.
-                boolean isDown = isOutage(e) || (wasDown && idle.hasExpired());
+                boolean isDown = isOutage(e) || (failures > 0 && idle.hasExpired());
                 if (!isDown || size(file) != before || System.nanoTime() - deadline >= 0) {
                     throw e;
                 }
             }
-            pause(RECONNECT_PAUSE);
+            pause(
+                    new ReconnectDelay(Math.min(failures, MAX_BACKOFF_STEPS))
+                            .delay(Optional.empty(), ThreadLocalRandom.current().nextDouble()));
         }
     }
 

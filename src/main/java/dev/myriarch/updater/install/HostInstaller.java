@@ -247,11 +247,7 @@ public final class HostInstaller implements Installer {
 
     /** A server that cannot be reached says nothing about the package. */
     private boolean isForLackOfBytes() {
-        return reporter.history()
-                .attempt()
-                .map(last -> last.steps().get(InstallStep.DOWNLOADING))
-                .filter(step -> step.state() == Progress.State.FAILED)
-                .isPresent();
+        return reporter.history().attempt().filter(Progress::hasFailedToDownload).isPresent();
     }
 
     private Outcome outcome(InstallStateMachine end, Journal journal) {

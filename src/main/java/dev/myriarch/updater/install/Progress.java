@@ -165,6 +165,12 @@ public record Progress(
         return isHealthy() && error().endsWith(InstallTaskRunner.CANCELLED);
     }
 
+    /** Whether it failed before the package had arrived, which says nothing about the package. */
+    public boolean hasFailedToDownload() {
+        Step download = steps.get(InstallStep.DOWNLOADING);
+        return download != null && download.state() == State.FAILED;
+    }
+
     /** False when the attempt left a host whose collector does not work. */
     public boolean isHealthy() {
         return !(outcome.orElse(new Outcome.Succeeded())

@@ -31,6 +31,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AgentDeciderTest {
     private static final Instant START = Instant.parse("2026-12-17T12:00:00Z");
@@ -173,6 +175,39 @@ class AgentDeciderTest {
         take(new Event.Woken());
         AgentToServer back = sent(new Event.Connected()).getFirst();
         assertThat(back.hasAgentDescription() || back.hasHealth()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DOWNLOADING, false, false",
+        "DOWNLOADING, true, true",
+        "HEALTH_CHECK, false, true"
+    })
+    void onlyADownloadThatFailedWithoutAServerIsNotReported(
+            InstallStep step, boolean isConnected, boolean isReported) {
+        connect();
+        take(received(offer("v0.162.0")));
+        if (!isConnected) {
+            take(new Event.Disconnected(Optional.empty(), 0.5));
+        }
+        var failed =
+                new Progress(
+                        "v0.162.0",
+                        "v0.161.0",
+                        now,
+                        now,
+                        Map.of(step, new Progress.Step(Progress.State.FAILED, now, now, "refused")),
+                        Optional.of(new Outcome.Failed("refused", true)));
+        List<AgentToServer> messages =
+                sent(rested(new InstalledState("v0.161.0", "", Optional.of(failed))));
+        AgentToServer report = (isConnected ? messages : sent(new Event.Connected())).getFirst();
+
+        assertThat(report.hasPackageStatuses()).isTrue();
+        assertThat(report.getPackageStatuses().containsPackages("")).isEqualTo(isReported);
+        assertThat(report.getPackageStatuses().getServerProvidedAllPackagesHash().toStringUtf8())
+                .isEqualTo(isReported ? "all v0.162.0" : "");
+        assertThat(take(received(offer("v0.162.0"))))
+                .hasAtLeastOneElementOfType(UpdaterEffect.Install.class);
     }
 
     @Test
