@@ -58,11 +58,13 @@ import org.junit.jupiter.api.Test;
 /** What a channel hears of agents and rollouts in a real database. */
 class NotificationsPgTest {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration GRACE = Duration.ofMinutes(2);
 
     private final VersionLab lab = new VersionLab();
     private final KeyValueStorePg values = new KeyValueStorePg(lab.database(), lab.clock());
     private final List<String> heard = Collections.synchronizedList(new ArrayList<>());
     private HttpServer receiver;
+    private Instant restoredAt = Instant.EPOCH;
 
     @BeforeEach
     void start() throws IOException {
@@ -122,7 +124,9 @@ class NotificationsPgTest {
                             new DroppingFleetsPg(lab.database(), new FlowStorePg(lab.database())),
                             lab.rollouts())
                     .evaluate(
-                            lab.clock().instant(), ServerAvailability.uninterrupted(Duration.ZERO));
+                            lab.clock().instant(),
+                            new ServerAvailability(
+                                    GRACE, restoredAt, Instant.EPOCH, Instant.EPOCH));
         }
     }
 
@@ -201,6 +205,27 @@ class NotificationsPgTest {
                                 DisconnectCause.NETWORK,
                                 lab.clock().instant()))
                 .isTrue();
+    }
+
+    @Test
+    void anOutageOfTheServerIsNoAlertUntilAgentsHaveHadTimeToReturn() {
+        lab.report(1, "0.149.0");
+        lab.run();
+        lab.awaitStates("host-1 in_progress");
+        IntStream.rangeClosed(2, 4).forEach(number -> lab.report(number, "0.149.1"));
+        IntStream.rangeClosed(1, 4).forEach(this::leave);
+        lab.clock().advance(Duration.ofHours(6));
+        restoredAt = lab.clock().instant();
+        look();
+        assertThat(heard).isEmpty();
+
+        lab.clock().advance(GRACE);
+        look();
+        assertThat(heard).containsExactly("agent.offline_many: 4 of 4 agents of f are offline");
+
+        lab.clock().advance(Duration.ofHours(6));
+        look();
+        assertThat(heard).contains("rollout.stuck: The rollout in f is stalled");
     }
 
     @Test

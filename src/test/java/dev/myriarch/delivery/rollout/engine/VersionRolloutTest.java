@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.Policies;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutLab;
 import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.TestAgent;
 import dev.myriarch.delivery.rollout.Waiting;
@@ -22,6 +23,7 @@ import dev.myriarch.fleet.agent.UpdateAttempt;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.DisconnectCause;
+import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -107,6 +109,46 @@ public class VersionRolloutTest {
         lab.agent(0, agent -> agent.version(NEW).restarted(lab.now.plusMillis(skewMillis))).tick();
         assertThat(lab.status(0)).isEqualTo(TargetStatus.VERIFYING);
         assertThat(lab.target(0).observations().relapses()).isZero();
+    }
+
+    @Test
+    void theApplyTimeoutStartsAgainAfterAnOutageOfTheServer() {
+        started();
+        lab.agent(0, agent -> agent.offline(DisconnectCause.REPLICA_STOPPED, lab.now));
+        restoreServerAfter(Duration.ofHours(2));
+        assertThat(lab.count(TargetStatus.IN_PROGRESS)).isEqualTo(2);
+
+        lab.agent(0, agent -> agent.online(lab.now).version(NEW))
+                .tick()
+                .after(Duration.ofSeconds(60));
+        assertThat(lab.status(0)).isEqualTo(TargetStatus.SUCCEEDED);
+        assertThat(lab.after(Duration.ofHours(1)).reason(1)).isEqualTo("apply_timeout");
+    }
+
+    @Test
+    void anUpdaterHasTimeToReturnAfterAnOutageOfTheServer() {
+        var offline =
+                new UpdaterView(
+                        updater(0).id(),
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+        lab.agent(0, agent -> agent.with(offline)).tick();
+        restoreServerAfter(Duration.ofHours(2));
+        assertThat(lab.status(0).isOpen()).isTrue();
+        assertThat(lab.after(RolloutLab.GRACE).reason(0)).isEqualTo(TargetReason.UPDATER.text());
+    }
+
+    private void restoreServerAfter(Duration outage) {
+        lab.surroundings =
+                lab.surroundings.with(
+                        new ServerAvailability(
+                                RolloutLab.GRACE,
+                                lab.now.plus(outage),
+                                Instant.EPOCH,
+                                Instant.EPOCH));
+        lab.after(outage);
     }
 
     @Test

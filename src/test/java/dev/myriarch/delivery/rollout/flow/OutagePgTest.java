@@ -11,6 +11,8 @@ import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.lib.db.Database;
+import dev.myriarch.platform.domain.DisconnectCause;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +81,23 @@ final class OutagePgTest {
             assertThat(alerting()).isEmpty();
         }
         assertThat(outages()).isEmpty();
+    }
+
+    @Test
+    void anOutageContinuesAcrossAnOutageOfTheServer() {
+        changeAndFail("own");
+        Instant since = outages().getFirst().since();
+        fleet.stopServer(DisconnectCause.REPLICA_STOPPED);
+        fleet.step(Duration.ofMinutes(10));
+        fleet.startServer();
+
+        for (int host = 1; host <= 2; host++) {
+            fleet.reconnect(host);
+            run(3);
+            assertThat(outages()).map(Outage::since).containsExactly(since);
+            assertThat(alerting()).isEmpty();
+        }
+        assertThat(fleet.database.notices()).doesNotContain("rollout.regression");
     }
 
     @Test
