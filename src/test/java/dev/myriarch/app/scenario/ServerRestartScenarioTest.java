@@ -188,6 +188,8 @@ class ServerRestartScenarioTest {
                 "127.0.0.1/32",
                 "MYRIARCH_OPAMP_CONNECT_RATE_LIMIT",
                 "1",
+                "MYRIARCH_OPAMP_MAX_CONNECTIONS_PER_REPLICA",
+                "50",
                 "MYRIARCH_SERVER_TLS_TERMINATED_UPSTREAM",
                 "false",
                 "MYRIARCH_SERVER_TLS_CERT_FILE",
