@@ -64,9 +64,14 @@ public final class ReverseProxy implements AutoCloseable {
      * manual says.
      *
      * @param openFiles that each worker may have
+     * @param reencrypts whether the replicas expect TLS
      */
     public static ReverseProxy nginxForFleet(
-            Path folder, List<Integer> ports, long openFiles, TestAuthority authority) {
+            Path folder,
+            List<Integer> ports,
+            long openFiles,
+            TestAuthority authority,
+            boolean reencrypts) {
         String workers =
                 "worker_processes auto; worker_rlimit_nofile %1$d; events { worker_connections %1$d; }"
                         .formatted(Math.min(openFiles, 65_536));
@@ -83,7 +88,7 @@ public final class ReverseProxy implements AutoCloseable {
                                 "-p",
                                 folder.toString(),
                                 "-c",
-                                nginxFile(folder, own, ports, workers).toString()),
+                                nginxFile(folder, own, ports, workers, reencrypts).toString()),
                 folder,
                 authority);
     }
@@ -141,7 +146,12 @@ public final class ReverseProxy implements AutoCloseable {
                             "-p",
                             folder.toString(),
                             "-c",
-                            nginxFile(folder, own, List.of(server), "worker_processes 1; events {}")
+                            nginxFile(
+                                            folder,
+                                            own,
+                                            List.of(server),
+                                            "worker_processes 1; events {}",
+                                            false)
                                     .toString());
             case HAPROXY ->
                     List.of(
@@ -152,8 +162,16 @@ public final class ReverseProxy implements AutoCloseable {
         };
     }
 
-    private static Path nginxFile(Path folder, int own, List<Integer> servers, String workers) {
+    private static Path nginxFile(
+            Path folder, int own, List<Integer> servers, String workers, boolean reencrypts) {
         String site = read("nginx.conf");
+        if (reencrypts) {
+            site =
+                    replace(
+                            site,
+                            "proxy_pass http://",
+                            "proxy_ssl_protocols TLSv1.3; proxy_pass https://");
+        }
         site = replace(site, "listen 443 ", "listen 127.0.0.1:" + own + " ");
         site =
                 UPSTREAM.matcher(site)

@@ -5,15 +5,8 @@ import dev.myriarch.bench.scale.ProductionRepository.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 
-/**
- * One commit to the same number of agents in many fleets and in a tenth as many. Both run at the
- * same time, each with its replica and database, because rollouts mostly wait.
- */
+/** One commit to the same number of agents in many fleets, and then in a tenth as many. */
 final class CommitComparison {
     private static final int SMALL_FLEET = 3;
     private static final int FACTOR = 10;
@@ -23,32 +16,21 @@ final class CommitComparison {
     /** Returns the run with many fleets, then the one with few. */
     static List<Figures> measure(SingleReplica.Setup setup, int fewFleets) {
         Duration interval = setup.period().dividedBy(4);
-        try (ProductionCluster many =
-                        new ProductionCluster(
-                                "many",
-                                setup,
-                                Fleets.plain(fewFleets * FACTOR, SMALL_FLEET, interval),
-                                Optional.empty());
-                ProductionCluster few =
-                        new ProductionCluster(
-                                "few",
-                                setup,
-                                Fleets.plain(fewFleets, SMALL_FLEET * FACTOR, interval),
-                                Optional.empty());
-                ExecutorService threads = Executors.newCachedThreadPool()) {
-            List<CompletableFuture<Figures>> runs =
-                    Stream.of(many, few)
-                            .map(each ->
-                                    CompletableFuture.supplyAsync(() -> measure(each), threads))
-                            .toList();
-            return runs.stream().map(CompletableFuture::join).toList();
+        return List.of(
+                measure("many", setup, Fleets.plain(fewFleets * FACTOR, SMALL_FLEET, interval)),
+                measure("few", setup, Fleets.plain(fewFleets, SMALL_FLEET * FACTOR, interval)));
+    }
+
+    private static Figures measure(String name, SingleReplica.Setup setup, Fleets fleets) {
+        try (var cluster = new ProductionCluster(name, setup, fleets, Optional.empty())) {
+            return measure(cluster);
         }
     }
 
     private static Figures measure(ProductionCluster cluster) {
         Fleets fleets = cluster.fleets();
         int count = fleets.agents();
-        cluster.begin(1, false);
+        cluster.begin(1, ProductionCluster.Termination.REPLICA);
         cluster.agents().startReports(fleets.interval(), count);
         cluster.enroll();
         cluster.awaitStored(count);

@@ -59,6 +59,13 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
     private volatile Optional<ReverseProxy> proxy = Optional.empty();
     private Optional<GoAgents> agents = Optional.empty();
 
+    /** Where TLS is terminated. */
+    enum Termination {
+        REPLICA,
+        NGINX,
+        BOTH
+    }
+
     /**
      * @param name for its logs
      * @param jar of any build, to run instead of the setup's program
@@ -89,11 +96,13 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
     }
 
     /** Returns when the replicas have the fleets. No agent has connected yet. */
-    void begin(int replicas, boolean behindNginx) {
+    void begin(int replicas, Termination tls) {
+        boolean behindNginx = tls != Termination.REPLICA;
         TestAuthority authority = new TestAuthority(folder);
         if (behindNginx) {
             settings.put("MYRIARCH_SERVER_TRUSTED_PROXIES", "127.0.0.1/32");
-        } else {
+        }
+        if (tls != Termination.NGINX) {
             authority.writeServerFiles(folder);
             settings.put("MYRIARCH_SERVER_TLS_TERMINATED_UPSTREAM", "false");
             settings.put("MYRIARCH_SERVER_TLS_CERT_FILE", folder.resolve("server.crt").toString());
@@ -111,7 +120,11 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
             proxy =
                     Optional.of(
                             ReverseProxy.nginxForFleet(
-                                    folder, ports, ScaleMachine.here().openFiles(), authority));
+                                    folder,
+                                    ports,
+                                    ScaleMachine.here().openFiles(),
+                                    authority,
+                                    tls == Termination.BOTH));
         }
         await("the repository is synced", () -> api().status("/fleets/" + fleets.name(0)) == 200);
         agents = Optional.of(newAgents());

@@ -1,5 +1,6 @@
 package dev.myriarch.bench.scale;
 
+import dev.myriarch.bench.scale.ProductionCluster.Termination;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ enum ProductionPart {
     REPORT,
     COMPARE,
     FLEETS,
+    REENCRYPT,
     STORM,
     ROLLOUT,
     CAPACITY;
@@ -24,8 +26,9 @@ enum ProductionPart {
      */
     List<Figures> measure(SingleReplica.Setup setup, int agents, Optional<Path> earlier) {
         return switch (this) {
-            case RESTART -> RestartRun.measure(setup, agents, false);
-            case NGINX -> RestartRun.measure(setup, agents, true);
+            case RESTART -> RestartRun.measure(setup, agents, "direct", Termination.REPLICA);
+            case NGINX -> RestartRun.measure(setup, agents, "nginx", Termination.NGINX);
+            case REENCRYPT -> RestartRun.measure(setup, agents, "reencrypt", Termination.BOTH);
             case REPORT ->
                     ReportComparison.measure(
                             setup,

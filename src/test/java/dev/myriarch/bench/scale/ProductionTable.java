@@ -61,7 +61,8 @@ final class ProductionTable {
         List<Figures> secondHalf = runs.subList(runs.size() / 2, runs.size());
         switch (part) {
             case RESTART -> rows.restart("direct", runs.get(0), runs.get(1), runs.get(2));
-            case NGINX -> rows.restart("nginx", runs.get(0), runs.get(1), runs.get(2));
+            case NGINX, REENCRYPT ->
+                    rows.restart(part.toString(), runs.get(0), runs.get(1), runs.get(2));
             case REPORT -> rows.report(firstHalf, secondHalf);
             case FLEETS -> rows.commit(runs.getFirst(), runs.getLast());
             case STORM -> storm(runs.getFirst());

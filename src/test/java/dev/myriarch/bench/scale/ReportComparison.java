@@ -33,7 +33,7 @@ final class ReportComparison {
                         new ProductionCluster("earlier", setup, fleets, Optional.of(earlierJar))) {
             List<ProductionCluster> both = List.of(ours, earlier);
             for (ProductionCluster each : both) {
-                each.begin(1, false);
+                each.begin(1, ProductionCluster.Termination.REPLICA);
                 each.enroll();
             }
             both.forEach(each -> each.awaitStored(fleets.agents()));

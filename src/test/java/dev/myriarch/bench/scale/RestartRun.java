@@ -52,7 +52,8 @@ final class RestartRun {
      * Returns the figures of the restarts in turn, of those at once, and of the whole run, whose
      * failures are wrong verdicts.
      */
-    static List<Figures> measure(SingleReplica.Setup setup, int count, boolean behindNginx) {
+    static List<Figures> measure(
+            SingleReplica.Setup setup, int count, String name, ProductionCluster.Termination tls) {
         if (ScaleMachine.here().replicas(count, 3, 1).size() > 1) {
             throw new ScaleMachine.TooSmallException(
                     "a process has too few open files or ports for %d connections"
@@ -64,10 +65,9 @@ final class RestartRun {
         Fleets fleets =
                 new Fleets(roles, Math.max(2, count / roles.size()), setup.period().dividedBy(2));
         try (ProductionCluster cluster =
-                new ProductionCluster(
-                        behindNginx ? "nginx" : "direct", setup, fleets, Optional.empty())) {
-            cluster.begin(REPLICAS, behindNginx);
-            return new RestartRun(cluster).run(behindNginx);
+                new ProductionCluster(name, setup, fleets, Optional.empty())) {
+            cluster.begin(REPLICAS, tls);
+            return new RestartRun(cluster).run(tls != ProductionCluster.Termination.REPLICA);
         }
     }
 
