@@ -108,7 +108,6 @@ public final class RolloutCapability implements Capability {
 
     private final AuthorAliases authors;
     private final Core core;
-
     private final Lifecycle lifecycle;
     private final ReadOnlySwitch readOnly;
     private final RolloutHandlers handlers;
@@ -147,10 +146,8 @@ public final class RolloutCapability implements Capability {
             Launching launching,
             Lifecycle lifecycle) {
         this.readOnly = readOnly;
-
         this.authors = AuthorAliases.of(settings.authorAliases());
         this.core = core;
-
         this.lifecycle = lifecycle;
         RolloutViewsPg views =
                 new RolloutViewsPg(core.database(), HostSecretsCapability.gate(core));

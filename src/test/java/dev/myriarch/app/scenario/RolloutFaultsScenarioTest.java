@@ -111,7 +111,6 @@ class RolloutFaultsScenarioTest {
 
     @Test
     void leadersThatAreKilledInEachPhaseFailNobody() {
-
         cluster.change("1234ms");
         Value _ = rollouts().awaitTarget(FLEET, "verifying");
         killLeader();
@@ -133,7 +132,6 @@ class RolloutFaultsScenarioTest {
 
     @Test
     void aDatabaseThatIsAwayForAMinuteFailsNobody() throws InterruptedException {
-
         cluster.change("1234ms");
         Value _ = rollouts().awaitTarget(FLEET, "verifying");
 

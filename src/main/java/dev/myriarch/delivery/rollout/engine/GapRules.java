@@ -29,7 +29,7 @@ final class GapRules {
     /** The first report after a long gap gives no rate, and may come an interval after it. */
     private static final int BASELINE_INTERVALS = 3;
 
-    /** A replica that sends heartbeats again is no news for a rollout, so it looks this often. */
+    /** No event wakes a rollout when a replica resumes its heartbeats, so it polls. */
     private static final int LOOK_SECONDS = 5;
 
     private GapRules() {}

@@ -14,6 +14,9 @@ import java.util.Set;
 /**
  * Decides whether a live rollout must be superseded because its configuration or version is no
  * longer the fleet's target, or because its waves have to start again.
+ *
+ * <p>The query {@code FLEETS_COVERED_BY_ROLLOUT} repeats these rules to skip fleets, so a new rule
+ * belongs there too.
  */
 final class SupersedeRules {
     private SupersedeRules() {}

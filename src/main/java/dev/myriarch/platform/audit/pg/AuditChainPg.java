@@ -26,7 +26,10 @@ public final class AuditChainPg {
     private static final String ENDS =
             "SELECT head_position, head_hash, anchor_position, anchor_hash FROM audit_chain";
 
-    /** Low half of the transaction that wrote the row, which is all that PostgreSQL keeps of it. */
+    /**
+     * Whether another transaction than the recorded one wrote the row. {@code xmin} has only the
+     * low half of its ID.
+     */
     private static final String IS_RESTORED =
             "coalesce(xmin::text::bigint <> (written_by::text::numeric % 4294967296), false)";
 
