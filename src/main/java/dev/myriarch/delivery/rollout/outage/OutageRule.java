@@ -4,6 +4,7 @@ import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.dataflow.Queued;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -48,15 +49,15 @@ public record OutageRule(Optional<Outage> previous, Evidence evidence, Instant n
                         failures.stream()
                                 .sorted(Comparator.comparing(ExportFailure::since))
                                 .collect(Collectors.groupingBy(ExportFailure::fleet)));
-        List<Instant> onsets =
-                previous.filter(each -> each.isOngoing(now))
-                        .map(each -> List.of(each.since()))
-                        .orElseGet(() ->
-                                fleets.values().stream()
-                                        .map(each -> each.get(each.size() / 2).since())
-                                        .sorted()
-                                        .distinct()
-                                        .toList());
+        // The known start comes first, also if no leader has confirmed it for a while.
+        List<Instant> onsets = new ArrayList<>(previous.map(Outage::since).stream().toList());
+        if (previous.filter(each -> each.isOngoing(now)).isEmpty()) {
+            fleets.values().stream()
+                    .map(each -> each.get(each.size() / 2).since())
+                    .sorted()
+                    .distinct()
+                    .forEach(onsets::add);
+        }
         for (Instant onset : onsets) {
             List<List<ExportFailure>> members = members(fleets, onset, _ -> true);
             Optional<String> control = control(members, onset);

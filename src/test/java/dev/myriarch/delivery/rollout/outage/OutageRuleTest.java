@@ -78,6 +78,16 @@ class OutageRuleTest {
                         failure("control", 20),
                         failure("changed-too", 0));
         assertThat(next.map(Outage::since)).contains(at(10));
+        assertThat(
+                        find(next, 900, failure("control", 20), failure("changed-too", 0))
+                                .map(Outage::since))
+                .as("after an outage of the server")
+                .contains(at(10));
+        assertThat(
+                        find(next, 900, failure("control", 800), failure("changed", 800))
+                                .map(Outage::since))
+                .as("a new outage")
+                .contains(at(800));
         assertThat(find(next, 149, failure("changed", 10), failure("changed-too", 0))).isPresent();
         assertThat(find(next, 150, failure("changed", 10), failure("changed-too", 0))).isEmpty();
     }
