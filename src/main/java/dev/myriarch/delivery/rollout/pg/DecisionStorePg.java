@@ -184,10 +184,14 @@ public final class DecisionStorePg implements DecisionStore {
     }
 
     private static boolean write(Jdbc transaction, Change.OfRollout of, Instant now) {
-        // Most decisions only set the time to wake up.
-        if (of.changes().size() == 1
-                && of.changes().getFirst() instanceof RolloutChange.SetProgress set) {
-            return new RolloutWriter(transaction, of.rollout(), now).setProgress(set, of.readAt());
+        // Most decisions only set the time to wake up, or store a round without a result.
+        List<RolloutChange> changes = of.changes();
+        if (!changes.isEmpty()
+                && changes.getLast() instanceof RolloutChange.SetProgress set
+                && !isProgress(of)
+                && keepsVerdict(of)) {
+            return new RolloutWriter(transaction, of.rollout(), now)
+                    .writeIfUnchanged(set, changes.subList(0, changes.size() - 1), of.readAt());
         }
         Instant at = isProgress(of) ? now : of.readAt();
         int claimed =

@@ -129,12 +129,17 @@ final class RolloutSql {
                     + UPDATED
                     + " WHERE id = ? AND status = ?";
 
-    static final String SET_PROGRESS =
-            "UPDATE rollouts SET current_wave = ?, wake_at = ?, annotations = ?,"
+    private static final String PROGRESS =
+            "current_wave = ?, wake_at = ?, annotations = ?,"
                     + " recorded_at = recorded_at + interval '1 microsecond',"
                     + " updated_at = updated_at + interval '1 microsecond' WHERE id = ? AND status = ?";
 
-    static final String SET_PROGRESS_IF_UNCHANGED = SET_PROGRESS + " AND updated_at = ?";
+    static final String SET_PROGRESS = "UPDATE rollouts SET " + PROGRESS;
+
+    static final String SET_PROGRESS_IF_UNCHANGED =
+            "UPDATE rollouts SET analysis = COALESCE(?::jsonb, analysis), "
+                    + PROGRESS
+                    + " AND updated_at = ?";
 
     static final String SET_WAVE_STATUS =
             """

@@ -234,11 +234,24 @@ final class RolloutWriter {
         return hit(RolloutSql.SET_PROGRESS, parameters -> bind(parameters, set));
     }
 
-    /** False also when the rollout was written after {@code readAt}. */
-    boolean setProgress(RolloutChange.SetProgress set, Instant readAt) {
+    /**
+     * Writes the progress and a new analysis with one update, and then the other changes. False
+     * also when the rollout was written after {@code readAt}.
+     */
+    boolean writeIfUnchanged(
+            RolloutChange.SetProgress set, List<RolloutChange> others, Instant readAt) {
+        Optional<String> analysis =
+                others.stream()
+                        .filter(RolloutChange.SetAnalysis.class::isInstance)
+                        .map(each -> ((RolloutChange.SetAnalysis) each).analysis())
+                        .reduce((_, later) -> later)
+                        .map(each -> StoredText.json(AnalysisJson.write(each)));
         return hit(
-                RolloutSql.SET_PROGRESS_IF_UNCHANGED,
-                parameters -> bind(parameters, set).instant(readAt));
+                        RolloutSql.SET_PROGRESS_IF_UNCHANGED,
+                        parameters ->
+                                bind(parameters.json(analysis.orElse(null)), set).instant(readAt))
+                && others.stream()
+                        .allMatch(each -> each instanceof RolloutChange.SetAnalysis || write(each));
     }
 
     private Parameters bind(Parameters parameters, RolloutChange.SetProgress set) {

@@ -35,6 +35,11 @@ final class RoundStatementsPgTest {
     }
 
     @Test
+    void updatesTheRolloutOnce() {
+        assertThat(storeRound()).filteredOn(sql -> sql.startsWith("UPDATE rollouts ")).hasSize(1);
+    }
+
+    @Test
     void storesTheScheduleAndTheWaveAndMakesATickDue() {
         Instant due = due();
 
