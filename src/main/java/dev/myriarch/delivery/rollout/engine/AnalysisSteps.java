@@ -242,6 +242,9 @@ final class AnalysisSteps {
         Map<Integer, WaveFlow> waves = new HashMap<>(round.waves());
         waves.replaceAll((index, next) ->
                 next.withBytesOf(stored(draft, index).orElse(next), next, failed(draft, index)));
+        waves.entrySet()
+                .removeIf(
+                        each -> stored(draft, each.getKey()).equals(Optional.of(each.getValue())));
         draft.change(new RolloutChange.SetDataFlow(waves, applied));
         // The next tick applies the failure threshold and the findings.
         draft.wake(now);

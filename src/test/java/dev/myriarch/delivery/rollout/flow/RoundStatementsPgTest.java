@@ -51,6 +51,14 @@ final class RoundStatementsPgTest {
     }
 
     @Test
+    void writesAWaveOnlyIfItsResultChanges() {
+        assertThat(storeRound()).anyMatch(sql -> sql.startsWith("UPDATE rollout_waves "));
+        assertThat(storeRound())
+                .contains("BEGIN")
+                .noneMatch(sql -> sql.startsWith("UPDATE rollout_waves "));
+    }
+
+    @Test
     void storesNothingIfAnOperatorAbortsAfterTheRead() {
         Instant due = due();
         watched.setBefore(sql -> {
