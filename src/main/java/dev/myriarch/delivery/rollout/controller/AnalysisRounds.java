@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -134,15 +135,18 @@ public final class AnalysisRounds implements SoakWatches {
     /** Empty if the round has been answered already. */
     public Optional<EngineEvent.Analyzed> run(Effect.AskCheck round) throws InterruptedException {
         Instant askedAt = clock.instant();
+        Optional<Rollout> read = rollouts.find(round.rollout());
         Semaphore permits =
-                rollouts.find(round.rollout())
-                                .map(AnalysisRounds::mode)
-                                .equals(Optional.of(RoundInput.Mode.WATCH))
+                read.map(AnalysisRounds::mode).equals(Optional.of(RoundInput.Mode.WATCH))
                         ? watchPermit
                         : livePermits;
-        permits.acquire();
+        // Without a timeout, tryAcquire would overtake the rounds that wait.
+        boolean mustWait = !permits.tryAcquire(0, TimeUnit.SECONDS);
+        if (mustWait) {
+            permits.acquire();
+        }
         try {
-            return rollouts.find(round.rollout())
+            return (mustWait ? rollouts.find(round.rollout()) : read)
                     .flatMap(rollout ->
                             rollout.analysis()
                                     .filter(each -> each.schedule().nextAt().equals(round.due()))

@@ -4,7 +4,9 @@ import static dev.myriarch.delivery.rollout.flow.FakeCollector.Rates.HEALTHY;
 import static dev.myriarch.delivery.rollout.flow.ReportingFleet.ON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.testing.WatchedDatabase;
 import java.time.Duration;
@@ -75,6 +77,15 @@ final class RoundStatementsPgTest {
 
         assertThat(due()).isEqualTo(due);
         assertThat(fleet.rollout().waves().getFirst().dataFlow()).isNotEqualTo(Optional.of(FLOW));
+    }
+
+    @Test
+    void readsTheRolloutOnceIfAPermitIsFree() throws InterruptedException {
+        var answered = new Effect.AskCheck(fleet.rollout().id(), 0, Analysis.NAME, Instant.EPOCH);
+
+        assertThat(FleetInDatabase.analysis(watched, fleet.database.clock()).run(answered))
+                .isEmpty();
+        assertThat(watched.takeStatements()).hasSize(1);
     }
 
     private Instant due() {
