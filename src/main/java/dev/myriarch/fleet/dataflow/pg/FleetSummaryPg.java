@@ -11,12 +11,14 @@ import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * The leader's pass over the agents' latest rates. It stores a sum for each fleet, so that no
@@ -54,18 +56,20 @@ public final class FleetSummaryPg {
     private static final String DELETE_OTHER_FLEETS =
             "DELETE FROM fleet_flows WHERE fleet <> ALL (?)";
 
-    private static final String UPSERT_FLEET =
+    private static final String UPSERT_FLEETS =
             """
-            INSERT INTO fleet_flows (fleet, at, agents_reporting, agents_dropping, agents_queued, rates, errors, top_agents)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+            INSERT INTO fleet_flows (at, fleet, agents_reporting, agents_dropping, agents_queued, rates, errors, top_agents)
+            SELECT ?::timestamptz, given.*
+            FROM unnest(?::text[], ?::integer[], ?::integer[], ?::integer[], ?::bytea[], ?::bytea[], ?::bytea[]) AS given
             ON CONFLICT (fleet) DO UPDATE SET at = excluded.at, agents_reporting = excluded.agents_reporting,
               agents_dropping = excluded.agents_dropping, rates = excluded.rates, errors = excluded.errors,
               top_agents = excluded.top_agents, agents_queued = excluded.agents_queued
             """;
 
-    private static final String UPSERT_POINT =
+    private static final String UPSERT_POINTS =
             """
-            INSERT INTO fleet_flow_series (step_seconds, fleet, at, weight, rates) VALUES (?, ?, ?, ?, ?)
+            INSERT INTO fleet_flow_series (step_seconds, at, fleet, weight, rates)
+            SELECT ?::integer, ?::timestamptz, given.* FROM unnest(?::text[], ?::integer[], ?::bytea[]) AS given
             ON CONFLICT (step_seconds, fleet, at) DO UPDATE SET weight = excluded.weight, rates = excluded.rates
             """;
 
@@ -102,8 +106,7 @@ public final class FleetSummaryPg {
                     DELETE_OTHER_FLEETS,
                     parameters -> parameters.texts(fleets.stream().map(FleetFlow::fleet).toList()));
             if (!fleets.isEmpty()) {
-                transaction.batch(
-                        UPSERT_FLEET, fleets.stream().map(FleetSummaryPg::binder).toList());
+                transaction.update(UPSERT_FLEETS, binder(fleets, now));
                 addToSeries(transaction, fleets, now);
             }
             return fleets.size();
@@ -154,32 +157,35 @@ public final class FleetSummaryPg {
                             .filter(stored -> stored.at().equals(at))
                             .forEach(stored ->
                                     points.merge(stored.fleet(), stored, SeriesPoint::merge));
-            jdbc.batch(
-                    UPSERT_POINT,
-                    points.values().stream().map(point -> binder(resolution, point)).toList());
+            jdbc.update(UPSERT_POINTS, binder(resolution, at, points.values()));
         }
     }
 
-    private static Jdbc.Binder binder(FleetFlow fleet) {
+    private static Jdbc.Binder binder(List<FleetFlow> fleets, Instant at) {
         return parameters ->
                 parameters
-                        .text(fleet.fleet())
-                        .instant(fleet.at())
-                        .integer(fleet.agentsReporting())
-                        .integer(fleet.agentsDropping())
-                        .integer(fleet.agentsQueued())
-                        .bytes(FlowCodec.encode(fleet.figures()))
-                        .bytes(FlowCodec.encode(fleet.errors()))
-                        .bytes(FlowCodec.encode(fleet.topAgents()));
+                        .instant(at)
+                        .texts(column(fleets, FleetFlow::fleet))
+                        .integers(column(fleets, FleetFlow::agentsReporting))
+                        .integers(column(fleets, FleetFlow::agentsDropping))
+                        .integers(column(fleets, FleetFlow::agentsQueued))
+                        .byteArrays(column(fleets, each -> FlowCodec.encode(each.figures())))
+                        .byteArrays(column(fleets, each -> FlowCodec.encode(each.errors())))
+                        .byteArrays(column(fleets, each -> FlowCodec.encode(each.topAgents())));
     }
 
-    private static Jdbc.Binder binder(SeriesPoint.Resolution resolution, SeriesPoint point) {
+    private static Jdbc.Binder binder(
+            SeriesPoint.Resolution resolution, Instant at, Collection<SeriesPoint> points) {
         return parameters ->
                 parameters
                         .bigint(resolution.step().toSeconds())
-                        .text(point.fleet())
-                        .instant(point.at())
-                        .integer(point.weight())
-                        .bytes(FlowCodec.encode(point.figures()));
+                        .instant(at)
+                        .texts(column(points, SeriesPoint::fleet))
+                        .integers(column(points, SeriesPoint::weight))
+                        .byteArrays(column(points, each -> FlowCodec.encode(each.figures())));
+    }
+
+    private static <R, V> List<V> column(Collection<R> rows, Function<R, V> value) {
+        return rows.stream().map(value).toList();
     }
 }
