@@ -1,10 +1,10 @@
 package dev.myriarch.bench.verdicts;
 
+import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.analysis.Analyzer;
 import dev.myriarch.delivery.rollout.analysis.CanaryChoice;
-import dev.myriarch.delivery.rollout.analysis.Configs;
 import dev.myriarch.delivery.rollout.analysis.RoundInput;
 import dev.myriarch.delivery.rollout.analysis.RoundResult;
 import dev.myriarch.delivery.rollout.check.Analysis;

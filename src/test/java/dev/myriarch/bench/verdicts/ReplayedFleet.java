@@ -1,10 +1,10 @@
 package dev.myriarch.bench.verdicts;
 
+import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
-import dev.myriarch.delivery.rollout.analysis.Configs;
 import dev.myriarch.delivery.rollout.analysis.FlowBaseline;
 import dev.myriarch.delivery.rollout.flow.FlowFinding;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.graph.GraphDiff;
 import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.lib.base.Sha256;

@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
-import dev.myriarch.delivery.rollout.analysis.Configs;
 import dev.myriarch.delivery.rollout.expectation.ConfigChange;
 import dev.myriarch.delivery.rollout.expectation.CorrectionRules;
 import dev.myriarch.delivery.rollout.expectation.ExpectationRules;

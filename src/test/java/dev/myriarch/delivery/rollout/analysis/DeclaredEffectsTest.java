@@ -10,6 +10,7 @@ import static dev.myriarch.delivery.rollout.analysis.EffectLab.filtered;
 import static dev.myriarch.delivery.rollout.analysis.EffectLab.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.dataflow.ComponentFigures;

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.simulation;
 
+import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.Observations;
@@ -9,7 +10,6 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
-import dev.myriarch.delivery.rollout.analysis.Configs;
 import dev.myriarch.delivery.rollout.analysis.FlowBaseline;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;

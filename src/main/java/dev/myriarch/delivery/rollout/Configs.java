@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.rollout.analysis;
+package dev.myriarch.delivery.rollout;
 
 /**
  * The hashes of an agent's configuration before and after a change. A version or a restart has the
