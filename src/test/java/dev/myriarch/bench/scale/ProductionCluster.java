@@ -8,6 +8,7 @@ import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.ReverseProxy;
+import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.TestAuthority;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,12 +20,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
+    private final Random random = new Random(Seeds.get());
     private final String name;
     private final Fleets fleets;
     private final Diagnostics diagnostics;
@@ -215,7 +217,7 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
     URI entrance() {
         List<URI> ready = endpoints;
         return proxy.map(ReverseProxy::url)
-                .orElseGet(() -> ready.get(ThreadLocalRandom.current().nextInt(ready.size())));
+                .orElseGet(() -> ready.get(random.nextInt(ready.size())));
     }
 
     Replica leader() {
