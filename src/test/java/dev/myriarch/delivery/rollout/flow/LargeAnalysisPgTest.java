@@ -31,8 +31,9 @@ final class LargeAnalysisPgTest {
 
     @Test
     void roundsAndTicksReadNoMoreRowsInALargerFleet() {
-        long small = rowsOfOneBatch(520);
-        long large = rowsOfOneBatch(1_560);
+        // At both sizes, the periodic reread of at most 500 waiting targets has about 390.
+        long small = rowsOfOneBatch(790);
+        long large = rowsOfOneBatch(1_950);
 
         assertThat(large).isLessThan(small + small / 5);
     }
