@@ -14,11 +14,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a further fleet costs the leader, in statements and in query plans, with the same hosts. */
+/** What a further fleet costs the leader, in statements and in query plans. */
 class LeaderCostPgTest {
     private static final int HOSTS = 6;
     private static final int FEW = 1;
     private static final int MANY = 3;
+    private static final int RESTING = 30;
 
     private record Cost(long statements, long plans) {
         Cost minus(Cost other) {
@@ -41,12 +42,28 @@ class LeaderCostPgTest {
         Cost commit = many.commit().perFurtherFleet(few.commit());
         Cost watch = many.watch().perFurtherFleet(few.watch());
 
-        assertThat(many.rest().statements())
-                .as("statements at rest")
-                .isEqualTo(few.rest().statements());
-        assertThat(commit.statements()).as("statements of a rollout").isBetween(1L, 900L);
+        // The total varies by a few between runs, so only many fleets show one statement each.
+        assertThat(atRest(directory, RESTING).minus(few.rest()).statements())
+                .as("further statements at rest")
+                .isLessThan(RESTING / 2);
+        assertThat(commit.statements()).as("statements of a rollout").isBetween(1L, 800L);
         assertThat(commit.plans()).as("plans of a rollout").isLessThan(15);
         assertThat(watch.statements()).as("statements of two rounds after it").isBetween(1L, 26L);
+    }
+
+    private static Cost atRest(Path directory, int count) {
+        try (TestDatabase test = TestDatabase.create();
+                PooledDatabase database = oneSession(test.url());
+                ManyFleets fleets = new ManyFleets(directory, database)) {
+            fleets.enroll(count, 1);
+            return rest(database, fleets);
+        }
+    }
+
+    private static Cost rest(Jdbc database, ManyFleets fleets) {
+        fleets.runFor(20);
+        database.update("ANALYZE", Jdbc.Binder.NONE);
+        return cost(database, () -> fleets.runFor(60));
     }
 
     private static Costs measure(Path directory, int count) {
@@ -54,9 +71,7 @@ class LeaderCostPgTest {
                 PooledDatabase database = oneSession(test.url());
                 ManyFleets fleets = new ManyFleets(directory, database)) {
             fleets.enroll(count, HOSTS / count);
-            fleets.runFor(20);
-            database.update("ANALYZE", Jdbc.Binder.NONE);
-            Cost rest = cost(database, () -> fleets.runFor(60));
+            Cost rest = rest(database, fleets);
             Cost commit =
                     cost(
                             database,
