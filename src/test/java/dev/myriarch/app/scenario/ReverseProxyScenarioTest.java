@@ -277,7 +277,10 @@ class ReverseProxyScenarioTest {
                     .isEqualTo(new byte[] {(byte) 0x88, 2, 3, (byte) 0xE8});
         }
         assertThat(between.beginnings()).anyMatch(text -> text.startsWith("GET /healthz"));
-        assertThat(between.beginnings()).noneMatch(text -> text.startsWith("GET /v1/opamp"));
+        // HAProxy reuses its connection to the server. The file for nginx has a second upstream.
+        assertThat(between.beginnings())
+                .filteredOn(text -> text.startsWith("GET /v1/opamp"))
+                .hasSize(kind == ReverseProxy.Kind.NGINX ? 1 : 0);
     }
 
     private static String upgrade(String token) {
