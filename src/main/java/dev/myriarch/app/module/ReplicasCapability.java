@@ -123,12 +123,12 @@ public final class ReplicasCapability implements Capability {
             if (!gone.getValue().equals(replicas.heartbeats().get(id))) {
                 continue;
             }
-            LOG.log(
-                    Level.WARNING,
-                    "replica " + id + " missed its heartbeats: its agents are offline");
             // First, because without the replica's row its agents would count as confirmed.
             markLost(id);
             boolean _ = replicas.removeSilent(id, gone.getValue());
+            LOG.log(
+                    Level.WARNING,
+                    "replica " + id + " missed its heartbeats: its agents are offline");
         }
     }
 
