@@ -62,7 +62,7 @@ public final class Renderer {
         return renderShared(request, () -> false);
     }
 
-    /** The same, ended when the time is over. A result that may have been cut short is not kept. */
+    /** The same with a deadline. A result that may be incomplete is not cached. */
     public RenderResult renderShared(RenderRequest request, BooleanSupplier isOver) {
         Optional<RenderRequest> shared = shareable(request);
         return shared.flatMap(byRequest::known)
@@ -84,7 +84,7 @@ public final class Renderer {
     }
 
     /**
-     * Renders a request that no agent shares. When the time is over, it ends with the error {@code
+     * Renders a request that no agent shares. After the deadline, it ends with the error {@code
      * time_budget_exceeded}.
      *
      * @param isOver asked before each template, which itself is bounded
