@@ -45,16 +45,12 @@ final class TlsOpening {
             }
             connection.readDeadline(identity.handshakeLimit());
             InetAddress address = tls.remoteAddress().getAddress();
-            boolean lacksAlpn = tls.readHello();
-            Kind kind = kind(lacksAlpn, slots.isProxy(address));
+            Kind kind = kind(tls.readHello(), slots.isProxy(address));
             connection.readDeadline(identity.queueLimit());
-            // Where the hellos from a proxy differ, its users do not queue behind its agents.
-            String key =
-                    ClientKey.of(address)
-                            + (lacksAlpn && kind == Kind.PRIORITY ? " without ALPN" : "");
-            var client = new HandshakeQueue.Client(key, tls.localAddress().getPort());
+            var client =
+                    new HandshakeQueue.Client(ClientKey.of(address), tls.localAddress().getPort());
             turn = Optional.of(identity.queue().join(client, kind, () -> slots.start(connection)));
-            if (await(tls, turn.get(), kind)) {
+            if (await(tls, turn.get())) {
                 connection.open(identity.handshakeLimit());
                 opened = !runtime.connections().stopping();
             } else if (!connection.broken()) {
@@ -78,14 +74,22 @@ final class TlsOpening {
     }
 
     /**
-     * The WebSocket clients of agents send no ALPN; browsers, probes and self-telemetry do. A proxy
-     * that terminates TLS sends the same hello for all of them.
+     * A proxy that terminates TLS may send the same hello for users and agents, so none waits for
+     * the admission rate. Where its hellos differ, its users do not queue behind its agents.
      */
-    private Kind kind(boolean lacksAlpn, boolean isProxy) {
-        return servesAgents && lacksAlpn && !isProxy ? Kind.NEW_AGENT : Kind.PRIORITY;
+    private Kind kind(Kind ofHello, boolean isProxy) {
+        if (!servesAgents) {
+            return Kind.PRIORITY;
+        }
+        if (isProxy) {
+            return ofHello == Kind.NEW_AGENT ? Kind.BULK : Kind.PRIORITY;
+        }
+        return ofHello;
     }
 
-    private boolean await(TlsTransport tls, HandshakeQueue.Turn turn, Kind kind) {
+    private boolean await(TlsTransport tls, HandshakeQueue.Turn turn) {
+        // The metric has one class for all that wait only for the CPU.
+        Kind kind = turn.isNewAgent() ? Kind.NEW_AGENT : Kind.PRIORITY;
         waiting.merge(kind, 1, Integer::sum);
         try {
             return tls.await(turn);

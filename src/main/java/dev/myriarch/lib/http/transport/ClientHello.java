@@ -1,6 +1,7 @@
 package dev.myriarch.lib.http.transport;
 
 import dev.myriarch.lib.http.protocol.ByteSource;
+import dev.myriarch.lib.http.transport.HandshakeQueue.Kind;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -22,6 +23,9 @@ final class ClientHello {
     private static final int FIXED_FIELDS = 4 + 2 + 32;
 
     private static final int ALPN = 16;
+
+    /** Sent by clients that can resume a session (RFC 8446 §4.2.9). */
+    private static final int PSK_MODES = 45;
 
     private ClientHello() {}
 
@@ -45,8 +49,12 @@ final class ClientHello {
         return target;
     }
 
-    /** Whether the record is a complete hello that names no application protocol (RFC 7301). */
-    static boolean lacksAlpn(byte[] record) {
+    /**
+     * The WebSocket clients of agents name no application protocol (RFC 7301). Self-telemetry names
+     * one, but unlike browsers, curl and Java it cannot resume a session. An incomplete hello is
+     * taken for a user's.
+     */
+    static Kind kind(byte[] record) {
         ByteBuffer hello = ByteBuffer.wrap(record);
         try {
             take(hello, RECORD_HEADER + FIXED_FIELDS);
@@ -55,15 +63,20 @@ final class ClientHello {
             take(hello, Short.toUnsignedInt(hello.getShort()));
             take(hello, Byte.toUnsignedInt(hello.get()));
             ByteBuffer extensions = take(hello, Short.toUnsignedInt(hello.getShort()));
+            boolean hasAlpn = false;
+            boolean resumes = false;
             while (extensions.hasRemaining()) {
-                if (extensions.getShort() == ALPN) {
-                    return false;
-                }
+                short type = extensions.getShort();
+                hasAlpn |= type == ALPN;
+                resumes |= type == PSK_MODES;
                 take(extensions, Short.toUnsignedInt(extensions.getShort()));
             }
-            return true;
+            if (!hasAlpn) {
+                return Kind.NEW_AGENT;
+            }
+            return resumes ? Kind.PRIORITY : Kind.BULK;
         } catch (BufferUnderflowException | IndexOutOfBoundsException incomplete) {
-            return false;
+            return Kind.PRIORITY;
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which TLS handshake gets the CPU next (ADR 0026). There is a permit for each core, which
- * covers computation and never I/O. Handshakes in progress come first. Then the two {@link Kind}s
- * alternate, so that neither can starve the other, and within a kind the clients take turns.
+ * covers computation and never I/O. Handshakes in progress come first. Then the {@link Kind}s take
+ * turns, so that none can starve another, and within a kind the clients take turns.
  *
  * <p>Of one client, the newest connection starts first. The last agent of a storm is admitted no
  * later for that, and a probe that arrives during the storm does not wait behind all of them.
@@ -51,8 +52,9 @@ public final class HandshakeQueue {
     static final Duration MAX_LAG = Duration.ofMillis(20);
 
     /**
-     * New agents that start between two retries while the CPU keeps up; otherwise one does, and one
-     * after each priority handshake.
+     * New agents, and as many bulk handshakes, that start between two retries while the CPU keeps
+     * up. Otherwise one bulk handshake starts for each permit, and one new agent; and each
+     * handshake lets one of every lower kind follow.
      */
     static final int STARTS_PER_PERMIT = 4;
 
@@ -60,6 +62,12 @@ public final class HandshakeQueue {
     public enum Kind {
         /** The CPU only. */
         PRIORITY,
+        /**
+         * The CPU only, but after a restart thousands of them do, such as for self-telemetry. The
+         * newest client starts first: in order of arrival, an overloaded replica would compute each
+         * handshake just when its client gives up.
+         */
+        BULK,
         /** Also the {@link AdmissionCapacity}. */
         NEW_AGENT
     }
@@ -74,17 +82,22 @@ public final class HandshakeQueue {
     private final Executor retries;
     private final Deque<CompletableFuture<Boolean>> inProgress = new ArrayDeque<>();
     private final Line priority = new Line();
+    private final Line bulk = new Line();
     private final Line newAgents = new Line();
+
+    /** In the order of their next turns. */
+    private final SequencedSet<Line> lines =
+            new LinkedHashSet<>(List.of(priority, bulk, newAgents));
 
     /** New agents that will use capacity and have not yet, the oldest first. */
     private final SequencedSet<Turn> started = new LinkedHashSet<>();
 
     private final Map<String, Integer> startedByClient = new HashMap<>();
     private @Nullable AdmissionCapacity capacity;
-    private final int maxStarts;
-    private int startsLeft;
+    private final int permits;
+    private int agentStartsLeft;
+    private int bulkStartsLeft;
     private int free;
-    private boolean priorityIsNext = true;
     private boolean retryIsScheduled;
 
     /** With a permit for each core. */
@@ -101,8 +114,9 @@ public final class HandshakeQueue {
      */
     HandshakeQueue(int permits, LongSupplier nanoTime, Executor retries) {
         this.free = permits;
-        this.maxStarts = STARTS_PER_PERMIT * permits;
-        this.startsLeft = maxStarts;
+        this.permits = permits;
+        this.agentStartsLeft = STARTS_PER_PERMIT * permits;
+        this.bulkStartsLeft = agentStartsLeft;
         this.nanoTime = nanoTime;
         this.retries = retries;
     }
@@ -120,6 +134,9 @@ public final class HandshakeQueue {
         }
 
         private void add(Turn turn) {
+            if (turn.kind == Kind.BULK && !holding(turn.client).containsKey(turn.client)) {
+                ready.putFirst(turn.client, new LinkedHashSet<>());
+            }
             holding(turn.client).computeIfAbsent(turn.client, _ -> new LinkedHashSet<>()).add(turn);
         }
 
@@ -208,15 +225,20 @@ public final class HandshakeQueue {
     }
 
     private Line line(Kind kind) {
-        return kind == Kind.PRIORITY ? priority : newAgents;
+        return switch (kind) {
+            case PRIORITY -> priority;
+            case BULK -> bulk;
+            case NEW_AGENT -> newAgents;
+        };
     }
 
     private void dispatch() {
         while (free > 0 && grantNext()) {
             free--;
         }
-        boolean lacksRoom = !priority.paused.isEmpty() || !newAgents.paused.isEmpty();
-        if (!retryIsScheduled && (lacksRoom || !newAgents.ready.isEmpty())) {
+        boolean lacksRoom = lines.stream().anyMatch(line -> !line.paused.isEmpty());
+        if (!retryIsScheduled
+                && (lacksRoom || !bulk.ready.isEmpty() || !newAgents.ready.isEmpty())) {
             retryIsScheduled = true;
             long due = nanoTime.getAsLong() + RETRY.toNanos();
             retries.execute(() -> retry(due));
@@ -225,8 +247,10 @@ public final class HandshakeQueue {
 
     private synchronized void retry(long due) {
         retryIsScheduled = false;
-        startsLeft = nanoTime.getAsLong() - due > MAX_LAG.toNanos() ? 1 : maxStarts;
-        for (Line line : new Line[] {priority, newAgents}) {
+        boolean isLate = nanoTime.getAsLong() - due > MAX_LAG.toNanos();
+        agentStartsLeft = isLate ? 1 : STARTS_PER_PERMIT * permits;
+        bulkStartsLeft = isLate ? permits : STARTS_PER_PERMIT * permits;
+        for (Line line : lines) {
             for (int i = 0; i < MAX_RETRIED && !line.paused.isEmpty(); i++) {
                 Map.Entry<Client, SequencedSet<Turn>> longest = line.paused.pollFirstEntry();
                 line.ready.put(longest.getKey(), longest.getValue());
@@ -239,21 +263,26 @@ public final class HandshakeQueue {
         if (!inProgress.isEmpty()) {
             return inProgress.removeFirst().complete(true);
         }
-        return priorityIsNext
-                ? startNext(priority) || startNewAgent()
-                : startNewAgent() || startNext(priority);
+        for (Line line : List.copyOf(lines)) {
+            boolean mayStart =
+                    line == newAgents ? admitsAgent() : line == priority || bulkStartsLeft > 0;
+            if (mayStart && startNext(line)) {
+                lines.addLast(line);
+                return true;
+            }
+        }
+        return false;
     }
 
-    private boolean startNewAgent() {
+    private boolean admitsAgent() {
         long now = nanoTime.getAsLong();
         while (!started.isEmpty() && now - started.getFirst().startedAt > STARTED_FOR.toNanos()) {
             forget(started.getFirst());
         }
         return !newAgents.ready.isEmpty()
-                && startsLeft > 0
+                && agentStartsLeft > 0
                 && started.size() < MAX_STARTED
-                && (capacity == null || started.size() < capacity.total())
-                && startNext(newAgents);
+                && (capacity == null || started.size() < capacity.total());
     }
 
     private boolean startNext(Line line) {
@@ -279,7 +308,7 @@ public final class HandshakeQueue {
 
     private boolean hasRoom(Turn turn) {
         String key = turn.client.key();
-        return (turn.kind == Kind.PRIORITY
+        return (turn.kind != Kind.NEW_AGENT
                         || capacity == null
                         || startedByClient.getOrDefault(key, 0) < capacity.forClient(key))
                 && turn.takeSlot.getAsBoolean();
@@ -290,15 +319,16 @@ public final class HandshakeQueue {
         if (!turn.permit.complete(true)) {
             return false;
         }
-        priorityIsNext = turn.kind == Kind.NEW_AGENT;
         if (turn.kind == Kind.NEW_AGENT) {
-            startsLeft--;
+            agentStartsLeft--;
             turn.startedAt = nanoTime.getAsLong();
             started.add(turn);
             startedByClient.merge(turn.client.key(), 1, Integer::sum);
         } else {
-            // Otherwise a storm of self-telemetry would cause the lag that stops new agents.
-            startsLeft = Math.max(1, startsLeft);
+            // Otherwise a storm of one kind would cause the lag that stops the lower ones.
+            agentStartsLeft = Math.max(1, agentStartsLeft);
+            bulkStartsLeft =
+                    turn.kind == Kind.BULK ? bulkStartsLeft - 1 : Math.max(1, bulkStartsLeft);
         }
         return true;
     }

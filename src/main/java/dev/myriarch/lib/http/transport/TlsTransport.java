@@ -65,12 +65,12 @@ public final class TlsTransport implements Transport {
     /**
      * On a server, before {@link #open}: waits for the ClientHello, and keeps it for the handshake.
      *
-     * @return whether it names no application protocol
+     * @return what kind of client seems to have sent it
      */
-    public boolean readHello() throws IOException {
+    public HandshakeQueue.Kind readHello() throws IOException {
         byte[] hello = ClientHello.read(raw);
         input.keep(ByteBuffer.wrap(hello));
-        return ClientHello.lacksAlpn(hello);
+        return ClientHello.kind(hello);
     }
 
     /**

@@ -35,20 +35,21 @@ final class ClientHelloTest {
 
     @ParameterizedTest
     @CsvSource({
-        "supervisor-0.149-websocket, true",
-        "supervisor-0.164-websocket, true",
-        "supervisor-0.164-polling, false",
-        "collector-0.164-self-telemetry, false",
-        "chromium, false",
-        "curl, false",
-        "go-default, false"
+        "supervisor-0.149-websocket, NEW_AGENT",
+        "supervisor-0.164-websocket, NEW_AGENT",
+        "supervisor-0.164-polling, BULK",
+        "collector-0.164-self-telemetry, BULK",
+        "chromium, PRIORITY",
+        "curl, PRIORITY",
+        "go-default, BULK"
     })
-    void onlyWebSocketsOfAgentsLackAlpn(String client, boolean lacksAlpn) throws IOException {
+    void tellsAgentsSelfTelemetryAndUsersApart(String client, HandshakeQueue.Kind kind)
+            throws IOException {
         byte[] hello = recorded(client);
 
         assertThat(ClientHello.read(byteByByte(Arrays.copyOf(hello, hello.length + 9))))
                 .isEqualTo(hello);
-        assertThat(ClientHello.lacksAlpn(hello)).isEqualTo(lacksAlpn);
+        assertThat(ClientHello.kind(hello)).isEqualTo(kind);
     }
 
     @Test
@@ -56,7 +57,9 @@ final class ClientHelloTest {
         byte[] hello = recorded(AGENT);
         for (int length = 0; length < hello.length; length++) {
             byte[] part = Arrays.copyOf(hello, length);
-            assertThat(ClientHello.lacksAlpn(part)).as("%d bytes", length).isFalse();
+            assertThat(ClientHello.kind(part))
+                    .as("%d bytes", length)
+                    .isEqualTo(HandshakeQueue.Kind.PRIORITY);
             assertThatThrownBy(() -> ClientHello.read(byteByByte(part)))
                     .isInstanceOf(EOFException.class);
         }
@@ -74,7 +77,7 @@ final class ClientHelloTest {
             byte[] read = ClientHello.read(new ByteArrayInputStream(damaged)::read);
 
             assertThat(read.length).isLessThanOrEqualTo(ClientHello.MAX_BYTES);
-            boolean _ = ClientHello.lacksAlpn(read);
+            var _ = ClientHello.kind(read);
         }
     }
 }

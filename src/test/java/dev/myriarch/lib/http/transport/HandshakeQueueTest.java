@@ -1,5 +1,6 @@
 package dev.myriarch.lib.http.transport;
 
+import static dev.myriarch.lib.http.transport.HandshakeQueue.Kind.BULK;
 import static dev.myriarch.lib.http.transport.HandshakeQueue.Kind.NEW_AGENT;
 import static dev.myriarch.lib.http.transport.HandshakeQueue.Kind.PRIORITY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -116,6 +117,42 @@ final class HandshakeQueueTest implements AdmissionCapacity {
         assertThat(started)
                 .containsExactly(
                         users.get(2), agents.get(1), users.get(1), agents.get(0), users.get(0));
+    }
+
+    @Test
+    void aUserDoesNotWaitForTheSelfTelemetryOfOtherAddresses() {
+        IntStream.range(0, 1_000).forEach(host -> join("host" + host, BULK));
+        List<Turn> pages = join(3, "user", PRIORITY);
+
+        open();
+
+        assertThat(started).hasSize(1_003);
+        assertThat(started.subList(0, 5)).containsAll(pages);
+    }
+
+    @Test
+    void theNewestBulkClientStartsFirstButGetsOneTurn() {
+        Turn oldest = join("oldest", BULK);
+        Turn newer = join("newer", BULK);
+        List<Turn> greedy = join(2, "greedy", BULK);
+
+        open();
+
+        assertThat(started).containsExactly(greedy.get(1), newer, oldest, greedy.get(0));
+    }
+
+    @Test
+    void bulkHandshakesLeaveTheCpuToThreadsThatQueueForIt() {
+        List<Turn> reports = join(20, "balancer", BULK);
+        List<Turn> agents = join(20, "balancer", NEW_AGENT);
+        now += 2 * HandshakeQueue.MAX_LAG.toNanos();
+        retries.removeFirst().run();
+        queue.release();
+        computeWithoutRetry();
+        assertThat(started).containsExactly(reports.getLast(), agents.getLast());
+
+        compute();
+        assertThat(started).hasSize(40);
     }
 
     @Test
