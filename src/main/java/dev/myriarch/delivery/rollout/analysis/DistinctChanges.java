@@ -45,7 +45,21 @@ final class DistinctChanges {
      * @param key equal for agents with the same change
      * @param touchesTelemetry whether the collector's own telemetry changes
      */
-    record Distinct(String key, ChangeScope scope, boolean touchesTelemetry) {}
+    record Distinct(String key, ChangeScope scope, boolean touchesTelemetry) {
+        /** Each round groups every target by its change, and the scope is a large tree. */
+        @Override
+        public int hashCode() {
+            return key.hashCode();
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Distinct that
+                    && key.equals(that.key)
+                    && touchesTelemetry == that.touchesTelemetry
+                    && Objects.equals(scope, that.scope);
+        }
+    }
 
     /**
      * What hosts with values of their own have in common.
