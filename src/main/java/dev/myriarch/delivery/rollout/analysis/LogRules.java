@@ -47,15 +47,20 @@ record LogRules(RoundInput round, ControlGroup control) {
         return entry.component().filter(seen.scope().affected()::contains).isPresent()
                 && entry.lastAt().isAfter(processStart(seen))
                 && !entry.message().startsWith("Exporting failed")
-                && isCurrent(entry)
+                && isCurrent(entry, processStart(seen))
                 && seen.baseline().filter(each -> each.wasLogging(entry)).isEmpty();
     }
 
-    /** Whether it is not overdue by the pace at which it has recurred. */
-    private boolean isCurrent(CollectorLogEntry entry) {
+    /**
+     * Whether it is not overdue by the pace at which it has recurred in this process. A warning at
+     * each start, such as for a deprecated name, also counts the repeats of earlier processes.
+     */
+    private boolean isCurrent(CollectorLogEntry entry, Instant processStart) {
         long pace =
-                Duration.between(entry.firstAt(), entry.lastAt()).toMillis()
-                        / Math.max(1, entry.count() - 1);
+                Math.min(
+                        Duration.between(entry.firstAt(), entry.lastAt()).toMillis()
+                                / Math.max(1, entry.count() - 1),
+                        Duration.between(processStart, entry.lastAt()).toMillis());
         long quiet = Math.clamp(2 * pace, round.millis(2), round.millis(Comparison.WINDOW));
         return entry.lastAt().plusMillis(quiet).plus(Observation.STORE_DELAY).isAfter(round.now());
     }

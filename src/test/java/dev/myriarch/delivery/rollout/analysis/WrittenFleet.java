@@ -81,6 +81,9 @@ final class WrittenFleet implements AnalysisSource {
         /** What the exporter {@code otlp_http} keeps logging. */
         Optional<String> error = Optional.empty();
 
+        /** What that exporter logs once at the start of each process. */
+        Optional<String> startupWarning = Optional.empty();
+
         Optional<FlowFinding.Outcome> outcome = Optional.empty();
         FlowSummary result = FlowSummary.EMPTY;
         private Optional<Instant> failedAt = Optional.empty();
@@ -315,8 +318,20 @@ final class WrittenFleet implements AnalysisSource {
                                                 true,
                                                 Optional.of(exporter()),
                                                 text))
+                                .or(() -> startupWarning(host))
                                 .stream()
                                 .toList());
+    }
+
+    private static Optional<CollectorLogEntry> startupWarning(Host host) {
+        return host.startupWarning.map(text ->
+                new CollectorLogEntry(
+                        start(-BASELINE),
+                        start(host.startsAt).plusSeconds(1),
+                        2,
+                        false,
+                        Optional.of(exporter()),
+                        text));
     }
 
     @Override
