@@ -76,7 +76,7 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
         this.name = name;
         this.fleets = fleets;
         diagnostics = setup.diagnostics();
-        watch = new ScaleWatch(Duration.ofMinutes(10).plus(setup.period().multipliedBy(35)), false);
+        watch = new ScaleWatch(Duration.ofMinutes(10).plus(setup.period().multipliedBy(60)), false);
         repository = ProductionRepository.write(folder.resolve("gitops"), fleets, jar.isEmpty());
         database =
                 new ScaleDatabase(

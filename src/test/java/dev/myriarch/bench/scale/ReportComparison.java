@@ -37,13 +37,11 @@ final class ReportComparison {
                 each.enroll();
             }
             both.forEach(each -> each.awaitStored(fleets.agents()));
-            // The first round opens the connections, and three quick ones are for the JIT compiler.
-            for (Duration interval : List.of(fleets.interval(), fleets.interval().dividedBy(3))) {
-                both.forEach(each -> each.agents().startReports(interval, fleets.agents()));
-                ours.rest(fleets.interval());
+            // These turns open the connections and warm up the JIT compiler. Both at once would
+            // overload a small machine.
+            for (int run = 0; run < RUNS; run++) {
+                both.forEach(ReportComparison::sendReports);
             }
-            both.forEach(each -> each.agents().stopReports());
-            ours.rest(STORING.plus(fleets.interval().dividedBy(3)));
             List<Figures> runs = Stream.generate(Figures::new).limit(2 * RUNS).toList();
             for (int run = 0; run < RUNS; run++) {
                 turn(ours, runs.get(run), earlier, runs.get(RUNS + run));
@@ -51,6 +49,15 @@ final class ReportComparison {
             }
             return runs;
         }
+    }
+
+    private static GoAgents.Counts sendReports(ProductionCluster cluster) {
+        Fleets fleets = cluster.fleets();
+        cluster.agents().startReports(fleets.interval(), fleets.agents());
+        cluster.rest(fleets.interval().multipliedBy(4).dividedBy(3).minus(STORING));
+        GoAgents.Counts counts = cluster.agents().stopReports();
+        cluster.rest(STORING);
+        return counts;
     }
 
     /**
@@ -65,10 +72,7 @@ final class ReportComparison {
         Cpu busyBefore = busy.cpu();
         Cpu idleBefore = idle.cpu();
         long start = System.nanoTime();
-        busy.agents().startReports(fleets.interval(), fleets.agents());
-        busy.rest(fleets.interval().multipliedBy(4).dividedBy(3).minus(STORING));
-        GoAgents.Counts after = busy.agents().stopReports();
-        busy.rest(STORING);
+        GoAgents.Counts after = sendReports(busy);
         double seconds = (System.nanoTime() - start) / 1e9;
         long reports = after.of("reportsAccepted") - before.of("reportsAccepted");
         ofBusy.put(

@@ -41,7 +41,7 @@ final class SingleReplica implements MeasuredServer {
         Path folder = BenchProgram.newFolder();
         polling = kind.polling();
         diagnostics = setup.diagnostics();
-        watch = new ScaleWatch(Duration.ofMinutes(10).plus(setup.period().multipliedBy(5)), false);
+        watch = new ScaleWatch(Duration.ofMinutes(10).plus(setup.period().multipliedBy(20)), false);
         fleet =
                 new ScaleFleet(
                         folder,
