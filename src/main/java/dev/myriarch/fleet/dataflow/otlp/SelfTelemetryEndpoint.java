@@ -13,6 +13,7 @@ import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,9 @@ public final class SelfTelemetryEndpoint implements HttpHandler {
     public static final List<String> PATHS = List.of(METRICS_PATH, LOGS_PATH);
 
     private static final String PROTOBUF = "application/x-protobuf";
+
+    /** A collector has dropped a report whose TLS handshake waits this long. */
+    private static final Duration EXPORT_TIMEOUT = Duration.ofSeconds(3);
 
     private final Function<HttpExchange, AgentAuthentication> authenticator;
     private final ReportIntake intake;
@@ -113,6 +117,11 @@ public final class SelfTelemetryEndpoint implements HttpHandler {
         ExchangeMemory memory = ExchangeMemory.of(exchange);
         memory.known(PeerMemory.Kind.SELF_TELEMETRY);
         ServerExchange.of(exchange).ifPresent(ServerExchange::keepAliveInReservedSlot);
+        // A report that timed out in the handshake queue never arrives here, so the others tell of
+        // it.
+        ServerExchange.of(exchange)
+                .filter(own -> own.handshakeDelay().compareTo(EXPORT_TIMEOUT) > 0)
+                .ifPresent(_ -> discarded.add());
         // Read even if it will be discarded: a new connection costs more than a body.
         return switch (memory.read(exchange.getRequestBody(), ReportIntake.MAX_BODY_BYTES)) {
             case ExchangeMemory.Body.TooLarge _ -> ReportIntake.TOO_LARGE;

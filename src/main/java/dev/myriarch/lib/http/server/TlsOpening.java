@@ -45,10 +45,17 @@ final class TlsOpening {
             }
             connection.readDeadline(identity.handshakeLimit());
             InetAddress address = tls.remoteAddress().getAddress();
-            Kind kind = kind(tls.readHello(), slots.isProxy(address));
+            Kind ofHello = tls.readHello();
+            // A proxy that terminates TLS may send the same hello for users and agents.
+            Kind kind = servesAgents && !slots.isProxy(address) ? ofHello : Kind.PRIORITY;
             connection.readDeadline(identity.queueLimit());
-            var client =
-                    new HandshakeQueue.Client(ClientKey.of(address), tls.localAddress().getPort());
+            // Where the hellos from a proxy differ, its users do not queue behind its agents.
+            String key =
+                    ClientKey.of(address)
+                            + (ofHello == Kind.NEW_AGENT && kind == Kind.PRIORITY
+                                    ? " without ALPN"
+                                    : "");
+            var client = new HandshakeQueue.Client(key, tls.localAddress().getPort());
             turn = Optional.of(identity.queue().join(client, kind, () -> slots.start(connection)));
             if (await(tls, turn.get())) {
                 connection.open(identity.handshakeLimit());
@@ -71,20 +78,6 @@ final class TlsOpening {
             }
         }
         return opened ? turn : Optional.empty();
-    }
-
-    /**
-     * A proxy that terminates TLS may send the same hello for users and agents, so none waits for
-     * the admission rate. Where its hellos differ, its users do not queue behind its agents.
-     */
-    private Kind kind(Kind ofHello, boolean isProxy) {
-        if (!servesAgents) {
-            return Kind.PRIORITY;
-        }
-        if (isProxy) {
-            return ofHello == Kind.NEW_AGENT ? Kind.BULK : Kind.PRIORITY;
-        }
-        return ofHello;
     }
 
     private boolean await(TlsTransport tls, HandshakeQueue.Turn turn) {

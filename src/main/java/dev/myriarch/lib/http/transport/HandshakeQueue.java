@@ -58,6 +58,12 @@ public final class HandshakeQueue {
      */
     static final int STARTS_PER_PERMIT = 4;
 
+    /** Go's HTTP client gives up after this. Its next attempt must count as the newest. */
+    static final Duration MAX_BULK_WAIT = Duration.ofSeconds(10);
+
+    /** With so few waiting clients, a long wait may be no more than one client's own flood. */
+    static final int FEW_CLIENTS = 10;
+
     /** What a connection waits for. */
     public enum Kind {
         /** The CPU only. */
@@ -88,6 +94,9 @@ public final class HandshakeQueue {
     /** In the order of their next turns. */
     private final SequencedSet<Line> lines =
             new LinkedHashSet<>(List.of(priority, bulk, newAgents));
+
+    /** The turns in {@link #bulk}, the oldest first. */
+    private final SequencedSet<Turn> bulkArrivals = new LinkedHashSet<>();
 
     /** New agents that will use capacity and have not yet, the oldest first. */
     private final SequencedSet<Turn> started = new LinkedHashSet<>();
@@ -179,7 +188,10 @@ public final class HandshakeQueue {
             return kind == Kind.NEW_AGENT;
         }
 
-        /** How long the oldest connection of its client had waited when this one started. */
+        /**
+         * How long the oldest connection of its client had waited when this one started; in a storm
+         * of {@link Kind#BULK}, that of any client.
+         */
         public Duration delay() {
             return delay;
         }
@@ -190,6 +202,7 @@ public final class HandshakeQueue {
             cancel();
             synchronized (HandshakeQueue.this) {
                 line(kind).remove(this);
+                bulkArrivals.remove(this);
                 forget(this);
                 dispatch();
             }
@@ -202,6 +215,9 @@ public final class HandshakeQueue {
     public synchronized Turn join(Client client, Kind kind, BooleanSupplier takeSlot) {
         Turn turn = new Turn(client, kind, takeSlot);
         line(kind).add(turn);
+        if (kind == Kind.BULK) {
+            bulkArrivals.add(turn);
+        }
         dispatch();
         return turn;
     }
@@ -250,6 +266,12 @@ public final class HandshakeQueue {
         boolean isLate = nanoTime.getAsLong() - due > MAX_LAG.toNanos();
         agentStartsLeft = isLate ? 1 : STARTS_PER_PERMIT * permits;
         bulkStartsLeft = isLate ? permits : STARTS_PER_PERMIT * permits;
+        while (!bulkArrivals.isEmpty()
+                && waited(bulkArrivals.getFirst()).compareTo(MAX_BULK_WAIT) > 0) {
+            Turn expired = bulkArrivals.removeFirst();
+            bulk.remove(expired);
+            expired.cancel();
+        }
         for (Line line : lines) {
             for (int i = 0; i < MAX_RETRIED && !line.paused.isEmpty(); i++) {
                 Map.Entry<Client, SequencedSet<Turn>> longest = line.paused.pollFirstEntry();
@@ -294,7 +316,9 @@ public final class HandshakeQueue {
                 line.paused.put(next.getKey(), turns);
                 continue;
             }
-            newest.delay = Duration.ofNanos(nanoTime.getAsLong() - turns.getFirst().joinedAt);
+            boolean isStorm = newest.kind == Kind.BULK && bulk.ready.size() > FEW_CLIENTS;
+            newest.delay = waited((isStorm ? bulkArrivals : turns).getFirst());
+            bulkArrivals.remove(newest);
             turns.removeLast();
             if (!turns.isEmpty()) {
                 line.ready.put(next.getKey(), turns);
@@ -304,6 +328,10 @@ public final class HandshakeQueue {
             }
         }
         return false;
+    }
+
+    private Duration waited(Turn turn) {
+        return Duration.ofNanos(nanoTime.getAsLong() - turn.joinedAt);
     }
 
     private boolean hasRoom(Turn turn) {

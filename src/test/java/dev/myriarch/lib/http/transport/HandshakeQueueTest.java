@@ -142,6 +142,35 @@ final class HandshakeQueueTest implements AdmissionCapacity {
     }
 
     @Test
+    void theRetryOfABulkClientThatGaveUpCountsAsNewest() {
+        Turn abandoned = join("host", BULK);
+        now += HandshakeQueue.MAX_BULK_WAIT.toNanos() + 1;
+        Turn other = join("other", BULK);
+        retries.removeFirst().run();
+        Turn retry = join("host", BULK);
+
+        open();
+
+        assertThat(abandoned.permit()).isCompletedWithValue(false);
+        assertThat(started).containsExactly(retry, other);
+    }
+
+    @Test
+    void aBulkHandshakeShowsTheDelayOfOthersOnlyInAStorm() {
+        join(100, "greedy", BULK);
+        now += Duration.ofSeconds(5).toNanos();
+        List<Turn> hosts =
+                IntStream.rangeClosed(0, HandshakeQueue.FEW_CLIENTS)
+                        .mapToObj(host -> join("host" + host, BULK))
+                        .toList();
+
+        open();
+
+        assertThat(hosts.getLast().delay()).hasSeconds(5);
+        assertThat(hosts.getFirst().delay()).isZero();
+    }
+
+    @Test
     void bulkHandshakesLeaveTheCpuToThreadsThatQueueForIt() {
         List<Turn> reports = join(20, "balancer", BULK);
         List<Turn> agents = join(20, "balancer", NEW_AGENT);
