@@ -99,6 +99,7 @@ final class KindProgress {
                 lastSuccess()
                         .filter(each ->
                                 !before().rollout().equals(Optional.of(each.rollout().id())))
+                        .filter(each -> !isAlreadyCounted(each))
                         .map(Delivery::index)
                         .orElseGet(() -> history.indexOf(before().entry()));
         int lastChange = target;
@@ -106,6 +107,18 @@ final class KindProgress {
             lastChange--;
         }
         return lastChange == reached || needsNoRollout(lastChange, reached) ? target : reached;
+    }
+
+    /**
+     * A rollback can reveal a catch-up long after it took place. The entries that have completed
+     * since then, without a rollout, stay complete.
+     */
+    private boolean isAlreadyCounted(Delivery delivery) {
+        int reached = history.indexOf(before().entry());
+        return delivery.rollout().counts().of(TargetStatus.SUCCEEDED) == 0
+                && deliveries.stream()
+                        .skip(deliveries.indexOf(delivery))
+                        .allMatch(each -> each.index() < reached);
     }
 
     private boolean needsNoRollout(int index, int reached) {

@@ -220,6 +220,29 @@ final class FleetHistoryPgTest {
     }
 
     @Test
+    void aRollbackKeepsTheEntriesThatCompletedAfterACatchUp() {
+        policy = "waves: [{name: all, percent: 100, requireApproval: true}]\nhealthWait: 1s\n";
+        online.forEach(database::disconnect);
+        online.clear();
+        commit("r2", PPROF);
+        act(OperatorAction.APPROVE);
+        database.clock().advance(Duration.ofDays(2));
+        settle();
+        online.addAll(Set.of(1, 2));
+        online.forEach(database::reconnect);
+        settle();
+        commit("r3", ZPAGES);
+        act(OperatorAction.ABORT);
+        commit("r4", PPROF);
+        assertThat(fleet()).isEqualTo("runs r4; up to date");
+
+        commit("r5", BOTH);
+        act(OperatorAction.ROLLBACK);
+
+        assertThat(fleet()).startsWith("runs r4; 1 commit behind");
+    }
+
+    @Test
     void aRevertedCommitHasRunAndALaterOneWaitsForThePin() {
         commit("r2", PPROF);
         act(OperatorAction.APPROVE);
