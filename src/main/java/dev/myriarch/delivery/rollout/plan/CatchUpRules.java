@@ -185,7 +185,10 @@ public final class CatchUpRules {
         private static boolean hasUnreceivedOffer(AgentView agent) {
             Optional<ConfigHash> received =
                     agent.running().config().flatMap(Reported.RemoteConfig::hash);
-            return received.isPresent() && !received.equals(agent.wanted().desired());
+            // A supervisor that has rolled a rejected offer back reports its previous hash too.
+            return received.isPresent()
+                    && !received.equals(agent.wanted().desired())
+                    && agent.wanted().failed().isEmpty();
         }
 
         private boolean needsRollout(AgentView agent, Code obstacle) {

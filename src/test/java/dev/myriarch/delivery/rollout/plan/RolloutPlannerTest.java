@@ -24,6 +24,7 @@ import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
+import dev.myriarch.platform.domain.RemoteConfigStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -202,6 +203,18 @@ class RolloutPlannerTest {
                 .containsExactly(
                         new Change.OfferConfig(
                                 agent.id(), TestAgent.FLEET, Optional.of(NEWER), TestAgent.NEW));
+    }
+
+    @Test
+    void anOfflineAgentThatRejectedItsLastOfferIsOfferedNothing() {
+        TestAgent agent =
+                agent(0).offered(NEWER)
+                        .refuses("invalid", NOW)
+                        .reports(TestAgent.OLD, RemoteConfigStatus.APPLIED, "", NOW)
+                        .offline(DisconnectCause.NETWORK, NOW);
+
+        assertThat(plan(config(after(agent, "skipped", "completed", "offline"))).changes())
+                .isEmpty();
     }
 
     @Test
