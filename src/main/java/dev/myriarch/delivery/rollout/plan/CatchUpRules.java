@@ -71,7 +71,8 @@ public final class CatchUpRules {
                 && !TargetRefMatcher.is(agent.wanted().desired(), config)
                 && RolloutNeed.of(view.kind(), candidate, config, Optional.empty())
                         == RolloutNeed.CATCH_UP
-                && !OfflineFleet.missedUnprovenChange(view, candidate);
+                && (!OfflineFleet.missedUnprovenChange(view, candidate)
+                        || TargetRefMatcher.has(view.kind(), agent, config));
     }
 
     public static Result decide(FleetView view, Instant now) {

@@ -243,6 +243,23 @@ final class FleetHistoryPgTest {
     }
 
     @Test
+    void aFleetThatReturnsInWavesDoesNotGetAnOfferThatWasReverted() {
+        policy = "waves: [{name: all, percent: 100}]\nhealthWait: 1s\njoining: waves\n";
+        var running = database.assignment(1).desired();
+        online.clear();
+        commit("r2", PPROF);
+        assertThat(database.assignment(1).desired()).isNotEqualTo(running);
+        Set.of(1, 2).forEach(database::disconnect);
+
+        commit("r3", "");
+        database.clock().advance(Duration.ofDays(2));
+        settle();
+
+        assertThat(database.assignment(1).desired()).isEqualTo(running);
+        assertThat(fleet()).isEqualTo("runs r3; up to date");
+    }
+
+    @Test
     void aRevertedCommitHasRunAndALaterOneWaitsForThePin() {
         commit("r2", PPROF);
         act(OperatorAction.APPROVE);
