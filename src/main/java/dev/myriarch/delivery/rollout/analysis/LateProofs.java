@@ -1,8 +1,10 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
+import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.HashMap;
@@ -51,7 +53,7 @@ final class LateProofs {
     }
 
     /** See {@link RoundResult#shown}. */
-    Map<String, Boolean> result() {
+    Map<String, Boolean> result(Map<Configs, Expectations> declared) {
         if (input.previous().doubts().isEmpty()) {
             return Map.of();
         }
@@ -59,9 +61,10 @@ final class LateProofs {
                 targets.stream().filter(each -> each.status() == TargetStatus.SUCCEEDED).toList();
         addReplaced(
                 succeeded.stream()
-                        .filter(each -> each.presence().isReplaced())
+                        .filter(each -> each.presence().isReplaced() && lacksProof(each))
                         .limit(MAX_REPLACED)
-                        .toList());
+                        .toList(),
+                declared);
         Set<String> lacking = new HashSet<>();
         Set<String> shown = new HashSet<>();
         for (AnalyzedTarget target : succeeded) {
@@ -76,23 +79,64 @@ final class LateProofs {
         return result;
     }
 
-    /** A later rollout judges these agents, but only for the parts that it changes itself. */
-    private void addReplaced(List<AnalyzedTarget> replaced) {
+    private boolean lacksProof(AnalyzedTarget target) {
+        DistinctChanges.Distinct change = changes.of(target.configs());
+        return change.scope().parts().stream()
+                .anyMatch(part -> !proven.contains(TrialHosts.key(change.key(), part.name())));
+    }
+
+    /**
+     * A later rollout compares these agents with reports that already had this change, so only this
+     * rollout's baselines can prove it.
+     */
+    private void addReplaced(List<AnalyzedTarget> replaced, Map<Configs, Expectations> declared) {
         if (replaced.isEmpty()) {
             return;
         }
-        Map<AgentId, AgentFlow> flows =
-                source.flows(source.members(replaced.stream().map(AnalyzedTarget::agent).toList()));
+        List<AgentId> agents =
+                source.members(replaced.stream().map(AnalyzedTarget::agent).toList());
+        Map<AgentId, AgentFlow> flows = source.flows(agents);
+        Map<AgentId, FlowBaseline> baselines = source.baselines(agents);
         for (AnalyzedTarget target : replaced) {
             DistinctChanges.Distinct change = changes.of(target.configs());
-            Optional<AgentFlow> flow =
-                    Optional.ofNullable(flows.get(target.agent()))
-                            .filter(each -> each.dropping().isEmpty());
-            AgentSeries after =
-                    Observation.of(target, change.scope(), Optional.empty(), flow, List.of())
-                            .after();
-            addDelivered(change.key(), change.scope(), after);
+            Observation seen =
+                    Observation.of(
+                                    target,
+                                    change.scope(),
+                                    Optional.ofNullable(baselines.get(target.agent())),
+                                    Optional.ofNullable(flows.get(target.agent()))
+                                            .filter(each -> each.dropping().isEmpty()),
+                                    List.of())
+                            .expecting(declared.getOrDefault(target.configs(), Expectations.NONE));
+            if (isFirstConfiguration && seen.baseline().isEmpty()) {
+                addDelivered(change.key(), change.scope(), seen.after());
+            } else if (seen.covers(input.millis(Judge.EVIDENCE))) {
+                addJudged(change.key(), seen);
+            }
         }
+    }
+
+    /** A symptom may come from the later change, so it only leaves its own part unproven. */
+    private void addJudged(String change, Observation seen) {
+        var noControl =
+                new ControlGroup(
+                        () -> new ControlGroup.Members(List.of(), List.of(), List.of()),
+                        input.intervals(1));
+        Judgement judgement =
+                new Judge(input, noControl, new OutageExcuses(Map::of)).judge(seen, _ -> false);
+        for (Part part : seen.scope().parts()) {
+            if (judgement.shown().contains(part.name())
+                    && judgement.symptoms().stream().noneMatch(each -> isFaultOf(part, each))) {
+                proven.add(TrialHosts.key(change, part.name()));
+            }
+        }
+    }
+
+    private static boolean isFaultOf(Part part, Symptom symptom) {
+        return symptom.isCertain()
+                && (part.equals(Part.ANY)
+                        ? symptom.subject().component().isPresent()
+                        : symptom.isAbout(part.exporters()) || symptom.isAbout(part.receivers()));
     }
 
     private void addDelivered(String change, ChangeScope scope, AgentSeries after) {

@@ -160,7 +160,7 @@ final class Round {
                             .closing(replaced, "when the agents were changed again"),
                     waves(List.of()),
                     List.of(),
-                    lateProofs.result(),
+                    lateProofs.result(expectations),
                     tally.suspected() > 0);
         }
         boolean holdsSuccess = awaited.holdsRelease() && tally.dependsOnAwaited();

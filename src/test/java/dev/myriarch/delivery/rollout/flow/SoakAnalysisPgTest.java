@@ -196,6 +196,12 @@ final class SoakAnalysisPgTest {
 
             assertThat(fleet.runs(2)).isEqualTo("good");
             assertThat(reasons(fleet)).containsOnly(Stage.Reason.IDLE);
+
+            // The next rollout passes, but compares with reports that already had the change.
+            fleet.exporter = ", timeout: 9s";
+            fleet.rollOut("next", Rates.HEALTHY);
+            run(fleet, 6);
+            assertThat(fleet.runs(2)).isEqualTo("good");
         }
     }
 
