@@ -53,6 +53,11 @@ public final class Analyzer {
                 .anyMatch(key -> !key.endsWith(TrialHosts.key("", TrialHosts.TRIED)));
     }
 
+    /** Whether the text of a doubt says that there are no reports from before the change. */
+    public static boolean lacksBaseline(String doubt) {
+        return doubt.endsWith(Judge.NO_BASELINE);
+    }
+
     /** When a round last lacked an agent because the server was away. */
     public Instant awaitedAt() {
         return awaitedAt;

@@ -38,6 +38,8 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
     /** A suspicion is awaited this many intervals longer. */
     static final int SUSPICION = 4;
 
+    static final String NO_BASELINE = "there are no reports from before the change to compare with";
+
     /**
      * @param proven the parts that an agent has shown to work; with all of them, one report is
      *     enough
@@ -207,11 +209,7 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
                             "the server was overloaded and discarded reports"));
         }
         return seen.baseline().isEmpty()
-                ? Optional.of(
-                        group(
-                                seen,
-                                FlowFinding.NO_REPORTS,
-                                "there are no reports from before the change to compare with"))
+                ? Optional.of(group(seen, FlowFinding.NO_REPORTS, NO_BASELINE))
                 : Optional.empty();
     }
 

@@ -123,9 +123,14 @@ public final class AnalysisRounds implements SoakWatches {
                                         .isPresent())
                         .map(Analysis.Doubt::text)
                         .toList();
+        boolean isIdle =
+                !unproven.isEmpty() && parts.isEmpty() && !Analyzer.hasProvenPart(analysis);
         return new Proof(
-                !unproven.isEmpty() && parts.isEmpty() && !Analyzer.hasProvenPart(analysis),
-                unproven);
+                isIdle,
+                unproven,
+                isIdle
+                        && unproven.stream().allMatch(Analyzer::lacksBaseline)
+                        && source(rollout).replacesRevision());
     }
 
     public AnalysisSource source(Rollout rollout) {

@@ -170,6 +170,8 @@ final class PromotionCodec {
                             Map.of(
                                     "idle",
                                     Value.of(soak.proof().isIdle()),
+                                    "needsOperator",
+                                    Value.of(soak.proof().needsOperator()),
                                     "unproven",
                                     Value.ofTexts(soak.proof().unproven()))));
         }
@@ -185,7 +187,11 @@ final class PromotionCodec {
                 stored.texts("cutShort").stream().map(Long::valueOf).collect(Collectors.toSet()),
                 stored.flag("startedLate"),
                 stored.optionalObject("proof")
-                        .map(each -> new Proof(each.flag("idle"), each.texts("unproven")))
+                        .map(each ->
+                                new Proof(
+                                        each.flag("idle"),
+                                        each.texts("unproven"),
+                                        each.optionalFlag("needsOperator").orElse(false)))
                         .orElse(Proof.WITHOUT_DOUBT),
                 notes);
     }

@@ -87,15 +87,15 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
     }
 
     private static PromotionEvent held(Promotion after, Stage stage) {
-        boolean isIdle =
-                stage.waits().stream().anyMatch(each -> each.reason() == Stage.Reason.IDLE);
+        Optional<Stage.Wait> idle =
+                stage.waits().stream()
+                        .filter(each -> each.reason() == Stage.Reason.IDLE)
+                        .findFirst();
         return held(
                 after,
                 stage.revision(),
                 stage.waits().stream().map(stage::sentence).collect(Collectors.joining("; "))
-                        + (isIdle
-                                ? remarks(stage) + "; give those checks data, or skip the wait"
-                                : ""));
+                        + idle.map(each -> remarks(stage) + "; " + each.detail()).orElse(""));
     }
 
     private static String remarks(Stage stage) {

@@ -7,10 +7,11 @@ import java.util.List;
  *
  * @param isIdle no agent has shown that data goes through any part of it
  * @param unproven the parts with their reasons, for users who may see that fleet
+ * @param needsOperator it is idle, and more data would not change that
  */
-public record Proof(boolean isIdle, List<String> unproven) {
+public record Proof(boolean isIdle, List<String> unproven, boolean needsOperator) {
     /** Also of a change that is not analyzed. */
-    public static final Proof WITHOUT_DOUBT = new Proof(false, List.of());
+    public static final Proof WITHOUT_DOUBT = new Proof(false, List.of(), false);
 
     public Proof {
         unproven = List.copyOf(unproven);
@@ -20,6 +21,14 @@ public record Proof(boolean isIdle, List<String> unproven) {
     Proof improvedBy(Proof later) {
         return new Proof(
                 isIdle && later.isIdle,
-                unproven.stream().filter(later.unproven::contains).toList());
+                unproven.stream().filter(later.unproven::contains).toList(),
+                isIdle && later.needsOperator);
+    }
+
+    /** What ends the wait of an idle change. */
+    String advice() {
+        return needsOperator
+                ? "more data will not confirm it; check the data in your backend, then skip the wait"
+                : "give those checks data, or skip the wait";
     }
 }

@@ -316,7 +316,13 @@ final class SoakRules {
                         .containsValue(true);
         List<String> unproven =
                 own.stream().flatMap(each -> each.proof().unproven().stream()).distinct().toList();
-        return Optional.of(new Proof(isIdle, unproven)).filter(_ -> !own.isEmpty());
+        boolean needsOperator =
+                isIdle
+                        && own.stream()
+                                .map(Upstream.Evidence::proof)
+                                .filter(Proof::isIdle)
+                                .allMatch(Proof::needsOperator);
+        return Optional.of(new Proof(isIdle, unproven, needsOperator)).filter(_ -> !own.isEmpty());
     }
 
     /** Empty if none of these revisions has a recent rollout. */

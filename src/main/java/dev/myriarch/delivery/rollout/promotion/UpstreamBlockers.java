@@ -113,10 +113,7 @@ final class UpstreamBlockers {
             case NOT_STARTED, NOT_RUN -> notStarted(worst);
             case UNCONFIRMED ->
                     condition.health() == Upstream.Health.CLEAN
-                            ? untimed(
-                                    Reason.IDLE,
-                                    revision,
-                                    "give those checks data, or skip the wait")
+                            ? untimed(Reason.IDLE, revision, worst.soak().proof().advice())
                             : unclean(revision);
             case SOAKING, CLEARED_LATER, WITH_LATER_COMMIT ->
                     condition.health() == Upstream.Health.CLEAN

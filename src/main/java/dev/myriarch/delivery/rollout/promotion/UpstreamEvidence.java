@@ -59,15 +59,17 @@ final class UpstreamEvidence {
                         .distinct()
                         .toList();
         if (rollout.analysis().isEmpty()) {
-            return new Proof(
+            boolean isIdle =
                     !withoutData.isEmpty()
-                            && checks(rollout).noneMatch(each -> passed.contains(each.name())),
-                    withoutData);
+                            && checks(rollout).noneMatch(each -> passed.contains(each.name()));
+            // The checks of a completed rollout do not run again.
+            return new Proof(isIdle, withoutData, isIdle);
         }
         Proof flow = watches.proof(rollout);
         return new Proof(
                 flow.isIdle(),
-                Stream.concat(flow.unproven().stream(), withoutData.stream()).toList());
+                Stream.concat(flow.unproven().stream(), withoutData.stream()).toList(),
+                flow.needsOperator());
     }
 
     private static Stream<CheckState> checks(Rollout rollout) {

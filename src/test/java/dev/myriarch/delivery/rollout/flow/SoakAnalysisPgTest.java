@@ -163,6 +163,7 @@ final class SoakAnalysisPgTest {
             fleet.runUntilStopped();
             run(fleet, 6);
             assertThat(reasons(fleet)).containsOnly(Stage.Reason.IDLE);
+            assertThat(waits(fleet).getFirst().detail()).startsWith("give those checks data");
 
             fleet.ownRates.put(1, Rates.HEALTHY);
             run(fleet, 6);
@@ -196,6 +197,7 @@ final class SoakAnalysisPgTest {
 
             assertThat(fleet.runs(2)).isEqualTo("good");
             assertThat(reasons(fleet)).containsOnly(Stage.Reason.IDLE);
+            assertThat(waits(fleet).getFirst().detail()).startsWith("more data will not");
 
             // The next rollout passes, but compares with reports that already had the change.
             fleet.exporter = ", timeout: 9s";
@@ -282,10 +284,13 @@ final class SoakAnalysisPgTest {
     }
 
     private static List<Stage.Reason> reasons(ReportingFleet fleet) {
+        return waits(fleet).stream().map(Stage.Wait::reason).toList();
+    }
+
+    private static List<Stage.Wait> waits(ReportingFleet fleet) {
         return Stages.waiting(fleet.database.promotionStore().find("production").orElseThrow())
                 .stream()
                 .flatMap(stage -> stage.waits().stream())
-                .map(Stage.Wait::reason)
                 .toList();
     }
 }

@@ -162,7 +162,8 @@ final class PromotionRulesTest {
 
     private static List<Upstream.Evidence> evidence(boolean isIdle, String... unproven) {
         return List.of(
-                new Upstream.Evidence(Optional.empty(), "1", new Proof(isIdle, List.of(unproven))));
+                new Upstream.Evidence(
+                        Optional.empty(), "1", new Proof(isIdle, List.of(unproven), false)));
     }
 
     @Test
