@@ -126,6 +126,9 @@ final class PrintedCommitsPgTest {
                 .contains(
                         "(commit %s) changes".formatted(own),
                         "(commit %s)  ran until".formatted(own));
+        List<String> unknown = List.of("fleet", "revert", "web-staging", "--dry-run", "--to", "x");
+        assertThat(world.leader().myrctl(unknown).transcript())
+                .contains("choose from", "(commit %s)".formatted(own));
         assertThat(myrctl("fleet revert web-staging --reason test --to " + own))
                 .contains("(commit %s);".formatted(own));
     }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Reverts and unpins fleets, on any replica and without Git. It stores the pin; {@link
@@ -35,10 +36,16 @@ public final class FleetReverts {
 
     /**
      * @param to a revision or its first digits; empty for {@link RevertTargets#byDefault}
+     * @param labels gives the label of a revision in the fleet's status
      * @param isOver ends the comparison of a large fleet
      * @throws MyriarchException when the fleet cannot be reverted to {@code to}
      */
-    public RevertPlan plan(Snapshot active, Fleet fleet, String to, BooleanSupplier isOver) {
+    public RevertPlan plan(
+            Snapshot active,
+            Fleet fleet,
+            String to,
+            UnaryOperator<String> labels,
+            BooleanSupplier isOver) {
         String name = fleet.name();
         FleetRevisions own = context.revisions().store().read().of(name);
         Optional<Pin> pin = own.pin().filter(Pin::holds);
@@ -46,7 +53,7 @@ public final class FleetReverts {
         RevertTargets targets =
                 new RevertTargets(name, context.store().earlier(own.replacements()), pin);
         Optional<String> revision =
-                to.isEmpty() ? targets.byDefault() : Optional.of(targets.resolve(to));
+                to.isEmpty() ? targets.byDefault() : Optional.of(targets.resolve(to, labels));
         Optional<FleetSource> source =
                 revision.flatMap(each ->
                         history.pinned(

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,9 +47,10 @@ public record RevertTargets(String fleet, List<EarlierRevision> earlier, Optiona
 
     /**
      * @param name a revision or its first digits
+     * @param labels gives the label of a revision in the fleet's status
      * @throws MyriarchException when it names none or several
      */
-    String resolve(String name) {
+    String resolve(String name, UnaryOperator<String> labels) {
         List<String> all =
                 Stream.concat(
                                 pin.map(Pin::revision).stream(),
@@ -65,6 +67,10 @@ public record RevertTargets(String fleet, List<EarlierRevision> earlier, Optiona
         if (found.size() == 1) {
             return found.getFirst();
         }
+        String choices =
+                all.stream()
+                        .map(each -> ShortRevision.choice(each, labels.apply(each)))
+                        .collect(Collectors.joining(", "));
         throw new MyriarchException(
                 ErrorCode.PRECONDITION_FAILED,
                 "%s %s that fleet %s can be reverted to; %s"
@@ -72,12 +78,7 @@ public record RevertTargets(String fleet, List<EarlierRevision> earlier, Optiona
                                 Quote.of(name),
                                 found.isEmpty() ? "is not a revision" : "matches several revisions",
                                 fleet,
-                                all.isEmpty()
-                                        ? "it has none"
-                                        : "choose from "
-                                                + all.stream()
-                                                        .map(ShortRevision::choice)
-                                                        .collect(Collectors.joining(", "))));
+                                all.isEmpty() ? "it has none" : "choose from " + choices));
     }
 
     /**

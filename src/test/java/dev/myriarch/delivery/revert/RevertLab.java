@@ -175,7 +175,7 @@ final class RevertLab implements AutoCloseable {
 
     RevertPlan plan(String to) {
         return new FleetReverts(fleet.fleetContext())
-                .plan(active(), active().fleet(name).orElseThrow(), to, () -> false);
+                .plan(active(), active().fleet(name).orElseThrow(), to, _ -> "", () -> false);
     }
 
     Pin revert(String to, boolean expedited) {

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Reverts, unpins and restarts fleets. Thread-safe. */
@@ -128,8 +129,9 @@ public final class FleetActionHandlers {
                 to.isBlank()
                         ? ""
                         : bodies.revisionNamed(fleet, to.strip(), reverts.earlierRevisions(fleet));
+        UnaryOperator<String> labels = each -> bodies.labels().label(fleet, each);
         return renderings.take(
-                isOver -> reverts.plan(found.active(), found.fleet(), revision, isOver));
+                isOver -> reverts.plan(found.active(), found.fleet(), revision, labels, isOver));
     }
 
     private ApiResponse revert(ApiRequest request) throws IOException {

@@ -34,12 +34,7 @@ public final class ShortRevision {
         return prefix(revision, DIGITS);
     }
 
-    /** For a list from which a user picks an {@link #argument}. */
-    public static String choice(String revision) {
-        return choice(revision, "");
-    }
-
-    /** The same, with a label as for {@link #withLabel}. */
+    /** For a list from which a user picks an {@link #argument}; see {@link #withLabel}. */
     public static String choice(String revision, String label) {
         String name = withLabel(revision, label);
         return HotfixId.parse(revision).isPresent()

@@ -99,7 +99,7 @@ final class OneAtATimePgTest {
                 UuidV7.create(now()),
                 active(),
                 "f",
-                reverts.plan(active(), active().fleet("f").orElseThrow(), "", () -> false),
+                reverts.plan(active(), active().fleet("f").orElseThrow(), "", _ -> "", () -> false),
                 new Pin.Request("user:1", "test", true, now()));
         runToTheEnd();
 

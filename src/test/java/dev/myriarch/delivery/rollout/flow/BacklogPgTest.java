@@ -191,7 +191,7 @@ final class BacklogPgTest {
                 UuidV7.create(now),
                 active(),
                 "f",
-                reverts.plan(active(), active().fleet("f").orElseThrow(), "", () -> false),
+                reverts.plan(active(), active().fleet("f").orElseThrow(), "", _ -> "", () -> false),
                 new Pin.Request("user:1", "test", false, now));
         fleet.runFor(Duration.ofSeconds(20));
 

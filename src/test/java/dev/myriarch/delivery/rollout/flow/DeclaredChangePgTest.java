@@ -181,7 +181,7 @@ final class DeclaredChangePgTest {
                 UuidV7.create(now),
                 active,
                 "f",
-                reverts.plan(active, active.fleet("f").orElseThrow(), "", () -> false),
+                reverts.plan(active, active.fleet("f").orElseThrow(), "", _ -> "", () -> false),
                 new Pin.Request("user:1", "bad", false, now));
         assertThat(await("f", RolloutStatus.COMPLETED).purpose()).isEqualTo(RolloutPurpose.REVERT);
         assertThat(fleet.runs(1)).isEqualTo("good");

@@ -81,7 +81,7 @@ final class RevertDataFlowPgTest {
         FleetReverts reverts = new FleetReverts(database.fleetContext());
         Instant now = database.clock().instant();
         RevertPlan plan =
-                reverts.plan(active(), active().fleet("f").orElseThrow(), "", () -> false);
+                reverts.plan(active(), active().fleet("f").orElseThrow(), "", _ -> "", () -> false);
         reverts.revert(
                 UuidV7.create(now),
                 active(),

@@ -270,7 +270,7 @@ final class FleetHistoryPgTest {
                 UuidV7.create(now),
                 active,
                 name,
-                reverts.plan(active, active.fleet(name).orElseThrow(), "", () -> false),
+                reverts.plan(active, active.fleet(name).orElseThrow(), "", _ -> "", () -> false),
                 new Pin.Request("user:ada", "bad", false, now));
         assertThat(outcome("r1"))
                 .as("before the leader has seen the pin")

@@ -95,7 +95,7 @@ final class HotfixComposerTest {
                 ((PromotionOutcome.Accepted) composer().check(second(base))).revision();
 
         assertThat(composed.collector()).isEqualTo(base.collector());
-        assertThat(ShortRevision.choice(composed.revision()))
+        assertThat(ShortRevision.choice(composed.revision(), ""))
                 .matches("[0-9a-f]{12} \\(r0 \\+ r2\\)");
     }
 
