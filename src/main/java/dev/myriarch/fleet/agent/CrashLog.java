@@ -94,6 +94,14 @@ public record CrashLog(String message, List<String> lines) {
                 : Optional.empty();
     }
 
+    /**
+     * Whether the stack trace is in the function with which bbolt, the library of {@code
+     * file_storage}, checks the pages of a file that it opens.
+     */
+    boolean isInStorageCheck() {
+        return lines.stream().anyMatch(line -> line.startsWith("go.etcd.io/bbolt.(*DB).freepages"));
+    }
+
     /** The environment variables that the configuration references and the host does not set. */
     List<String> unsetVariables() {
         return records().stream()

@@ -39,6 +39,9 @@ public record FailureAdvice(Origin origin, String text) {
     static final String EMPTY_SETTING =
             "requires a non-empty|must (?:be specified|not be empty|be set|be non-empty)|cannot be empty|is required";
 
+    /** The cause for a runtime error of Go whose stack trace alone shows the damaged file. */
+    static final String STORAGE_PANIC = "panic: runtime error while opening a file of file_storage";
+
     /** The first match counts. Each operating system error is followed by its Windows wording. */
     private static final List<Rule> RULES =
             List.of(
@@ -64,7 +67,8 @@ public record FailureAdvice(Origin origin, String text) {
                             "Fault on the host: another process uses the port. Stop that process, or choose another port in Git."),
                     // A panic of bbolt, the library of file_storage, does not name the file.
                     new Rule(
-                            "^failed to start \"[^\"]+\" \\w+: (?:storage client: )?(?:invalid database|checksum error|file size too small)|^panic: (?:assertion failed: page |freepages: |invalid freelist page)",
+                            "^failed to start \"[^\"]+\" \\w+: (?:storage client: )?(?:invalid database|checksum error|file size too small)|^panic: (?:assertion failed: page |freepages: |invalid freelist page)|^"
+                                    + STORAGE_PANIC,
                             Origin.HOST,
                             "Fault on the host: a queue or position file of file_storage is damaged, usually by a power loss. On a Linux host with the updater, `systemctl restart otelcol-supervisor` sets it aside; run the current installer if it does not. Elsewhere, run `myriarch-updater check-storage DIRECTORY`, or set all queues aside with `mv DIRECTORY DIRECTORY.damaged`, and restart the supervisor. In generated blueprints, DIRECTORY is /var/lib/otelcol/collector-state, /data/collector-state in a pod, and C:\\ProgramData\\Myriarch\\data\\supervisor\\collector-state on Windows."),
                     // All that file_storage says when it cannot lock a file.

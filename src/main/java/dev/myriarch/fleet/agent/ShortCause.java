@@ -107,6 +107,9 @@ public final class ShortCause {
 
     private static String ofCrash(CrashLog log) {
         String cause = normalized(log.lastError().orElse(log.message()));
+        if (cause.contains("panic: runtime error: ") && log.isInStorageCheck()) {
+            return FailureAdvice.STORAGE_PANIC;
+        }
         List<String> unset = EMPTY_SETTING.matcher(cause).find() ? log.unsetVariables() : List.of();
         return unset.isEmpty()
                 ? cause

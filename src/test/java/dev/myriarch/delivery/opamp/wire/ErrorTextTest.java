@@ -146,6 +146,26 @@ final class ErrorTextTest {
                 .isEqualTo(isLocked);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "go.etcd.io/bbolt.(*DB).freepages.func2(), true",
+        "go.etcd.io/bbolt.(*DB).Update(0x0), false",
+        "main.run(), false"
+    })
+    void nilPointerPanicIsBlamedOnStorageOnlyInTheCheckOfAFile(String frame, boolean isDamaged) {
+        String panic =
+                """
+                panic: runtime error: invalid memory address or nil pointer dereference
+                [signal SIGSEGV: segmentation violation code=0x1 addr=0x38 pc=0x1]
+
+                goroutine 52 [running]:
+                """;
+
+        String advice = FailureAdvice.of(cause(EXITED + CrashLog.SEPARATOR + panic + frame)).text();
+
+        assertThat(advice.contains("check-storage")).as(advice).isEqualTo(isDamaged);
+    }
+
     @Test
     void backendResponseGetsNoAdviceAboutTheHost() {
         assertThat(FailureAdvice.of(AgentState.UNHEALTHY, "exporter:otlp: permission denied"))
