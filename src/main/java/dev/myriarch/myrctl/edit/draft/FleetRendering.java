@@ -95,6 +95,11 @@ public record FleetRendering(
         return this;
     }
 
+    /** Of the sample agent, or else of the agent from the selector. */
+    public Optional<String> collectorVersion() {
+        return sample.map(SampleAgent::collectorVersion).orElseGet(agent::collectorVersion);
+    }
+
     public Map<String, Value> pipelines() {
         return config.at("service").at("pipelines").entriesOrEmpty();
     }

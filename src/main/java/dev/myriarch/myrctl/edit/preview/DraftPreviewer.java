@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.edit.preview;
 
-import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.collector.CollectorProgram;
@@ -50,10 +49,7 @@ public final class DraftPreviewer {
 
     /** May download it. */
     public CollectorProgram collector(FleetRendering rendering) {
-        return switch (runs.collectors()
-                .choose(
-                        rendering.fleet(),
-                        rendering.sample().flatMap(SampleAgent::collectorVersion))) {
+        return switch (runs.collectors().choose(rendering.fleet(), rendering.collectorVersion())) {
             case CollectorSource.Choice.Found(CollectorProgram program) -> program;
             case CollectorSource.Choice.Unavailable(String reason) ->
                     throw new PipelineException(reason);

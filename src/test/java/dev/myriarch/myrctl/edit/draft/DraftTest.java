@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.DefaultCollector;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.Seeds;
@@ -46,6 +47,19 @@ final class DraftTest {
         assertThat(edit.draft.undo().changes().titles())
                 .containsExactly("Mask a field (user)", "Parse JSON");
         assertThat(edit.draft.discard(0).toValue().at("operations").elementsOrEmpty()).hasSize(1);
+    }
+
+    @Test
+    void aFleetWithoutASampleAgentRunsTheDefaultCollector(@TempDir Path folder) throws IOException {
+        DraftFixture edit = DraftFixture.starter(folder);
+        edit.editOnDisk("samples/agents/linux.yaml", DefaultCollector.VERSION, "0.161.0");
+        assertThat(edit.draft.after().orElseThrow().collectorVersion()).contains("0.161.0");
+
+        edit.editOnDisk(FLEET, "os.type: linux", "os.type: linux, site.type: staging");
+        edit.flush();
+
+        assertThat(edit.draft.after().orElseThrow().collectorVersion())
+                .contains(DefaultCollector.VERSION);
     }
 
     @Test
