@@ -149,11 +149,12 @@ public record PromotionHandlers(
                     "\"only\" must name a waiting revision, and cannot be combined with \"revision\"");
         }
         String name = (only == null ? revision : only).strip();
-        // Users know their own commit, which may have been synced with a later one.
+        // Users know their own commit, which may have been synced or applied with a later one.
         List<CommitHistory.Entry> synced =
                 HASH.matcher(name).matches() ? bodies.commits().find(name) : List.of();
         return new PromotionChoice.Request(
-                synced.size() == 1 ? synced.getFirst().commit().sha() : name, only != null);
+                synced.size() == 1 ? synced.getFirst().appliedWith().orElse(name) : name,
+                only != null);
     }
 
     private record Found(Snapshot active, Fleet fleet) {

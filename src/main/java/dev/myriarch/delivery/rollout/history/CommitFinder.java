@@ -10,7 +10,6 @@ import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.delivery.rollout.promotion.Stages;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
-import dev.myriarch.fleet.gitops.sync.SyncResult;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import java.time.Instant;
@@ -55,10 +54,7 @@ public record CommitFinder(HistoryReader reader, RolloutStore rollouts, Promotio
                         .or(() ->
                                 found.stream()
                                         .findFirst()
-                                        .flatMap(each ->
-                                                each.result() == SyncResult.APPLIED
-                                                        ? Optional.of(each.commit().sha())
-                                                        : each.shippedWith()));
+                                        .flatMap(CommitHistory.Entry::appliedWith));
         if (applied.isPresent()) {
             return ofApplied(view, fleet, applied.get());
         }

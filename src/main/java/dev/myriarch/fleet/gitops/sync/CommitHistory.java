@@ -67,6 +67,11 @@ public interface CommitHistory {
             changedObjects = List.copyOf(changedObjects);
             affectedObjects = List.copyOf(affectedObjects);
         }
+
+        /** The applied revision that brought its commits; empty if none has. */
+        public Optional<String> appliedWith() {
+            return result == SyncResult.APPLIED ? Optional.of(commit.sha()) : shippedWith;
+        }
     }
 
     /**
