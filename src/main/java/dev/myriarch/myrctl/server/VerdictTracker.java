@@ -15,18 +15,24 @@ final class VerdictTracker {
     private static final Set<String> MOVING = Set.of("pending", "running");
 
     private List<?> printed = List.of();
+    private List<String> printedFindings = List.of();
 
     /** The rollout's verdict with a line end; empty if it is no news. */
     String news(Value rollout) {
         RolloutVerdict verdict = new RolloutVerdict(rollout);
         if (!isNews(rollout, verdict)) {
             printed = List.of();
+            printedFindings = List.of();
             return "";
         }
         if (verdict.identity().equals(printed)) {
             return "";
         }
         printed = verdict.identity();
+        if (verdict.findingsIdentity().equals(printedFindings)) {
+            return verdict.textWithoutFindings();
+        }
+        printedFindings = verdict.findingsIdentity();
         return verdict.text();
     }
 

@@ -52,13 +52,22 @@ public final class RolloutVerdict {
 
     /** Empty if the rollout has no checks, has not stopped, and has no failed host to name. */
     public String text() {
+        return text(open);
+    }
+
+    /** For a reader who has already seen the open findings. */
+    public String textWithoutFindings() {
+        return text(List.of());
+    }
+
+    private String text(List<Value> findings) {
         List<String> lines = new ArrayList<>();
         if (ResponseFields.at(rollout, "analysis").isPresent()) {
             lines.add("Verdict: " + headline());
         }
-        for (int index = 0; index < open.size(); index++) {
-            lines.add("Finding %d: %s".formatted(index + 1, field(open.get(index), "text")));
-            FindingDescription.of(rollout, open.get(index))
+        for (int index = 0; index < findings.size(); index++) {
+            lines.add("Finding %d: %s".formatted(index + 1, field(findings.get(index), "text")));
+            FindingDescription.of(rollout, findings.get(index))
                     .lines()
                     .forEach(line -> lines.add("  " + line));
         }
@@ -110,12 +119,17 @@ public final class RolloutVerdict {
     public List<?> identity() {
         return List.of(
                 field(rollout, "analysis.result"),
-                open.stream().map(each -> field(each, "id") + field(each, "agents")).toList(),
+                findingsIdentity(),
                 field(rollout, "analysis.unproven"),
                 rollout.at("analysis").at("notChecked").textsOrEmpty().size(),
                 field(rollout, "stillChanged.agents"),
                 field(rollout, "droppedByRestarts.text"),
                 field(rollout, "rolledBackAfterFailure.agents"));
+    }
+
+    /** The part of {@link #identity} that stands for the open findings. */
+    public List<String> findingsIdentity() {
+        return open.stream().map(each -> field(each, "id") + field(each, "agents")).toList();
     }
 
     /**

@@ -23,13 +23,27 @@ final class VerdictTrackerTest {
         assertThat(verdicts.news(rollout("running", "fail"))).startsWith("Verdict: failed");
     }
 
+    @Test
+    void findingsAreNotRepeatedWhenOnlyTheChangedHostsAreNews() {
+        String noHost = "\"stillChanged\": {\"agents\": 0, \"hosts\": []},";
+
+        assertThat(verdicts.news(rollout("running", "fail"))).contains("Finding 1");
+        assertThat(verdicts.news(rollout("paused", "fail", noHost)))
+                .contains("Verdict: failed", "Still running the change: no host")
+                .doesNotContain("Finding 1");
+    }
+
     private static Value rollout(String status, String severity) {
+        return rollout(status, severity, "");
+    }
+
+    private static Value rollout(String status, String severity, String fields) {
         return Json.read(
                 """
                 {"id": "01990000-0000-7000-8000-0000aabbccdd", "status": "%s", "waves": [{"name": "canary"}],
-                 "actions": [{"action": "accept-finding", "allowed": %s}],
+                 "actions": [{"action": "accept-finding", "allowed": %s}], %s
                  "analysis": {"result": "failed", "findings": [{"id": "a", "severity": "%s", "text": "a stopped"}]}}
                 """
-                        .formatted(status, status.equals("paused"), severity));
+                        .formatted(status, status.equals("paused"), fields, severity));
     }
 }
