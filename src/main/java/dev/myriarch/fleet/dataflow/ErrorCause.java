@@ -47,7 +47,7 @@ public final class ErrorCause {
         String cause =
                 http.find()
                         ? status(http)
-                        : WRAPPER.matcher(message).replaceFirst("").replace(" desc = ", ": ");
+                        : WRAPPER.matcher(message).replaceFirst("").replaceAll(":? desc = ", ": ");
         return Ellipsis.inMiddle(
                 (cause.isBlank() ? message : cause).strip().replaceFirst("\\.$", ""), MAX_LENGTH);
     }

@@ -16,6 +16,7 @@ final class ErrorCauseTest {
                     Exporting failed. Will retry the request after interval. failed to make an HTTP request: Post "http://b": connection refused | Post "http://b": connection refused
                     Exporting failed. Rejecting data.: sending queue is full | sending queue is full
                     rpc error: code = Unavailable desc = connection error | Unavailable: connection error
+                    rpc error: code = Unavailable desc = connection error: desc = "refused" | Unavailable: connection error: "refused"
                     Exporting failed. Dropping data. | Exporting failed. Dropping data
                     """)
     void shortensTheCollectorsErrorToItsCause(String message, String cause) {
