@@ -59,7 +59,7 @@ final class SupersedeRules {
         Set<TargetStatus> unsettled = live.rollout().unsettled();
         for (TargetView each : live.targets()) {
             if (unsettled.contains(each.target().state().status()) && isOther(view, each)) {
-                return Optional.of("Git now has a different configuration for these agents");
+                return Optional.of("the fleet now has a different configuration for these agents");
             }
         }
         return OfflineFleet.hasCanaryAgain(view, live)
