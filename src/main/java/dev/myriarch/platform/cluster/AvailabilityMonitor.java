@@ -140,7 +140,8 @@ public final class AvailabilityMonitor {
                     reconnectGrace,
                     isOutage ? now : restoredAt,
                     delayedAt,
-                    isOutage || now.isBefore(caughtUpAt) ? Instant.MAX : silentSince);
+                    isOutage || now.isBefore(caughtUpAt) ? Instant.MAX : silentSince,
+                    replica);
         }
     }
 }

@@ -14,14 +14,32 @@ import java.util.Optional;
  * @param admissionDelayedAt when a replica last delayed an agent's connection or report
  * @param unconfirmedBefore an agent that connected earlier is stored as online, but its replica may
  *     be dead or unable to store its reports
+ * @param observer the ID of the replica that has this view, and so is alive; empty if unknown
  */
 public record ServerAvailability(
         Duration reconnectGrace,
         Instant restoredAt,
         Instant admissionDelayedAt,
-        Instant unconfirmedBefore) {
+        Instant unconfirmedBefore,
+        String observer) {
     /** Without a limit, a replica that is always overloaded would keep rollouts from ending. */
     private static final Duration MAX_ADMISSION_DELAY = Duration.ofHours(1);
+
+    /** The limit of {@code ha.heartbeatInterval}. */
+    private static final Duration MAX_HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
+
+    /**
+     * @param at by the database's clock, which the replicas' clocks follow
+     */
+    public record ReplicaHeartbeat(String replica, Instant at) {}
+
+    public ServerAvailability(
+            Duration reconnectGrace,
+            Instant restoredAt,
+            Instant admissionDelayedAt,
+            Instant unconfirmedBefore) {
+        this(reconnectGrace, restoredAt, admissionDelayedAt, unconfirmedBefore, "");
+    }
 
     public static ServerAvailability uninterrupted(Duration reconnectGrace) {
         return new ServerAvailability(reconnectGrace, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
@@ -63,6 +81,17 @@ public record ServerAvailability(
     /** Whether the stored state of an online agent is known to be current. */
     public boolean confirms(Instant connectedAt) {
         return !connectedAt.isBefore(unconfirmedBefore);
+    }
+
+    /**
+     * Whether a bake time needs a later heartbeat of the agent's replica. Agents report only
+     * changes of their health, so silence is evidence only while that replica is alive. A short
+     * bake time needs none, because the rollout would take several times as long.
+     */
+    public boolean awaitsHeartbeat(ReplicaHeartbeat last, Instant bakeStart, Duration bakeTime) {
+        return bakeTime.compareTo(MAX_HEARTBEAT_INTERVAL) > 0
+                && !last.replica().equals(observer)
+                && last.at().isBefore(bakeStart.plus(bakeTime));
     }
 
     public boolean confirmsAll() {

@@ -572,7 +572,7 @@ public final class FleetInDatabase implements AutoCloseable {
 
     public ServerAvailability availability() {
         return new ServerAvailability(
-                Duration.ofMinutes(2), restoredAt, Instant.EPOCH, Instant.EPOCH);
+                Duration.ofMinutes(2), restoredAt, Instant.EPOCH, Instant.EPOCH, "replica");
     }
 
     public void reconnect(int number) {

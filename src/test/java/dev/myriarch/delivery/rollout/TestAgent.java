@@ -17,6 +17,7 @@ import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
+import dev.myriarch.platform.domain.ServerAvailability.ReplicaHeartbeat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public record TestAgent(AgentView view) {
                 new AgentView(
                         new AgentId(new UUID(7, number)),
                         Optional.of(FLEET),
-                        new Link(true, connectedAt, Optional.empty()),
+                        new Link(true, connectedAt, Optional.empty(), Optional.empty()),
                         new Wanted(Optional.of(NEW), Optional.of(OLD), Optional.empty(), ""),
                         new Running(
                                 "0.162.0",
@@ -97,7 +98,16 @@ public record TestAgent(AgentView view) {
     }
 
     public TestAgent offline(DisconnectCause cause, Instant at) {
-        return with(new Link(false, at, Optional.of(cause)));
+        return with(new Link(false, at, Optional.of(cause), Optional.empty()));
+    }
+
+    public TestAgent onFollower(Instant heartbeatAt) {
+        return with(
+                new Link(
+                        true,
+                        view.link().since(),
+                        Optional.empty(),
+                        Optional.of(new ReplicaHeartbeat("follower", heartbeatAt))));
     }
 
     public TestAgent online(Instant at) {
@@ -105,7 +115,7 @@ public record TestAgent(AgentView view) {
         boolean wasLong =
                 !view.link().online()
                         && view.link().since().plus(Connection.SHORT_GAP).isBefore(at);
-        return with(new Link(true, at, Optional.empty()))
+        return with(new Link(true, at, Optional.empty(), Optional.empty()))
                 .with(
                         new History(
                                 history.fault(),

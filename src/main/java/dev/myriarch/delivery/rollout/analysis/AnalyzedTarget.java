@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.flow.FlowFinding;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ServerAvailability.ReplicaHeartbeat;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -36,6 +37,7 @@ public record AnalyzedTarget(
      * @param completedAt when the rollout completed with it, if a retry has reopened the rollout
      *     since
      * @param lostAt when the server ended its connection, if it is offline for that reason
+     * @param heartbeat the last one of its replica; empty in a revert, which does not wait for one
      */
     public record Presence(
             boolean isOnline,
@@ -45,7 +47,29 @@ public record AnalyzedTarget(
             Optional<Instant> faultAt,
             Optional<Instant> returnedAt,
             Optional<Instant> completedAt,
-            Optional<Instant> lostAt) {}
+            Optional<Instant> lostAt,
+            Optional<ReplicaHeartbeat> heartbeat) {
+        public Presence(
+                boolean isOnline,
+                boolean isReplaced,
+                boolean isRequested,
+                boolean needsFix,
+                Optional<Instant> faultAt,
+                Optional<Instant> returnedAt,
+                Optional<Instant> completedAt,
+                Optional<Instant> lostAt) {
+            this(
+                    isOnline,
+                    isReplaced,
+                    isRequested,
+                    needsFix,
+                    faultAt,
+                    returnedAt,
+                    completedAt,
+                    lostAt,
+                    Optional.empty());
+        }
+    }
 
     static TargetCounts counts(Collection<AnalyzedTarget> targets) {
         Map<TargetStatus, Integer> counts = new EnumMap<>(TargetStatus.class);

@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,7 +134,16 @@ record TargetResults(RoundInput input, int firstWave, Set<String> proven, Set<St
         return target.status() == TargetStatus.SUCCEEDED || !input.now().isBefore(bakeEnd(target));
     }
 
+    /** Unknown, and so {@link Instant#MAX}, while only a heartbeat of its replica is missing. */
     Instant bakeEnd(AnalyzedTarget target) {
-        return target.verifiedAt().plus(input.settings().bakeTime());
+        Instant start = target.verifiedAt();
+        Duration bakeTime = input.settings().bakeTime();
+        Instant end = start.plus(bakeTime);
+        boolean awaitsHeartbeat =
+                target.presence()
+                        .heartbeat()
+                        .filter(last -> input.availability().awaitsHeartbeat(last, start, bakeTime))
+                        .isPresent();
+        return awaitsHeartbeat && !input.now().isBefore(end) ? Instant.MAX : end;
     }
 }

@@ -6,6 +6,7 @@ import dev.myriarch.fleet.gitops.model.RolloutPolicy.SiteLimit;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
+import dev.myriarch.platform.domain.ServerAvailability.ReplicaHeartbeat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -40,8 +41,13 @@ public record AgentView(
      *
      * @param since when it connected, or when the connection ended
      * @param cause why it is offline; empty while it is online
+     * @param heartbeat the last one of the replica that holds the connection
      */
-    public record Link(boolean online, Instant since, Optional<DisconnectCause> cause) {
+    public record Link(
+            boolean online,
+            Instant since,
+            Optional<DisconnectCause> cause,
+            Optional<ReplicaHeartbeat> heartbeat) {
         public Link {
             Objects.requireNonNull(since, "since");
         }

@@ -111,6 +111,18 @@ final class GapRules {
                 : Optional.empty();
     }
 
+    /** The wait after the bake time, until the agent's replica is known to have outlived it. */
+    static Optional<Verdict> untilHeartbeat(
+            DecisionContext context, AgentView agent, Instant since) {
+        Duration bakeTime = context.policy().timing().healthWait();
+        Instant next = StartRules.nextLook(context.now(), LOOK_SECONDS);
+        return agent.link()
+                .heartbeat()
+                .filter(_ -> context.rollout().purpose() != RolloutPurpose.REVERT)
+                .filter(last -> context.availability().awaitsHeartbeat(last, since, bakeTime))
+                .map(_ -> new Hold(Code.HEALTH_WAIT, since, next));
+    }
+
     /** The wait of an agent that is stored as online, but may be on a replica that is dead. */
     static Optional<Verdict> unconfirmed(DecisionContext context, AgentView agent, Instant since) {
         return context.rollout().purpose() == RolloutPurpose.REVERT

@@ -181,6 +181,10 @@ final class HealthRules {
                     TargetReason.RUNNING_DIFFERS,
                     "the running configuration differs from the desired one: " + paths(agent));
         }
+        Optional<Verdict> unobserved = GapRules.untilHeartbeat(context, agent, since);
+        if (unobserved.isPresent()) {
+            return unobserved.get();
+        }
         if (target.observations().isSuspect()) {
             return new Becomes(
                     target.state(), target.observations().marked(Observations.Mark.BAKED_SUSPECT));

@@ -16,6 +16,7 @@ import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
+import dev.myriarch.platform.domain.ServerAvailability.ReplicaHeartbeat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,8 @@ final class AgentViewRow {
             a.id AS a_id, a.fleet_name AS a_fleet, a.online AS a_online,
             COALESCE(CASE WHEN a.online THEN a.connected_at ELSE a.disconnected_at END, a.created_at)
               AS a_link_since,
-            CASE WHEN NOT a.online THEN a.disconnect_cause END AS a_link_cause,
+            CASE WHEN NOT a.online THEN a.disconnect_cause END AS a_link_cause, a.replica AS a_replica,
+            (SELECT heartbeat_at FROM replicas WHERE a.online AND replicas.id = a.replica) AS a_replica_heartbeat,
             a.assigned_config_hash AS a_assigned, a.desired_config_hash AS a_desired,
             a.failed_config_hash AS a_failed, a.assignment_error AS a_error, a.version AS a_version,
             a.remote_config_hash AS a_config, a.remote_config_status AS a_config_status,
@@ -109,7 +111,8 @@ final class AgentViewRow {
                 new AgentView.Link(
                         row.bool("a_online"),
                         row.instant("a_link_since"),
-                        row.optionalText("a_link_cause").map(DisconnectCause::of)),
+                        row.optionalText("a_link_cause").map(DisconnectCause::of),
+                        heartbeat(row)),
                 new AgentView.Wanted(
                         hash(row, "a_assigned"),
                         hash(row, "a_desired"),
@@ -124,6 +127,11 @@ final class AgentViewRow {
                 new AgentView.Place(row.text("a_timezone"), row.text("a_site")),
                 updater,
                 history(row));
+    }
+
+    static Optional<ReplicaHeartbeat> heartbeat(Row row) {
+        return row.optionalInstant("a_replica_heartbeat")
+                .map(at -> new ReplicaHeartbeat(row.text("a_replica"), at));
     }
 
     private static AgentView.History history(Row row) {

@@ -65,7 +65,8 @@ public record AnalysisSourcePg(
               t.verified_at, t.finished_at, t.observations ->> 'asked' IS NOT NULL AS is_requested,
               t.observations ->> 'before' IS NOT DISTINCT FROM 'harmed' AS needs_fix,
               COALESCE(a.desired_config_hash, '') AS desired, a.fault_at, a.long_gap_ended_at,
-              COALESCE(a.online, false) AS online,
+              COALESCE(a.online, false) AS online, a.replica AS a_replica,
+              (SELECT heartbeat_at FROM replicas WHERE t.status = 'verifying' AND a.online AND replicas.id = a.replica) AS a_replica_heartbeat,
               CASE WHEN NOT a.online AND a.disconnect_cause IN ('replica_stopped', 'replica_lost') THEN a.disconnected_at END AS lost_at,
               a.fleet_name IS DISTINCT FROM ? OR t.status = 'succeeded' AND EXISTS (SELECT FROM later) AND (
                 SELECT bool_or(o.started_at > t.started_at AND o.rollout_id IN (SELECT id FROM later))
@@ -226,7 +227,9 @@ public record AnalysisSourcePg(
                         row.optionalInstant("fault_at"),
                         row.optionalInstant("long_gap_ended_at"),
                         row.optionalInstant("completed_at"),
-                        row.optionalInstant("lost_at").filter(_ -> !isReplaced)),
+                        row.optionalInstant("lost_at").filter(_ -> !isReplaced),
+                        AgentViewRow.heartbeat(row)
+                                .filter(_ -> rollout.purpose() != RolloutPurpose.REVERT)),
                 row.optionalText("outcome")
                         .map(text -> FlowFinding.Outcome.valueOf(text.toUpperCase(Locale.ROOT))));
     }

@@ -99,7 +99,8 @@ final class LabAnalysisSource implements AnalysisSource {
                         agent.history().longGapEndedAt(),
                         Optional.empty(),
                         Optional.of(agent.link().since())
-                                .filter(_ -> agent.link().isLostByServer())),
+                                .filter(_ -> agent.link().isLostByServer()),
+                        agent.link().heartbeat()),
                 Optional.ofNullable(results.get(target.agent()))
                         .map(result -> result.verdict().outcome()));
     }

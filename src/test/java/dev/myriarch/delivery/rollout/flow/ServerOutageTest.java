@@ -119,6 +119,31 @@ final class ServerOutageTest {
     }
 
     @Test
+    void anAnalyzedCanaryPassesOnlyAfterAHeartbeatOfItsReplica() {
+        var lab = new AnalysisLab(HOSTS, POLICY, Rates.HEALTHY);
+        lab.commit("next");
+        Runnable heartbeat =
+                () ->
+                        IntStream.range(0, HOSTS)
+                                .forEach(host ->
+                                        lab.engine()
+                                                .agent(
+                                                        host,
+                                                        agent ->
+                                                                agent.onFollower(
+                                                                        lab.engine().now)));
+        heartbeat.run();
+        lab.runFor(Duration.ofMinutes(5));
+        assertThat(lab.started()).hasSize(1);
+
+        for (int step = 0; step < 200 && lab.engine().status() == RolloutStatus.RUNNING; step++) {
+            heartbeat.run();
+            lab.step(STEP);
+        }
+        assertThat(lab.engine().status()).isEqualTo(RolloutStatus.COMPLETED);
+    }
+
+    @Test
     void onlyARevertProceedsWhileAReplicaIsSilent() {
         PolicySnapshot policy = Policies.plain(RolloutKind.CONFIG).policy();
         RolloutLab change = RolloutLab.config(policy, 1);

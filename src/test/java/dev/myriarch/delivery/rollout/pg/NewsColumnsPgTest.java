@@ -21,6 +21,7 @@ final class NewsColumnsPgTest {
                     "fault_cause",
                     "process_changed_at",
                     "restarted_at",
+                    "replica",
                     "long_gap_ended_at");
 
     @Test

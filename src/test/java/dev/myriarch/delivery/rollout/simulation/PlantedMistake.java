@@ -170,7 +170,8 @@ enum PlantedMistake implements Mind {
                     new Link(
                             link.online(),
                             link.since(),
-                            link.cause().map(_ -> DisconnectCause.NETWORK)),
+                            link.cause().map(_ -> DisconnectCause.NETWORK),
+                            Optional.empty()),
                     real.place());
         }
     },
@@ -210,7 +211,11 @@ enum PlantedMistake implements Mind {
                     ? real
                     : with(
                             real,
-                            new Link(false, link.since().minusSeconds(30), link.cause()),
+                            new Link(
+                                    false,
+                                    link.since().minusSeconds(30),
+                                    link.cause(),
+                                    Optional.empty()),
                             real.place());
         }
     },
@@ -221,7 +226,8 @@ enum PlantedMistake implements Mind {
             return new Candidate(
                     with(
                             agent,
-                            new Link(true, agent.link().since(), Optional.empty()),
+                            new Link(
+                                    true, agent.link().since(), Optional.empty(), Optional.empty()),
                             agent.place()),
                     real.hostName(),
                     real.attributes(),
