@@ -6,6 +6,8 @@ import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.fleet.dataflow.CollectorLogEntry;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -97,6 +99,7 @@ final class LateProofs {
                 source.members(replaced.stream().map(AnalyzedTarget::agent).toList());
         Map<AgentId, AgentFlow> flows = source.flows(agents);
         Map<AgentId, FlowBaseline> baselines = source.baselines(agents);
+        Map<AgentId, List<CollectorLogEntry>> logs = source.logs(agents, input.logsSince());
         for (AnalyzedTarget target : replaced) {
             DistinctChanges.Distinct change = changes.of(target.configs());
             Observation seen =
@@ -106,7 +109,7 @@ final class LateProofs {
                                     Optional.ofNullable(baselines.get(target.agent())),
                                     Optional.ofNullable(flows.get(target.agent()))
                                             .filter(each -> each.dropping().isEmpty()),
-                                    List.of())
+                                    logs.getOrDefault(target.agent(), List.of()))
                             .expecting(declared.getOrDefault(target.configs(), Expectations.NONE));
             if (isFirstConfiguration && seen.baseline().isEmpty()) {
                 addDelivered(change.key(), change.scope(), seen.after());
@@ -116,7 +119,7 @@ final class LateProofs {
         }
     }
 
-    /** A symptom may come from the later change, so it only leaves its own part unproven. */
+    /** A symptom may come from the later change, so it raises no finding. */
     private void addJudged(String change, Observation seen) {
         var noControl =
                 new ControlGroup(
@@ -132,11 +135,16 @@ final class LateProofs {
         }
     }
 
+    /** A part lists only its receivers and exporters, so any other component may belong to it. */
     private static boolean isFaultOf(Part part, Symptom symptom) {
-        return symptom.isCertain()
-                && (part.equals(Part.ANY)
-                        ? symptom.subject().component().isPresent()
-                        : symptom.isAbout(part.exporters()) || symptom.isAbout(part.receivers()));
+        if (!symptom.isCertain() || symptom.subject().component().isEmpty()) {
+            return false;
+        }
+        FlowComponentKind kind = symptom.subject().component().get().kind();
+        return (kind != FlowComponentKind.RECEIVER && kind != FlowComponentKind.EXPORTER)
+                || part.equals(Part.ANY)
+                || symptom.isAbout(part.exporters())
+                || symptom.isAbout(part.receivers());
     }
 
     private void addDelivered(String change, ChangeScope scope, AgentSeries after) {
