@@ -43,7 +43,12 @@ final class RegressionMarksPgTest {
         Snapshot active = fleet.database.snapshot().current().orElseThrow();
         assertThat(
                         new FleetReverts(fleet.database.fleetContext())
-                                .plan(active, active.fleet("f").orElseThrow(), "", _ -> "", () -> false)
+                                .plan(
+                                        active,
+                                        active.fleet("f").orElseThrow(),
+                                        "",
+                                        _ -> "",
+                                        () -> false)
                                 .to())
                 .contains("r1");
 

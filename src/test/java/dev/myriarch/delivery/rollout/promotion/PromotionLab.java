@@ -229,7 +229,8 @@ final class PromotionLab implements AutoCloseable {
         FleetReverts reverts = new FleetReverts(database.fleetContext());
         Instant now = database.clock().instant();
         RevertPlan plan =
-                reverts.plan(active(), active().fleet(fleet).orElseThrow(), "", _ -> "", () -> false);
+                reverts.plan(
+                        active(), active().fleet(fleet).orElseThrow(), "", _ -> "", () -> false);
         assertThat(
                         reverts.revert(
                                         UuidV7.create(now),

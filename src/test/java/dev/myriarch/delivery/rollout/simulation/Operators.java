@@ -123,7 +123,8 @@ final class Operators {
         Snapshot active = world.git().head().snapshot();
         FleetReverts reverts = new FleetReverts(world.services().context());
         String to = chance.percent(75) ? "" : chance.oneOf(world.git().commits()).revision();
-        RevertPlan plan = reverts.plan(active, active.fleet(fleet).orElseThrow(), to, _ -> "", () -> false);
+        RevertPlan plan =
+                reverts.plan(active, active.fleet(fleet).orElseThrow(), to, _ -> "", () -> false);
         Pin pin =
                 reverts.revert(
                         world.nextId().uuid(),
