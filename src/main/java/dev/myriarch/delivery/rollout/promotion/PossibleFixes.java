@@ -88,7 +88,9 @@ final class PossibleFixes {
             if (step.isPending()
                     || index <= clearedAt(failed)
                     || upstreamFixes(failed)
-                            .noneMatch(fix -> isRemovedBy(steps.get(index).own(), fix))) {
+                            .noneMatch(fix ->
+                                    isRemovedBy(steps.get(index).own(), fix)
+                                            && !isOnlyPending(steps.get(index).own(), fix))) {
                 continue;
             }
             int goneAt =
@@ -108,6 +110,27 @@ final class PossibleFixes {
                             true));
         }
         return found;
+    }
+
+    /**
+     * Whether only waiting steps have what the change removes of the fix, so that the fleet loses
+     * nothing.
+     */
+    private boolean isOnlyPending(FleetChange removal, int fix) {
+        Set<Long> values = new HashSet<>();
+        removal.settings().forEach(each -> values.add(each.from()));
+        values.retainAll(change(fix).values());
+        long firstPending = steps.stream().filter(step -> !step.isPending()).count();
+        // The first step with such a value that no promoted step has replaced.
+        return IntStream.range(0, steps.size())
+                        .filter(index ->
+                                steps.get(index).own().settings().stream()
+                                        .anyMatch(each ->
+                                                values.contains(each.to())
+                                                        && own.until(index, each) >= firstPending))
+                        .findFirst()
+                        .orElse(-1)
+                >= firstPending;
     }
 
     private boolean isRemovedBy(FleetChange change, int fix) {

@@ -100,8 +100,9 @@ final class RevertRules {
     /** The first step that the commit reverts entirely; -1 if it is no revert. */
     static int firstUndone(Promotion promotion, CommitRules.Commit commit) {
         int first = firstRestored(promotion, commit);
-        if (first < 0) {
-            return -1;
+        // A return to the promoted revision takes nothing from the fleet.
+        if (first < 0 || (commit.sameAs().isPresent() && first > promotion.promotedIndex())) {
+            return first;
         }
         OwnValues own = new OwnValues(promotion.steps());
         // The upstream fleet has failed without what the commit takes away.

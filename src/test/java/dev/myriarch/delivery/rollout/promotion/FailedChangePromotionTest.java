@@ -175,6 +175,24 @@ final class FailedChangePromotionTest {
     }
 
     @Test
+    void aReturnToWhatProductionRunsIsNotHeldForAFixThatItNeverHad() {
+        run.commit(run.shared, "plain", "bad");
+        run.fail();
+        run.minutes(1);
+        run.promotion = run.promoted("1");
+        run.commit(run.staging, "other", "fix");
+        run.clear(Mark.How.PASSED);
+        run.minutes(1);
+        run.commit(run.production, "other", "fix");
+        assertThat(run.minutes(1)).isEqualTo(2);
+
+        run.production.clear();
+        run.commit();
+
+        assertThat(run.minutes(1)).isEqualTo(4);
+    }
+
+    @Test
     void aFixThatProductionHadFirstHoldsNothing() {
         run.commit(run.production, "other", "fix");
         run.commit(run.shared, "plain", "bad");
