@@ -111,7 +111,7 @@ final class WaitingTexts {
 
     private static String check(DecisionContext context, RolloutTarget target) {
         if (!target.state().status().isRunning()) {
-            return "the change is being tried on one host first";
+            return "the canary analysis has yet to release this host; it tries each change on one host first";
         }
         return target.observations().isSuspect()
                         && AnalysisSteps.isPausedForFindings(context.rollout())

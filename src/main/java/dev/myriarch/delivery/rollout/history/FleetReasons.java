@@ -33,7 +33,7 @@ final class FleetReasons {
             Code.NO_AGENTS.because("the fleet has no agents").with(Outlook.BLOCKED);
     static final HistoryReason HOTFIX_ENDED =
             Code.LATER_COMMIT
-                    .because("the fleet no longer follows this hotfix")
+                    .because("the fleet has moved on to another revision")
                     .with(Outlook.NEVER);
     static final HistoryReason CHANGES_STOPPED =
             Code.CHANGES_STOPPED
