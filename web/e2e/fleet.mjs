@@ -185,7 +185,8 @@ async function loadOverview() {
   page.on('request', (request) =>
     asked.add(/\/api\/v1\/([^?]*)/.exec(request.url())?.[1] ?? 'files'),
   );
-  await page.goto(url);
+  // The page requests the rollouts last.
+  await Promise.all([page.waitForRequest(/\/api\/v1\/rollouts/), page.goto(url)]);
   await page.getByText('OpAMP address', { exact: true }).waitFor();
   await page.getByText('Live', { exact: true }).waitFor();
   assert.deepEqual([...asked].sort(), [
