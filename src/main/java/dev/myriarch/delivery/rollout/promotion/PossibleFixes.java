@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
  * indexes of steps. Confined to one pass.
  */
 final class PossibleFixes {
+    private final Promotion promotion;
     private final List<Step> steps;
     private final String upstream;
     private final OwnValues own;
@@ -26,8 +27,9 @@ final class PossibleFixes {
     private final Map<Integer, Set<Long>> upstreamOnly = new HashMap<>();
     private final Map<Integer, Integer> matchedAt = new HashMap<>();
 
-    PossibleFixes(List<Step> steps, String upstream, OwnValues own) {
-        this.steps = steps;
+    PossibleFixes(Promotion promotion, String upstream, OwnValues own) {
+        this.promotion = promotion;
+        steps = promotion.steps();
         this.upstream = upstream;
         this.own = own;
         fixed = IntStream.range(0, steps.size()).filter(this::isFixed).boxed().toList();
@@ -117,10 +119,14 @@ final class PossibleFixes {
      * nothing.
      */
     private boolean isOnlyPending(FleetChange removal, int fix) {
+        // The fleet runs a hotfix although its step is pending.
+        if (!HotfixRules.ahead(promotion).isEmpty()) {
+            return false;
+        }
         Set<Long> values = new HashSet<>();
         removal.settings().forEach(each -> values.add(each.from()));
         values.retainAll(change(fix).values());
-        long firstPending = steps.stream().filter(step -> !step.isPending()).count();
+        int firstPending = promotion.promotedIndex() + 1;
         // The first step with such a value that no promoted step has replaced.
         return IntStream.range(0, steps.size())
                         .filter(index ->

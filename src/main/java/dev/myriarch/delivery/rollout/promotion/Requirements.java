@@ -39,7 +39,7 @@ final class Requirements {
         steps = promotion.steps();
         soakTime = promotion.after().soak();
         values = new UpstreamValues(steps, upstream);
-        fixes = new PossibleFixes(steps, upstream, own);
+        fixes = new PossibleFixes(promotion, upstream, own);
         best = mostAdvanced(_ -> true);
         bestOnTime = mostAdvanced(soak -> !soak.startedLate());
         RequiredValues required = new RequiredValues(steps, upstream, values, own);

@@ -100,8 +100,11 @@ final class RevertRules {
     /** The first step that the commit reverts entirely; -1 if it is no revert. */
     static int firstUndone(Promotion promotion, CommitRules.Commit commit) {
         int first = firstRestored(promotion, commit);
-        // A return to the promoted revision takes nothing from the fleet.
-        if (first < 0 || (commit.sameAs().isPresent() && first > promotion.promotedIndex())) {
+        boolean returnsToRunning =
+                commit.sameAs().isPresent()
+                        && first > promotion.promotedIndex()
+                        && HotfixRules.ahead(promotion).isEmpty();
+        if (first < 0 || returnsToRunning) {
             return first;
         }
         OwnValues own = new OwnValues(promotion.steps());
@@ -109,7 +112,7 @@ final class RevertRules {
         boolean undoesFix =
                 promotion.after().fleets().stream()
                         .anyMatch(upstream ->
-                                new PossibleFixes(promotion.steps(), upstream, own)
+                                new PossibleFixes(promotion, upstream, own)
                                         .isUndoneBy(commit.own(), first));
         return undoesFix ? -1 : first;
     }

@@ -3,9 +3,12 @@ package dev.myriarch.delivery.rollout.promotion;
 import static dev.myriarch.delivery.rollout.promotion.RenderedPromotion.SOAK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.hotfix.Hotfix;
+import dev.myriarch.delivery.rollout.hotfix.Hotfixes;
 import dev.myriarch.delivery.rollout.promotion.Stage.Remedy;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.platform.domain.FleetScope;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,8 +177,9 @@ final class FailedChangePromotionTest {
         assertThat(run.minutes(LONG)).isEqualTo(5);
     }
 
-    @Test
-    void aReturnToWhatProductionRunsIsNotHeldForAFixThatItNeverHad() {
+    @ParameterizedTest
+    @CsvSource({"false, 4", "true, 2"})
+    void removingAWaitingCopyOfTheFixIsHeldOnlyIfItIsAHotfix(boolean isHotfix, int promoted) {
         run.commit(run.shared, "plain", "bad");
         run.fail();
         run.minutes(1);
@@ -185,11 +189,22 @@ final class FailedChangePromotionTest {
         run.minutes(1);
         run.commit(run.production, "other", "fix");
         assertThat(run.minutes(1)).isEqualTo(2);
+        if (isHotfix) {
+            var copy =
+                    new Hotfix(
+                            3,
+                            new Hotfix.Patch("2", "3"),
+                            "user:1",
+                            "",
+                            Instant.EPOCH,
+                            Instant.EPOCH);
+            run.promotion = run.promotion.with(Hotfixes.NONE.plus(copy));
+        }
 
         run.production.clear();
         run.commit();
 
-        assertThat(run.minutes(1)).isEqualTo(4);
+        assertThat(run.minutes(1)).isEqualTo(promoted);
     }
 
     @Test
