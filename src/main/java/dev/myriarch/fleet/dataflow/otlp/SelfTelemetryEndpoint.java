@@ -32,8 +32,11 @@ public final class SelfTelemetryEndpoint implements HttpHandler {
 
     private static final String PROTOBUF = "application/x-protobuf";
 
-    /** A collector has dropped a report whose TLS handshake waits this long. */
-    private static final Duration EXPORT_TIMEOUT = Duration.ofSeconds(3);
+    /**
+     * A collector drops its logs when their TLS handshake waits this long, and its metrics a second
+     * later.
+     */
+    private static final Duration EXPORT_TIMEOUT = Duration.ofSeconds(2);
 
     private final Function<HttpExchange, AgentAuthentication> authenticator;
     private final ReportIntake intake;
