@@ -92,7 +92,7 @@ final class PossibleFixes {
                     || upstreamFixes(failed)
                             .noneMatch(fix ->
                                     isRemovedBy(steps.get(index).own(), fix)
-                                            && !isOnlyPending(steps.get(index).own(), fix))) {
+                                            && !revertsOnlyPending(steps.get(index), fix))) {
                 continue;
             }
             int goneAt =
@@ -114,17 +114,14 @@ final class PossibleFixes {
         return found;
     }
 
-    /**
-     * Whether only waiting steps have what the change removes of the fix, so that the fleet loses
-     * nothing.
-     */
-    private boolean isOnlyPending(FleetChange removal, int fix) {
+    /** Whether the step is a revert, and only waiting steps have what it removes of the fix. */
+    private boolean revertsOnlyPending(Step step, int fix) {
         // The fleet runs a hotfix although its step is pending.
-        if (!HotfixRules.ahead(promotion).isEmpty()) {
+        if (step.waitsFor().contains(upstream) || !HotfixRules.ahead(promotion).isEmpty()) {
             return false;
         }
         Set<Long> values = new HashSet<>();
-        removal.settings().forEach(each -> values.add(each.from()));
+        step.own().settings().forEach(each -> values.add(each.from()));
         values.retainAll(change(fix).values());
         int firstPending = promotion.promotedIndex() + 1;
         // The first step with such a value that no promoted step has replaced.

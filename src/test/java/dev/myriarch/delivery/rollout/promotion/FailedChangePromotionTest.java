@@ -208,6 +208,25 @@ final class FailedChangePromotionTest {
     }
 
     @Test
+    void removingAWaitingCopyOfTheFixIsHeldIfAHostLosesItsOlderOverrideToo() {
+        var fleets = new RenderedPromotion(2, 3, Map.of("other", "fix"));
+        fleets.commit(fleets.shared, "plain", "bad");
+        fleets.fail();
+        fleets.minutes(1);
+        fleets.promotion = fleets.promoted("1");
+        fleets.commit(fleets.staging, "other", "fix");
+        fleets.clear(Mark.How.PASSED);
+        fleets.minutes(1);
+        fleets.commit(fleets.production, "other", "fix");
+
+        fleets.production.clear();
+        fleets.oneHost.clear();
+        fleets.commit();
+
+        assertThat(fleets.minutes(LONG)).isEqualTo(2);
+    }
+
+    @Test
     void aFixThatProductionHadFirstHoldsNothing() {
         run.commit(run.production, "other", "fix");
         run.commit(run.shared, "plain", "bad");
