@@ -30,6 +30,9 @@ public final class Gitea implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
+    /** For its Git processes to stop writing. Its graceful shutdown does not always end. */
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
+
     private final String url;
     private final Path authority;
     private final HttpClient client;
@@ -257,7 +260,12 @@ public final class Gitea implements AutoCloseable {
     @Override
     public void close() {
         client.shutdownNow();
-        process.terminate(LIMIT);
+        process.signal("TERM");
+        try {
+            boolean _ = process.process().waitFor(GRACE_PERIOD);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         process.close();
     }
 }
