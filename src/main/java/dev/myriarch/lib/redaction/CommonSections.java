@@ -27,9 +27,15 @@ final class CommonSections {
     private static final int LONGEST_TEXT = 32 << 10;
 
     private static final int LONGEST_SECTION = 8 << 10;
-    private static final int MOST_SECTIONS = 64;
+
+    /** Of all cached sections: enough for two revisions of some hundred fleets. */
+    private static final int MAX_CHARACTERS = 1 << 20;
+
+    /** Counts the overhead of an entry. */
+    private static final int MIN_ENTRY_SIZE = 256;
 
     private final Map<String, Value> harmless = new ConcurrentHashMap<>();
+    private int characters;
 
     /** Empty when the text has to be read as a whole. */
     Optional<Value> read(String text, UnaryOperator<Value> redact) {
@@ -89,12 +95,20 @@ final class CommonSections {
                     if (isAmong(SHARED, text)
                             && text.length() <= LONGEST_SECTION
                             && redacted.equals(tree)) {
-                        if (harmless.size() >= MOST_SECTIONS) {
-                            harmless.clear();
-                        }
-                        harmless.put(text, redacted);
+                        cache(text, redacted);
                     }
                     return redacted;
                 });
+    }
+
+    private synchronized void cache(String text, Value tree) {
+        int size = Math.max(text.length(), MIN_ENTRY_SIZE);
+        if (characters + size > MAX_CHARACTERS) {
+            harmless.clear();
+            characters = 0;
+        }
+        if (harmless.put(text, tree) == null) {
+            characters += size;
+        }
     }
 }

@@ -75,6 +75,31 @@ class CommonSectionsTest {
     }
 
     @Test
+    void theCacheHoldsHundredsOfFleetsAndHasASizeLimit() {
+        assertThat(sectionsParsed(400)).isEqualTo(400);
+        assertThat(sectionsParsed(400)).isZero();
+        assertThat(sectionsParsed(1_100)).isEqualTo(700);
+        assertThat(sectionsParsed(1)).isOne();
+    }
+
+    /** For one agent of each fleet, with a section of 1 kB. */
+    private int sectionsParsed(int fleets) {
+        List<Value> parsed = new ArrayList<>();
+        for (int fleet = 0; fleet < fleets; fleet++) {
+            String text = "processors:\n  note: f%d%s\n".formatted(fleet, "x".repeat(1_000));
+            Optional<Value> read =
+                    sections.read(
+                            text,
+                            tree -> {
+                                parsed.add(tree);
+                                return tree;
+                            });
+            assertThat(read).isPresent();
+        }
+        return parsed.size();
+    }
+
+    @Test
     void whatIsReadInSectionsIsWhatIsReadAsAWhole() {
         Random random = new Random(1);
         int divided = 0;
