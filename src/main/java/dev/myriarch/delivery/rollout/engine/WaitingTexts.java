@@ -94,7 +94,7 @@ final class WaitingTexts {
             case WAVE -> "earlier waves have not finished";
             case CHECK -> check(context, view.target());
             case OPERATOR -> "the rollout is stopped";
-            case OUTDATED -> "Git now has a newer configuration for the agent";
+            case OUTDATED -> "the agent is now assigned another configuration";
             case LEADER -> "there is no leader";
             case READ_ONLY -> "an administrator has stopped all changes";
         };
