@@ -480,7 +480,12 @@ public final class RolloutCapability implements Capability {
         return core.repository()
                 .snapshot()
                 .current()
-                .map(active -> core.repository().revisions().before(active).heldRevisions(scope))
+                .map(active ->
+                        core.repository()
+                                .revisions()
+                                .before(active)
+                                .readingOnce()
+                                .heldRevisions(scope))
                 .orElse(Map.of());
     }
 

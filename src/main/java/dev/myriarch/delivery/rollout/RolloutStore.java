@@ -134,6 +134,12 @@ public interface RolloutStore {
             String fleet, RolloutKind kind, Collection<AgentId> agents);
 
     /**
+     * Those of these agents, of any fleets, whose assigned configuration is a target of their
+     * fleet's newest rollout, if that is neither finished nor rolling back.
+     */
+    Set<AgentId> inLiveConfigRollout(Collection<AgentId> agents);
+
+    /**
      * The newest events first.
      *
      * @param before only events with a smaller number; {@link Long#MAX_VALUE} for all

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.assignment;
 
 import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Lazy;
 import dev.myriarch.fleet.gitops.model.ObjectKind;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
@@ -29,6 +30,14 @@ public record AssignmentHistory(
         Supplier<RevisionStore.State> state,
         Function<String, Optional<Snapshot>> kept,
         Function<UUID, Map<ConfigHash, ConfigHash>> replaced) {
+    /**
+     * Reads the state at most once, for a caller that asks about many fleets or agents. Every
+     * change of any rollout invalidates the cache, so each question could read all fleets again.
+     */
+    public AssignmentHistory readingOnce() {
+        return new AssignmentHistory(evaluated, pins, new Lazy<>(state), kept, replaced);
+    }
+
     /** Empty when the fleet follows the evaluated revision. */
     public Optional<Pin> pin(String fleet) {
         return Optional.ofNullable(pins.get(fleet)).filter(Pin::holds);

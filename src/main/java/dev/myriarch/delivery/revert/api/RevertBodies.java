@@ -58,10 +58,9 @@ public record RevertBodies(
         if (shown.isEmpty()) {
             return Map.of();
         }
+        GitRevertGuard guard = guard(active);
         CommitLog log =
-                log(
-                        active,
-                        shown.stream().flatMap(pin -> ends(pin.reverted().gitRange()).stream()));
+                log(guard, shown.stream().flatMap(pin -> ends(pin.reverted().gitRange()).stream()));
         Map<String, String> people =
                 names.apply(
                         shown.stream().map(pin -> pin.request().by()).collect(Collectors.toSet()));
@@ -74,6 +73,7 @@ public record RevertBodies(
                                                 pin,
                                                 people,
                                                 gitRevert(
+                                                        guard,
                                                         log,
                                                         pin.fleet(),
                                                         pin.reverted().gitRange(),
@@ -102,7 +102,12 @@ public record RevertBodies(
 
     /** A pin holds only the configuration, so commits of versions are left alone. */
     private Optional<GitRevertDto> gitRevert(
-            CommitLog log, String fleet, String range, Snapshot active, FleetScope scope) {
+            GitRevertGuard guard,
+            CommitLog log,
+            String fleet,
+            String range,
+            Snapshot active,
+            FleetScope scope) {
         return Optional.of(ends(range))
                 .filter(ends -> ends.size() == 2)
                 .map(ends ->
@@ -112,11 +117,11 @@ public record RevertBodies(
                                 ends.getFirst(),
                                 ends.getLast(),
                                 active))
-                .map(revert -> CommitBodies.revert(guard(active).checked(revert, log), scope));
+                .map(revert -> CommitBodies.revert(guard.checked(revert, log), scope));
     }
 
-    private CommitLog log(Snapshot active, Stream<String> revisions) {
-        return history.log(Stream.concat(revisions, guard(active).failedRevisions()).toList());
+    private CommitLog log(GitRevertGuard guard, Stream<String> revisions) {
+        return history.log(Stream.concat(revisions, guard.failedRevisions()).toList());
     }
 
     private GitRevertGuard guard(Snapshot active) {
@@ -133,7 +138,8 @@ public record RevertBodies(
             Snapshot active,
             FleetScope scope,
             List<String> warnings) {
-        CommitLog log = log(active, ends(plan.gitRange()).stream());
+        GitRevertGuard guard = guard(active);
+        CommitLog log = log(guard, ends(plan.gitRange()).stream());
         Map<String, OwnCommit> own =
                 labels.ownCommits(
                         fleet,
@@ -141,7 +147,7 @@ public record RevertBodies(
                                 .flatMap(each ->
                                         Stream.of(each.commit().sha(), each.replacedBy().sha()))
                                 .toList());
-        Optional<GitRevertDto> git = gitRevert(log, fleet, plan.gitRange(), active, scope);
+        Optional<GitRevertDto> git = gitRevert(guard, log, fleet, plan.gitRange(), active, scope);
         RevertDiff diff = plan.diff();
         return new RevertPlanDto(
                 plan.revisions().stream()

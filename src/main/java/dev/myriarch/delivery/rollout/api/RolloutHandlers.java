@@ -23,6 +23,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
 import dev.myriarch.delivery.rollout.engine.RolloutWaiting;
 import dev.myriarch.delivery.rollout.expectation.RolloutDeclarations;
+import dev.myriarch.lib.base.CoalescedByKey;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.Feed;
 import dev.myriarch.lib.base.MyriarchException;
@@ -69,6 +70,8 @@ public final class RolloutHandlers {
     private final CommitLookup commits;
     private final Actor actor;
     private final Function<Set<String>, Map<String, String>> names;
+    private final Function<FleetScope, List<RolloutSummaryDto>> live =
+            new CoalescedByKey<>(this::readLive);
 
     /**
      * Does what operators ask for, as {@link
@@ -173,8 +176,12 @@ public final class RolloutHandlers {
                 title);
     }
 
-    /** Every rollout that is under way, the oldest first. */
+    /** Every rollout that is under way, the oldest first. Concurrent callers share one read. */
     public List<RolloutSummaryDto> live(FleetScope scope) {
+        return live.apply(scope);
+    }
+
+    private List<RolloutSummaryDto> readLive(FleetScope scope) {
         return summaries(rollouts.live(), scope);
     }
 

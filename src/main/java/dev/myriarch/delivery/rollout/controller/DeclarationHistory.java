@@ -48,7 +48,7 @@ public final class DeclarationHistory {
             String fleet,
             Predicate<FleetRevisions.Entry> isEarlier) {
         this.sources = sources;
-        history = sources.revisions().before(active);
+        history = sources.revisions().before(active).readingOnce();
         own = history.of(fleet);
         earlier =
                 own.entries().reversed().stream()

@@ -171,7 +171,7 @@ public final class RolloutRunner {
         Set<String> fleets = new LinkedHashSet<>(stores.views().fleetsWithOpenConfigs());
         if (!fleets.isEmpty()) {
             Set<String> covered = stores.views().fleetsCoveredByRollout();
-            AssignmentHistory history = stores.revisions().before(current);
+            AssignmentHistory history = stores.revisions().before(current).readingOnce();
             // After a stopped change, agents may catch up beside the live rollout.
             fleets.removeIf(fleet ->
                     covered.contains(fleet)

@@ -27,12 +27,22 @@ public record StoppedAgents(
     private static final Set<RolloutStatus> STOPPED =
             Set.of(RolloutStatus.ABORTED, RolloutStatus.ROLLING_BACK, RolloutStatus.ROLLED_BACK);
 
-    /** Makes no query if every agent has its rendered configuration. */
+    /**
+     * Makes no query if every agent has its rendered configuration, and one if the others wait in
+     * live rollouts.
+     */
     public Map<AgentId, StoppedRollout> among(List<Agent> agents) {
+        List<Agent> drifted =
+                agents.stream().filter(each -> each.assignment().sync().equals("drift")).toList();
+        if (drifted.isEmpty()) {
+            return Map.of();
+        }
+        Set<AgentId> waiting =
+                rollouts.inLiveConfigRollout(drifted.stream().map(Agent::id).toList());
         Map<String, Map<AgentId, ConfigHash>> byFleet = new HashMap<>();
-        for (Agent agent : agents) {
+        for (Agent agent : drifted) {
             Assignment now = agent.assignment();
-            if (now.sync().equals("drift")
+            if (!waiting.contains(agent.id())
                     && now.fleet().isPresent()
                     && now.assigned().isPresent()) {
                 byFleet.computeIfAbsent(now.fleet().get(), _ -> new HashMap<>())

@@ -39,7 +39,7 @@ final class AgentRevisions {
     AgentRevisions(HistoryStore store, FleetRenderer renderer, AssignmentHistory assignments) {
         this.store = store;
         this.renderer = renderer;
-        this.assignments = assignments;
+        this.assignments = assignments.readingOnce();
     }
 
     static Optional<ConfigHash> applied(Agent agent) {

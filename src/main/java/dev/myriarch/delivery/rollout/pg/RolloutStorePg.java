@@ -318,6 +318,16 @@ public final class RolloutStorePg implements RolloutStore {
         return latest;
     }
 
+    @Override
+    public Set<AgentId> inLiveConfigRollout(Collection<AgentId> agents) {
+        List<UUID> ids = agents.stream().map(AgentId::uuid).toList();
+        return Set.copyOf(
+                database.list(
+                        TargetSql.IN_LIVE_CONFIG_ROLLOUT,
+                        parameters -> parameters.uuids(ids),
+                        row -> new AgentId(row.uuid("id"))));
+    }
+
     private static LatestTarget latest(Row row, ValueInterner interner) {
         return new LatestTarget(
                 interner.of(new RolloutId(row.uuid("rollout_id"))),

@@ -180,6 +180,16 @@ final class TargetSql {
 
     static final String COUNT = "SELECT count(*) AS total FROM rollout_targets t WHERE " + FILTER;
 
+    static final String IN_LIVE_CONFIG_ROLLOUT =
+            """
+            SELECT wanted.id FROM unnest((SELECT ?::uuid[])) AS wanted (id)
+            CROSS JOIN LATERAL (SELECT fleet_name, assigned_config_hash FROM agents WHERE id = wanted.id LIMIT 1) a
+            CROSS JOIN LATERAL (SELECT id, status FROM rollouts WHERE fleet = a.fleet_name AND kind = 'config'
+              AND purpose <> 'restart' ORDER BY created_at DESC, id DESC LIMIT 1) r
+            WHERE r.status IN ('pending', 'running', 'waiting_approval', 'paused', 'failed')
+              AND a.assigned_config_hash = (SELECT to_ref FROM rollout_targets WHERE rollout_id = r.id AND agent_id = wanted.id)
+            """;
+
     /**
      * Only of an agent that is not in the fleet's newest rollout is the history read. One without a
      * history in the fleet brings along a change that it was trying in another fleet, as after a
