@@ -35,6 +35,11 @@ maven_compile() {
   MAVEN_OPTS="$options ${MAVEN_OPTS:-}" maven "$@"
 }
 
+# Prints $1 seconds as M:SS.
+minutes() {
+  printf '%d:%02d' $(($1 / 60)) $(($1 % 60))
+}
+
 project_version() {
   sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml"
 }

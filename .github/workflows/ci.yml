@@ -1,4 +1,4 @@
-# What every change has to pass: each stage of scripts/check in a job of its own.
+# What every change has to pass: the commands of the README, and the gate of .ci/tiers.
 name: ci
 on:
   push:
@@ -51,17 +51,14 @@ jobs:
             my checkout/target/*-logs
           if-no-files-found: ignore
 
-  check:
-    strategy:
-      matrix:
-        stage: [test, error-prone, lint, packages, integration, scenarios]
+  gate:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-          fetch-depth: 0 # for the last commit in .previous-release
+          fetch-depth: 0 # for the latest commits, and those in .previous-release
       - uses: actions/setup-java@de7274f081f381c8f8158605e0321c36c376e2e6 # v6.0.1
         with:
           distribution: temurin
@@ -72,23 +69,19 @@ jobs:
           go-version-file: src/test/go/go.mod # the runner's own Go is too old for the collector
           cache: false
       - name: Real collectors of an earlier run
-        if: contains(fromJSON('["integration", "scenarios"]'), matrix.stage)
         uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: ~/.cache/myriarch/peers
           key: peers-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('scripts/tools/peers*') }}
       - name: Programs that the tests talk to
-        if: contains(fromJSON('["lint", "integration", "scenarios"]'), matrix.stage)
         run: |
           sudo apt-get update -qq
           sudo apt-get install -y -qq nginx haproxy pgbouncer openssh-server prometheus shellcheck
-      - run: .ci/run "$STAGE"
-        env:
-          STAGE: ${{ matrix.stage }}
+      - run: .ci/run
       - if: always() # a scenario that passed on its rerun has its failure in the reports
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
-          name: reports-${{ matrix.stage }}
+          name: reports-gate
           path: |
             target/surefire-reports
             target/*-logs

@@ -10,6 +10,11 @@ env:
   MYRIARCH_IMAGES: ghcr.io/${{ github.repository_owner }}
 
 jobs:
+  tiers:
+    uses: ./.github/workflows/scheduled.yml
+    permissions:
+      contents: read
+
   build:
     strategy:
       matrix:
@@ -41,12 +46,12 @@ jobs:
           done
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
-          name: ${{ matrix.runner }}
+          name: files-${{ matrix.runner }}
           path: dist
           if-no-files-found: error
 
   publish:
-    needs: build
+    needs: [tiers, build]
     runs-on: ubuntu-24.04
     permissions:
       contents: write # the release and its files
@@ -56,6 +61,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
+          pattern: files-* # not the reports of a failed attempt
           path: platforms
       - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
         with:

@@ -1,25 +1,38 @@
-# Once a week, the checks that take too long for every change or need a machine with systemd.
+# Runs each part of .ci/tiers in a job of its own: once a week, and for release.yml before it publishes.
 name: scheduled
 on:
   schedule:
     - cron: "17 3 * * 1"
   workflow_dispatch:
+  workflow_call:
 permissions:
   contents: read
 
 jobs:
-  check:
+  list:
+    runs-on: ubuntu-24.04
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - id: list
+        shell: bash
+        run: |
+          parts=$(scripts/tiers list | jq -Rcn '[inputs]')
+          echo "parts=$parts" >>"$GITHUB_OUTPUT"
+
+  part:
+    needs: list
     strategy:
       fail-fast: false
       matrix:
-        check: [upgrade, reproducible, faults, catalogue, reduce-volume, tap]
-        include:
-          - {check: hosts, root: true}
-          - {check: updater, root: true}
+        part: ${{ fromJSON(needs.list.outputs.parts) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     env:
-      CHECK: ${{ matrix.check }}
+      PART: ${{ matrix.part }}
       CHROMIUM: /usr/bin/google-chrome
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -30,22 +43,23 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-          cache: maven
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
           go-version-file: src/test/go/go.mod # the runner's own Go is too old for the collector
           cache: false
-      - name: Programs that the checks use
+      - name: Install micromamba, which installs Gitea, Kubernetes and PowerShell
         run: |
-          sudo apt-get update -qq
-          sudo apt-get install -y -qq nginx haproxy pgbouncer prometheus systemd-container debootstrap debian-archive-keyring
-      - if: ${{ !matrix.root }}
-        run: scripts/checks/"$CHECK"
-      - if: matrix.root
-        run: sudo --preserve-env=CI,CHROMIUM,JAVA_HOME env "PATH=$PATH" scripts/checks/"$CHECK"
+          "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
+          sudo install "$RUNNER_TEMP/micromamba/bin/micromamba" /usr/local/bin
+      # As root, which installs Debian packages and starts machines with systemd.
+      - run: |
+          sudo git config --system --add safe.directory '*'
+          sudo --preserve-env=CHROMIUM,JAVA_HOME env "PATH=$PATH" scripts/tiers run --keep-going "$PART"
       - if: failure()
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
-          name: reports-${{ matrix.check }}
-          path: target/surefire-reports
+          name: reports-${{ matrix.part }}
+          path: |
+            target/surefire-reports
+            target/*-logs
           if-no-files-found: ignore

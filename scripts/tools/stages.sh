@@ -9,10 +9,6 @@ stages=()
 stage_pids=()
 stage_cores=()
 
-minutes() {
-  printf '%d:%02d' $(($1 / 60)) $(($1 % 60))
-}
-
 progress() {
   printf '%5s %s\n' "$(minutes "$SECONDS")" "$1" >&3
 }
@@ -151,13 +147,13 @@ report_classes() {
   done
 }
 
-# Runs the group $1 of scripts/tools/list-tests in $2 JVMs. A failed test is run up to $3 more times. $4 is an
-# option for Maven.
+# Runs the group $1 of scripts/tools/list-tests in $2 JVMs; if tier_part is set, only that part's classes. A failed
+# test is run up to $3 more times. $4 is an option for Maven.
 run_java_tests() {
   local list=$PWD/$logs/$1.classes reruns=${3:-0} failure_limit=1 class missing=''
   # Surefire reruns after a JVM's last class, so a failure is not final before then.
   [ -z "${keep_going:-}" ] && [ "$reruns" = 0 ] || failure_limit=0
-  scripts/tools/list-tests "$1" >"$list"
+  scripts/tools/list-tests "$1" ${tier_part:+"$tier_part"} >"$list"
   # The time limit ends a JVM that hangs where JUnit's timeouts do not apply, such as in a static initializer.
   maven surefire:test "-DtempDir=surefire-$1" "-Dsurefire.includesFile=$list" "-DtestForks=$2" -Dsurefire.timeout=2700 \
     "-Dsurefire.rerunFailingTestsCount=$reruns" "-Dsurefire.skipAfterFailureCount=$failure_limit" ${4:+"$4"} 2>&1 |

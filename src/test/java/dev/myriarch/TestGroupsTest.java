@@ -3,7 +3,7 @@ package dev.myriarch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
 
-import dev.myriarch.testing.ProcessUnderTest;
+import dev.myriarch.testing.Bash;
 import dev.myriarch.testing.Skip;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -12,7 +12,6 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -58,14 +57,12 @@ final class TestGroupsTest {
         String scripts =
                 Files.readString(Path.of("scripts/test"))
                         + Files.readString(Path.of("scripts/check"));
-        String workflow = Files.readString(Path.of(".github/workflows/ci.yml"));
 
         for (String group : GROUPS) {
             assertThat(scripts).containsOnlyOnce("run_java_tests " + group + " ");
         }
         String stages = scripts.split("selection=\" \\$\\{selection:-", 2)[1].split("}", 2)[0];
         assertThat(stages.split(" ")).contains("test", "integration", "scenarios");
-        assertThat(workflow).contains("stage: [" + stages.replace(" ", ", ") + "]");
     }
 
     @ParameterizedTest
@@ -146,11 +143,6 @@ final class TestGroupsTest {
     }
 
     private static List<String> list(String group) {
-        Path root = Path.of("").toAbsolutePath();
-        List<String> command = List.of(root.resolve("scripts/tools/list-tests").toString(), group);
-        try (ProcessUnderTest script = ProcessUnderTest.start(command, root, Map.of())) {
-            assertThat(script.awaitEnd(Duration.ofMinutes(1))).as("%s", script.errors()).isZero();
-            return script.output();
-        }
+        return new Bash(Path.of("")).run("scripts/tools/list-tests " + group);
     }
 }
