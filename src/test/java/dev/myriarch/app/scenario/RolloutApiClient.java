@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Reads rollouts and acts on them through the API, as an operator does. */
 record RolloutApiClient(ApiClient api) {
@@ -29,25 +30,25 @@ record RolloutApiClient(ApiClient api) {
 
     /** The newest rollout of a fleet, as soon as it has this status. */
     Value await(String fleet, String status) {
-        try {
-            return Await.present(
-                    "the rollout of %s is %s".formatted(fleet, status),
-                    SOON,
-                    () ->
-                            latest(fleet)
-                                    .filter(each -> ApiClient.text(each, "status").equals(status)));
-        } catch (AssertionError e) {
-            Object found = latest(fleet).map(each -> List.of(each, targetList(each)));
-            throw new AssertionError(e.getMessage() + "; there is " + found, e);
-        }
+        return await(
+                fleet,
+                "the rollout of %s is %s".formatted(fleet, status),
+                each -> ApiClient.text(each, "status").equals(status));
     }
 
     /** The same as soon as one of its targets has this status. */
     Value awaitTarget(String fleet, String status) {
-        return Await.present(
+        return await(
+                fleet,
                 "a host of %s is %s".formatted(fleet, status),
+                each -> targets(each).containsValue(status));
+    }
+
+    private Value await(String fleet, String what, Predicate<Value> condition) {
+        return Await.present(
+                () -> what + "; there is " + latest(fleet).map(each -> List.of(each, targetList(each))),
                 SOON,
-                () -> latest(fleet).filter(each -> targets(each).containsValue(status)));
+                () -> latest(fleet).filter(condition));
     }
 
     /** How many targets have a status, such as {@code failed}. */
