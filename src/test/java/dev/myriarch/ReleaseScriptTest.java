@@ -25,7 +25,8 @@ final class ReleaseScriptTest {
         repository.write(".ci/tiers", "[first]\nrun true\n[second]\nrun true\n");
         repository.write("CHANGELOG.md", "## Unreleased\n\n- A change.\n");
         repository.write(
-                "scripts/tools/record-release", "#!/bin/sh\necho 'pg_dump is missing' >&2\nexit 1\n");
+                "scripts/tools/record-release",
+                "#!/bin/sh\necho 'pg_dump is missing' >&2\nexit 1\n");
         repository.commit("first");
     }
 
@@ -35,7 +36,10 @@ final class ReleaseScriptTest {
 
         assertThat(repository.run("! scripts/release 9.0.0 2>&1"))
                 .satisfiesExactly(
-                        line -> assertThat(line).endsWith(": second; run them: scripts/tiers run --missing"),
+                        line ->
+                                assertThat(line)
+                                        .endsWith(
+                                                ": second; run them: scripts/tiers run --missing"),
                         line -> assertThat(line).endsWith("nothing is committed or tagged"));
         assertUnchanged();
     }
@@ -79,7 +83,8 @@ final class ReleaseScriptTest {
                         "deploy/charts/myriarch/Chart.yaml:2",
                         "deploy/compose/compose.yaml:1",
                         "pom.xml:1");
-        assertThat(repository.run("git show v9.0.0:pom.xml")).containsOnlyOnce("  <version>9.0.0</version>");
+        assertThat(repository.run("git show v9.0.0:pom.xml"))
+                .containsOnlyOnce("  <version>9.0.0</version>");
         assertThat(directory.resolve("CHANGELOG.md"))
                 .content(StandardCharsets.UTF_8)
                 .matches("## Unreleased\n\n## 9.0.0 \\([0-9-]{10}\\)\n\n- A change.\n");

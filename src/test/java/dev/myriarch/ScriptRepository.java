@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A Git repository with copies of {@code scripts/tiers} and what it calls, for tests of scripts.
- * It has a cache of its own, and installs nothing.
+ * A Git repository with copies of {@code scripts/tiers} and what it calls, for tests of scripts. It
+ * has a cache of its own, and installs nothing.
  */
 final class ScriptRepository {
     private final Bash bash;
@@ -21,7 +21,8 @@ final class ScriptRepository {
                         Map.of(
                                 "GIT_CONFIG_GLOBAL", "/dev/null",
                                 "GIT_CONFIG_NOSYSTEM", "1",
-                                "MYRIARCH_DEV_CACHE", directory.resolve("target/cache").toString()));
+                                "MYRIARCH_DEV_CACHE",
+                                        directory.resolve("target/cache").toString()));
     }
 
     static ScriptRepository create(Path directory) throws IOException {

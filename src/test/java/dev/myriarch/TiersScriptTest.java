@@ -29,7 +29,8 @@ final class TiersScriptTest {
         repository.run("! scripts/tiers run --keep-going bad good");
 
         assertThat(status())
-                .containsExactly("good " + first + " passed", "bad never failed", "idle never not run");
+                .containsExactly(
+                        "good " + first + " passed", "bad never failed", "idle never not run");
 
         repository.commit("second");
 
@@ -95,7 +96,9 @@ final class TiersScriptTest {
     @Test
     void theOutputOfTheGateEndsWithTheSummaryOfTheCheck() throws IOException {
         repository.copy(".ci/run");
-        repository.write("scripts/check", "#!/bin/sh\necho \"CI=$CI $*\"\necho '0 passed, 1 failed'\nexit 1\n");
+        repository.write(
+                "scripts/check",
+                "#!/bin/sh\necho \"CI=$CI $*\"\necho '0 passed, 1 failed'\nexit 1\n");
         commitList("[gate]\ncheck test\n");
 
         assertThat(repository.run("! bash .ci/run 2>&1"))

@@ -64,12 +64,11 @@ final class TiersTest {
         List<String> classes = list(stage);
 
         assertThat(values(stage))
-                .filteredOn(
-                        pattern -> {
-                            String regex = pattern.replace(".", "[.]").replace("*", ".*");
-                            return classes.stream()
-                                    .noneMatch(name -> name.matches("dev[.]myriarch[.]" + regex));
-                        })
+                .filteredOn(pattern -> {
+                    String regex = pattern.replace(".", "[.]").replace("*", ".*");
+                    return classes.stream()
+                            .noneMatch(name -> name.matches("dev[.]myriarch[.]" + regex));
+                })
                 .as("patterns in .ci/tiers that match no class")
                 .isEmpty();
     }

@@ -46,7 +46,10 @@ record RolloutApiClient(ApiClient api) {
 
     private Value await(String fleet, String what, Predicate<Value> condition) {
         return Await.present(
-                () -> what + "; there is " + latest(fleet).map(each -> List.of(each, targetList(each))),
+                () ->
+                        what
+                                + "; there is "
+                                + latest(fleet).map(each -> List.of(each, targetList(each))),
                 SOON,
                 () -> latest(fleet).filter(condition));
     }
