@@ -43,6 +43,7 @@ import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.delivery.rollout.pg.SenderFailuresPg;
+import dev.myriarch.delivery.rollout.promotion.AnalysisSoakWatches;
 import dev.myriarch.delivery.rollout.promotion.PromotionEvent;
 import dev.myriarch.delivery.rollout.promotion.PromotionForecast;
 import dev.myriarch.delivery.rollout.senders.SenderFailures;
@@ -274,7 +275,7 @@ public final class RolloutCapability implements Capability {
                                 core.stores().inventory().agents(), core.repository().revisions()));
         this.marks = MarkWiring.of(core, rounds::source, lookup);
         this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops);
-        this.promotions = new PromotionWiring(core, rounds, redactor);
+        this.promotions = new PromotionWiring(core, new AnalysisSoakWatches(rounds), redactor);
         this.history =
                 new HistoryWiring(
                         core,

@@ -29,6 +29,7 @@ import dev.myriarch.delivery.rollout.pg.PromotionStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.delivery.rollout.pg.SenderFailuresPg;
+import dev.myriarch.delivery.rollout.promotion.AnalysisSoakWatches;
 import dev.myriarch.delivery.rollout.promotion.HotfixCheck;
 import dev.myriarch.delivery.rollout.promotion.PromotionReconciler;
 import dev.myriarch.delivery.rollout.promotion.PromotionStore;
@@ -493,7 +494,10 @@ public final class FleetInDatabase implements AutoCloseable {
                 revisions,
                 new FleetComparison(new FleetRenderer(agents, revisions)),
                 UpstreamObserver.of(
-                        promotionStore(), rollouts(), new RolloutViewsPg(database()), watch),
+                        promotionStore(),
+                        rollouts(),
+                        new RolloutViewsPg(database()),
+                        new AnalysisSoakWatches(watch)),
                 new HotfixCheck(revisions.store(), List::of, clock),
                 new PromotionReconciler.Effects(
                         snapshot::reload,

@@ -17,8 +17,6 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.engine.WaveDraft;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
-import dev.myriarch.delivery.rollout.promotion.Proof;
-import dev.myriarch.delivery.rollout.promotion.SoakWatches;
 import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +39,7 @@ import java.util.function.Supplier;
  * Runs the rounds of the data flow analysis on the stored state of rollouts. Thread-safe; a rollout
  * has one round at a time.
  */
-public final class AnalysisRounds implements SoakWatches {
+public final class AnalysisRounds {
     /** Limits the memory and the database connections when many fleets roll out at once. */
     private static final int MAX_CONCURRENT = 2;
 
@@ -63,8 +61,6 @@ public final class AnalysisRounds implements SoakWatches {
 
     private final Map<RolloutId, Instant> watchedAt = new ConcurrentHashMap<>();
     private final Map<RolloutId, Instant> judgedUntil = new ConcurrentHashMap<>();
-
-    /** The sum of {@link RoundResult#shown}. */
     private final Map<RolloutId, Map<String, Boolean>> shown = new ConcurrentHashMap<>();
 
     private volatile Set<RolloutId> soaking = Set.of();
@@ -91,46 +87,28 @@ public final class AnalysisRounds implements SoakWatches {
         this.availability = availability;
     }
 
-    @Override
     public ServerAvailability availability() {
         return availability.get();
     }
 
-    @Override
+    /** These are analyzed however long ago they completed, until the next call. */
     public void prolong(Set<RolloutId> next) {
         soaking = Set.copyOf(next);
     }
 
-    @Override
+    /** When this replica last finished a round for the completed rollout. */
     public Optional<Instant> analyzedAt(RolloutId rollout) {
         return Optional.ofNullable(watchedAt.get(rollout));
     }
 
-    @Override
+    /** The rounds of this replica would have found a fault that began before this time. */
     public Optional<Instant> judgedUntil(RolloutId rollout) {
         return Optional.ofNullable(judgedUntil.get(rollout));
     }
 
-    @Override
-    public Proof proof(Rollout rollout) {
-        Analysis analysis = rollout.analysis().orElseThrow();
-        Map<String, Boolean> parts = shown.getOrDefault(rollout.id(), Map.of());
-        List<String> unproven =
-                analysis.doubts().stream()
-                        .filter(each ->
-                                each.part()
-                                        .filter(part -> !parts.getOrDefault(part, false))
-                                        .isPresent())
-                        .map(Analysis.Doubt::text)
-                        .toList();
-        boolean isIdle =
-                !unproven.isEmpty() && parts.isEmpty() && !Analyzer.hasProvenPart(analysis);
-        return new Proof(
-                isIdle,
-                unproven,
-                isIdle
-                        && unproven.stream().allMatch(Analyzer::lacksBaseline)
-                        && source(rollout).replacesRevision());
+    /** The sum of {@link RoundResult#shown} over this replica's rounds since the completion. */
+    public Map<String, Boolean> shown(RolloutId rollout) {
+        return Collections.unmodifiableMap(shown.getOrDefault(rollout, Map.of()));
     }
 
     public AnalysisSource source(Rollout rollout) {

@@ -102,7 +102,8 @@ final class UpstreamVersionsPgTest {
                                                 lab.clock())),
                         lab.rollouts(),
                         new RolloutViewsPg(lab.database()),
-                        FleetInDatabase.analysis(lab.database(), lab.clock()))
+                        new AnalysisSoakWatches(
+                                FleetInDatabase.analysis(lab.database(), lab.clock())))
                 .observe(
                         TestRevisions.none(active),
                         active.fleet("f").orElseThrow(),
