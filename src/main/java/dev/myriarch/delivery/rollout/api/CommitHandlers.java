@@ -220,7 +220,8 @@ public final class CommitHandlers {
         for (CommitWaveDto wave : named) {
             Rollout rollout = left.remove(wave.rolloutId());
             if (rollout == null) {
-                throw RolloutQueries.badRequest(
+                throw new MyriarchException(
+                        ErrorCode.BAD_REQUEST,
                         "rollout %s does not belong to this commit, or is listed twice"
                                 .formatted(wave.rolloutId()));
             }

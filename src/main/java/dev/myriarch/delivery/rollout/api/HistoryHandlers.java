@@ -151,7 +151,8 @@ public record HistoryHandlers(
     private static String prefix(String hash) {
         String prefix = hash.toLowerCase(Locale.ROOT);
         if (!HASH.matcher(prefix).matches()) {
-            throw RolloutQueries.badRequest(
+            throw new MyriarchException(
+                    ErrorCode.BAD_REQUEST,
                     "revision must be a commit hash, or at least its first four characters");
         }
         return prefix;
