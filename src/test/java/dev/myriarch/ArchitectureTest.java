@@ -344,7 +344,8 @@ class ArchitectureTest {
     private static boolean isCore(String name) {
         return name.matches(
                         "(domain|template|redaction|agent|blueprint|gitops|assignment|audit|rollout"
-                                + "|catalogue|version|dataflow|opamp\\.decision|updater\\.agent)(\\..*)?")
+                                + "|promotion|history|recovery|catalogue|version|dataflow"
+                                + "|opamp\\.decision|updater\\.agent)(\\..*)?")
                 && !name.matches(".*\\.(api|pg|io|git|otlp)");
     }
 

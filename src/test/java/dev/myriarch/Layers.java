@@ -29,7 +29,8 @@ final class Layers {
                     parts("gitops", "model schema parse validate sync io git pg api"),
                     parts(
                             "rollout",
-                            "senders outage backlog graph expectation flow check . policy analysis decision engine plan marks controller hotfix promotion history io pg api"),
+                            "senders outage backlog graph expectation flow check . policy analysis decision engine plan marks controller io pg api"),
+                    parts("promotion", "hotfix . upstream controller pg api"),
                     parts("opamp", "throttle wire decision spi session ."),
                     parts("app", "alias serverconfig observe settings module server cli dev ."),
                     parts(

@@ -1,10 +1,10 @@
 package dev.myriarch.app.module;
 
+import dev.myriarch.delivery.promotion.pg.HotfixRevisionsPg;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.api.EvidenceHandlers;
-import dev.myriarch.delivery.rollout.pg.HotfixRevisionsPg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.distribution.artifact.Artifact;
 import dev.myriarch.distribution.artifact.ArtifactStore;

@@ -1,12 +1,12 @@
 package dev.myriarch.app.module;
 
-import dev.myriarch.delivery.rollout.api.HistoryHandlers;
+import dev.myriarch.delivery.history.FleetObserver;
+import dev.myriarch.delivery.history.HistoryReader;
+import dev.myriarch.delivery.history.HistoryRecorder;
+import dev.myriarch.delivery.history.RevisionLabels;
+import dev.myriarch.delivery.history.api.HistoryHandlers;
+import dev.myriarch.delivery.history.pg.HistoryStorePg;
 import dev.myriarch.delivery.rollout.api.RolloutHandlers;
-import dev.myriarch.delivery.rollout.history.FleetObserver;
-import dev.myriarch.delivery.rollout.history.HistoryReader;
-import dev.myriarch.delivery.rollout.history.HistoryRecorder;
-import dev.myriarch.delivery.rollout.history.RevisionLabels;
-import dev.myriarch.delivery.rollout.pg.HistoryStorePg;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.RevisionCache;

@@ -1,10 +1,10 @@
 package dev.myriarch.app.module;
 
-import dev.myriarch.delivery.revert.FleetContext;
-import dev.myriarch.delivery.revert.RevisionReconciler;
-import dev.myriarch.delivery.revert.api.FleetActionHandlers;
-import dev.myriarch.delivery.revert.api.RevertBodies;
-import dev.myriarch.delivery.revert.pg.RevertStorePg;
+import dev.myriarch.delivery.recovery.FleetContext;
+import dev.myriarch.delivery.recovery.RevisionReconciler;
+import dev.myriarch.delivery.recovery.api.FleetActionHandlers;
+import dev.myriarch.delivery.recovery.api.RevertBodies;
+import dev.myriarch.delivery.recovery.pg.RevertStorePg;
 import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;

@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.notify;
 
+import dev.myriarch.delivery.promotion.PromotionEvent;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
-import dev.myriarch.delivery.rollout.promotion.PromotionEvent;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package dev.myriarch.delivery.executor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.history.pg.HistoryStorePg;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.delivery.rollout.pg.HistoryStorePg;
 import dev.myriarch.testing.TestRepository;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

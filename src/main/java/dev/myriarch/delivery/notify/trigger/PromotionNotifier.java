@@ -2,7 +2,7 @@ package dev.myriarch.delivery.notify.trigger;
 
 import dev.myriarch.delivery.notify.PromotionNotices;
 import dev.myriarch.delivery.notify.io.Notifier;
-import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
+import dev.myriarch.delivery.promotion.pg.PendingPromotionEvents;
 
 /**
  * Sends the pending notifications of promotions, including those that a leader stored and did not

@@ -151,7 +151,7 @@ public final class RolloutHandlers {
         return summary(rollout, surroundings.get(), CommitLookup.Title.NONE);
     }
 
-    List<RolloutSummaryDto> summaries(List<Rollout> listed, FleetScope scope) {
+    public List<RolloutSummaryDto> summaries(List<Rollout> listed, FleetScope scope) {
         RolloutView.Surroundings around = surroundings.get();
         Map<RolloutId, CommitLookup.Title> titles = commits.titles(listed, scope);
         return listed.stream()
@@ -237,7 +237,7 @@ public final class RolloutHandlers {
         return rollout(actor.act(id(request), requested, precondition).id(), request);
     }
 
-    static Person person(ApiRequest request) {
+    public static Person person(ApiRequest request) {
         Caller caller = request.required(Caller.class);
         return new Person(
                 caller.principal().reference(),

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads from the table of agents, here named {@code a}, what the engine has to know of each. */
-final class AgentViewRow {
+public final class AgentViewRow {
     private static final String LABELS = "labels.";
 
     /** Time zone and site; the first columns with parameters. */
@@ -64,7 +64,7 @@ final class AgentViewRow {
      * The distribution on the host of the updater {@code u}; older updaters know only the default
      * one.
      */
-    static final String INSTALLED =
+    public static final String INSTALLED =
             "CASE WHEN u.id IS NOT NULL THEN COALESCE(u.non_identifying ->> '%s', '%s') END"
                     .formatted(Brand.DISTRIBUTION_ATTRIBUTE, DistributionNames.DEFAULT);
 

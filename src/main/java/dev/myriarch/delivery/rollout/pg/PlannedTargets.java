@@ -8,7 +8,7 @@ import java.util.Optional;
 public final class PlannedTargets {
     private PlannedTargets() {}
 
-    static String key(String fleet) {
+    public static String key(String fleet) {
         return "rollout/planned-target/" + fleet;
     }
 

@@ -14,7 +14,7 @@ public final class RolloutCommitsPg implements RolloutCommits {
     /**
      * A sync of an older release has no affected objects, and counts for every fleet. A commit that
      * changes nothing for the fleet's agents, and was promoted with one that does, is no cause;
-     * {@link PromotionCodec} writes these fields. A hotfix causes its own rollout, and not that of
+     * {@code PromotionCodec} writes these fields. A hotfix causes its own rollout, and not that of
      * the next promotion.
      */
     private static final String CAUSES =

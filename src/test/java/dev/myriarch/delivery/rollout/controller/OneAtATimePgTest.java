@@ -2,8 +2,8 @@ package dev.myriarch.delivery.rollout.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.revert.FleetRestarts;
-import dev.myriarch.delivery.revert.FleetReverts;
+import dev.myriarch.delivery.recovery.FleetRestarts;
+import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;

@@ -3,8 +3,8 @@ package dev.myriarch.delivery.rollout.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.delivery.revert.FleetRestarts;
-import dev.myriarch.delivery.revert.FleetReverts;
+import dev.myriarch.delivery.recovery.FleetRestarts;
+import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;

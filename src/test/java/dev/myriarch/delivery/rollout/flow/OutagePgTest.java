@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.notify.DroppingFleet;
 import dev.myriarch.delivery.notify.pg.DroppingFleetsPg;
+import dev.myriarch.delivery.promotion.PromotionStore;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
-import dev.myriarch.delivery.rollout.promotion.PromotionStore;
 import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.lib.db.Database;

@@ -3,7 +3,7 @@ package dev.myriarch.delivery.rollout.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.myriarch.delivery.revert.FleetReverts;
+import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;

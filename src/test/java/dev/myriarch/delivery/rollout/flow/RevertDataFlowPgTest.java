@@ -2,9 +2,9 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.revert.FleetRestarts;
-import dev.myriarch.delivery.revert.FleetReverts;
-import dev.myriarch.delivery.revert.RevertPlan;
+import dev.myriarch.delivery.recovery.FleetRestarts;
+import dev.myriarch.delivery.recovery.FleetReverts;
+import dev.myriarch.delivery.recovery.RevertPlan;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;

@@ -2,12 +2,12 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.promotion.Stage;
+import dev.myriarch.delivery.promotion.Stages;
+import dev.myriarch.delivery.promotion.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
-import dev.myriarch.delivery.rollout.pg.PendingPromotionEvents;
-import dev.myriarch.delivery.rollout.promotion.Stage;
-import dev.myriarch.delivery.rollout.promotion.Stages;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.testing.TestRepository;

@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.rollout.simulation;
 
-import dev.myriarch.delivery.revert.RevisionReconciler;
+import dev.myriarch.delivery.recovery.RevisionReconciler;
 import dev.myriarch.fleet.assignment.AssignmentChange;
 import dev.myriarch.fleet.assignment.AssignmentDecider;
 import dev.myriarch.fleet.gitops.model.Snapshot;

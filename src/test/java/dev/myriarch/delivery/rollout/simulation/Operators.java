@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.rollout.simulation;
 
-import dev.myriarch.delivery.revert.FleetRestarts;
-import dev.myriarch.delivery.revert.FleetReverts;
-import dev.myriarch.delivery.revert.RevertPlan;
+import dev.myriarch.delivery.recovery.FleetRestarts;
+import dev.myriarch.delivery.recovery.FleetReverts;
+import dev.myriarch.delivery.recovery.RevertPlan;
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;

@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.rollout.simulation;
 
-import dev.myriarch.delivery.revert.FleetContext;
+import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.controller.Canaries;

@@ -2,16 +2,16 @@ package dev.myriarch.delivery.rollout.simulation;
 
 import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 
+import dev.myriarch.delivery.promotion.HotfixCheck;
+import dev.myriarch.delivery.promotion.Promotion;
+import dev.myriarch.delivery.promotion.PromotionStore;
+import dev.myriarch.delivery.promotion.Proof;
+import dev.myriarch.delivery.promotion.controller.PromotionReconciler;
+import dev.myriarch.delivery.promotion.hotfix.HotfixSources;
+import dev.myriarch.delivery.promotion.upstream.SoakWatches;
+import dev.myriarch.delivery.promotion.upstream.UpstreamObserver;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
-import dev.myriarch.delivery.rollout.hotfix.HotfixSources;
-import dev.myriarch.delivery.rollout.promotion.HotfixCheck;
-import dev.myriarch.delivery.rollout.promotion.Promotion;
-import dev.myriarch.delivery.rollout.promotion.PromotionReconciler;
-import dev.myriarch.delivery.rollout.promotion.PromotionStore;
-import dev.myriarch.delivery.rollout.promotion.Proof;
-import dev.myriarch.delivery.rollout.promotion.SoakWatches;
-import dev.myriarch.delivery.rollout.promotion.UpstreamObserver;
 import dev.myriarch.fleet.assignment.AssignmentChange;
 import dev.myriarch.fleet.assignment.FleetComparison;
 import dev.myriarch.fleet.assignment.FleetRevisions;

@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.rollout.simulation;
 
-import dev.myriarch.delivery.revert.EarlierRevision;
-import dev.myriarch.delivery.revert.RevertStore;
+import dev.myriarch.delivery.recovery.EarlierRevision;
+import dev.myriarch.delivery.recovery.RevertStore;
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;

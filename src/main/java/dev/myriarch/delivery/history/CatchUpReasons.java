@@ -1,0 +1,157 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.history.HistoryAction.Kind;
+import dev.myriarch.delivery.history.HistoryReason.Cause;
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HistoryStore.Lack;
+import dev.myriarch.delivery.history.HistoryStore.LackingHost;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.lib.base.Plural;
+import java.util.List;
+import java.util.Optional;
+
+/** Why single hosts lack what their fleet runs. Pure. */
+final class CatchUpReasons {
+    private CatchUpReasons() {}
+
+    /**
+     * @param latest the fleet's latest rollout of this kind
+     */
+    static HistoryReason of(RolloutKind kind, FleetFacts facts, Optional<Rollout> latest) {
+        HistoryStore.Hosts hosts = facts.hostsOf(kind);
+        List<String> names = hosts.examples().stream().map(LackingHost::name).toList();
+        HistoryReason worst =
+                why(
+                        hosts.examples().stream()
+                                .findFirst()
+                                .orElse(new LackingHost("", Lack.NOT_OFFERED)),
+                        kind,
+                        facts,
+                        latest);
+        Cause cause =
+                new Cause(
+                        worst.cause().detailCode(),
+                        "",
+                        "",
+                        names,
+                        worst.cause().rollout(),
+                        worst.cause().until());
+        if (hosts.has(Lack.RENDER_ERROR)) {
+            return Code.RENDER_ERROR
+                    .because("the configuration does not render for host " + names.getFirst())
+                    .with(cause)
+                    .with(HistoryReason.Outlook.BLOCKED)
+                    .withActions(List.of(FleetReasons.FIX));
+        }
+        String what = kind == RolloutKind.CONFIG ? "configuration" : kind.text();
+        String who = names.isEmpty() ? "a host" : "host " + names.getFirst();
+        String others =
+                hosts.lacking() > 1
+                        ? ", like %s,".formatted(Plural.of(hosts.lacking() - 1L, "other"))
+                        : "";
+        return Code.CATCH_UP
+                .because("%s%s lacks the fleet's %s: %s".formatted(who, others, what, worst.text()))
+                .with(cause)
+                .withActions(worst.actions())
+                .withDetails(
+                        hosts.examples().stream()
+                                .skip(1)
+                                .map(each ->
+                                        each.name() + ": " + why(each, kind, facts, latest).text())
+                                .toList());
+    }
+
+    private static HistoryReason why(
+            LackingHost host, RolloutKind kind, FleetFacts facts, Optional<Rollout> latest) {
+        if (host.lack() == Lack.OFFLINE || host.lack() == Lack.RENDER_ERROR) {
+            return ofHost(host.lack());
+        }
+        if (facts.followed().areChangesStopped()) {
+            return FleetReasons.CHANGES_STOPPED;
+        }
+        if (latest.isPresent() && latest.get().state().status().isLive()) {
+            return RolloutReasons.live(latest.get(), facts);
+        }
+        if (host.lack() != Lack.NOT_OFFERED) {
+            return ofHost(host.lack());
+        }
+        return facts.catchUps().stream()
+                .filter(each -> kind == RolloutKind.CONFIG && each.host().equals(host.name()))
+                .findFirst()
+                .map(wait ->
+                        Code.CATCH_UP
+                                .because(wait.because())
+                                .with(
+                                        new Cause(
+                                                wait.code().text(),
+                                                "",
+                                                "",
+                                                List.of(),
+                                                Optional.empty(),
+                                                wait.until())))
+                .or(() ->
+                        latest.filter(_ -> !facts.hostsOf(kind).hasUnplanned())
+                                .flatMap(CatchUpReasons::leftBy))
+                .orElseGet(() -> ofHost(Lack.NOT_OFFERED));
+    }
+
+    private static Optional<HistoryReason> leftBy(Rollout rollout) {
+        if (rollout.state().status() != RolloutStatus.COMPLETED) {
+            return Optional.of(
+                    Code.CATCH_UP
+                            .because("its rollout was stopped")
+                            .withActions(
+                                    List.of(
+                                            HistoryAction.manual(
+                                                    Kind.COMMIT,
+                                                    "commit another change for the fleet"))));
+        }
+        return rollout.counts().of(TargetStatus.FAILED) + rollout.counts().unhealthyBefore() > 0
+                ? Optional.of(
+                        Code.CATCH_UP
+                                .because("the rollout did not succeed on it")
+                                .withActions(List.of(RolloutReasons.retry(rollout))))
+                : Optional.empty();
+    }
+
+    static HistoryReason ofHost(Lack lack) {
+        return switch (lack) {
+            case RENDER_ERROR ->
+                    Code.RENDER_ERROR
+                            .because("its configuration does not render")
+                            .withActions(List.of(FleetReasons.FIX));
+            case FAILED ->
+                    Code.NOT_APPLIED
+                            .because("it rejected its configuration")
+                            .withActions(
+                                    List.of(
+                                            FleetReasons.FIX,
+                                            HistoryAction.manual(
+                                                    Kind.OTHER,
+                                                    "repair the host, then resync its agent")));
+            case NOT_OFFERED -> Code.CATCH_UP.because("it has not been offered the change yet");
+            case APPLYING ->
+                    Code.NOT_APPLIED.because("it has not reported its configuration as applied");
+            case OFFLINE ->
+                    Code.CATCH_UP
+                            .because("it is offline")
+                            .with(
+                                    new Cause(
+                                            Waiting.Code.OFFLINE.text(),
+                                            "",
+                                            "",
+                                            List.of(),
+                                            Optional.empty(),
+                                            Optional.empty()))
+                            .withActions(
+                                    List.of(
+                                            HistoryAction.manual(
+                                                    Kind.OTHER,
+                                                    "reconnect the host, or delete its agent if it is gone")));
+        };
+    }
+}

@@ -1,0 +1,93 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.promotion.Stage;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.VersionNotes;
+import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.plan.CatchUpWait;
+import dev.myriarch.delivery.rollout.policy.PolicyJson;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Pin;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the leader knows of a fleet after it has planned.
+ *
+ * @param rollouts the recent ones, the newest first
+ * @param waits why live rollouts do not move
+ */
+record FleetFacts(
+        Followed followed,
+        FleetRevisions revisions,
+        List<Rollout> rollouts,
+        Optional<RolloutId> rolledBackTo,
+        Map<RolloutId, Waiting> waits,
+        Map<RolloutKind, HistoryStore.Hosts> hosts,
+        List<CatchUpWait> catchUps,
+        Map<String, HistoryStore.Sync> syncs,
+        Remedies remedies) {
+
+    /**
+     * @param revision the promoted or active one; empty while the first one waits
+     * @param isEvaluated whether the agents were evaluated with it and with the pin
+     * @param stages of the revisions that await their promotion, the oldest first
+     */
+    record Followed(
+            String revision,
+            boolean isEvaluated,
+            List<Stage> stages,
+            boolean areChangesStopped,
+            Optional<FleetHistory.Rejection> rejection) {}
+
+    /** The actions that depend on Git or on other fleets. */
+    interface Remedies {
+        /** Undoes the fleet's commits after {@code from}, up to {@code to}. */
+        HistoryAction undo(String from, String to);
+
+        /** Empty if the fleet has no open failure. */
+        Optional<HistoryAction> accept(String fleet);
+
+        /** What ends the wait for a promotion. */
+        List<HistoryAction> of(Stage stage);
+    }
+
+    HistoryStore.Hosts hostsOf(RolloutKind kind) {
+        return hosts.getOrDefault(kind, HistoryStore.Hosts.NONE);
+    }
+
+    Optional<Pin> pin() {
+        return revisions.pin().filter(Pin::holds);
+    }
+
+    /**
+     * By a rollback, or because every changed host has failed under {@code rollbackFailedAgents}.
+     */
+    static boolean hasReturnedItsHosts(Rollout rollout) {
+        return rollout.state().status() == RolloutStatus.ROLLED_BACK
+                || (rollout.counts().of(TargetStatus.FAILED) > 0
+                        && Stream.of(
+                                        TargetStatus.IN_PROGRESS,
+                                        TargetStatus.VERIFYING,
+                                        TargetStatus.SUCCEEDED)
+                                .allMatch(each -> rollout.counts().of(each) == 0)
+                        && PolicyJson.read(rollout.policy()).gates().rollbackFailedAgents());
+    }
+
+    /** Empty text for a rollout that brings no revision, such as a restart or a chosen version. */
+    static String revisionOf(Rollout rollout) {
+        if (rollout.change().kind() == RolloutKind.CONFIG) {
+            return rollout.isRestart() ? "" : rollout.change().to();
+        }
+        return rollout.request().origin() == RolloutOrigin.GITOPS
+                ? VersionNotes.of(rollout).commit()
+                : "";
+    }
+}

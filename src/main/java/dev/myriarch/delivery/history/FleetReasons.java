@@ -1,0 +1,275 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.history.HistoryAction.Kind;
+import dev.myriarch.delivery.history.HistoryReason.Cause;
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HistoryReason.Outlook;
+import dev.myriarch.delivery.promotion.Stage;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Mark;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.platform.domain.FleetScope;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The reasons that come from Git, promotions, pins and failures. Pure. */
+final class FleetReasons {
+    static final HistoryReason RUNNING = Code.RUNNING.because("the fleet runs it");
+    static final HistoryReason UNPLANNED =
+            Code.PENDING.because("the leader has not planned the rollout yet");
+    static final HistoryReason UNRECORDED =
+            Code.UNAVAILABLE
+                    .because("the leader has not recorded the active revision for the fleet yet")
+                    .withDetails(
+                            List.of(
+                                    "if this lasts, check that a replica of this release leads, and read its log"));
+    static final HistoryReason NO_AGENTS =
+            Code.NO_AGENTS.because("the fleet has no agents").with(Outlook.BLOCKED);
+    static final HistoryReason HOTFIX_ENDED =
+            Code.LATER_COMMIT
+                    .because("the fleet has moved on to another revision")
+                    .with(Outlook.NEVER);
+    static final HistoryReason CHANGES_STOPPED =
+            Code.CHANGES_STOPPED
+                    .because("an administrator has stopped all changes")
+                    .withActions(
+                            List.of(
+                                    HistoryAction.manual(
+                                            Kind.OTHER,
+                                            "ask an administrator to allow changes again")));
+    static final HistoryAction FIX = HistoryAction.manual(Kind.COMMIT, "commit a fix");
+
+    private FleetReasons() {}
+
+    static HistoryReason followed(HistoryEntry by) {
+        return Code.LATER_COMMIT
+                .because("the fleet has moved on to " + by.label())
+                .with(Cause.of(by.revision()))
+                .with(Outlook.NEVER);
+    }
+
+    static HistoryReason undone(Optional<HistoryEntry> by) {
+        return Code.UNDONE
+                .because(
+                        "%s undid or overwrote the change before it completed in the fleet"
+                                .formatted(by.map(HistoryEntry::label).orElse("a later commit")))
+                .with(Cause.of(by.map(HistoryEntry::revision).orElse("")))
+                .with(Outlook.NEVER);
+    }
+
+    static HistoryReason unmanaged(String obstacle) {
+        return Code.UNMANAGED_VERSION
+                .because(obstacle)
+                .with(Outlook.BLOCKED)
+                .withActions(
+                        List.of(
+                                HistoryAction.manual(
+                                        Kind.OTHER,
+                                        "install the version on the hosts, or change it in Git")));
+    }
+
+    static HistoryReason pinned(Pin pin, boolean isReverted, FleetFacts facts) {
+        HistoryReason reason =
+                isReverted
+                        ? Code.REVERTED.because(
+                                "an operator reverted the fleet, and Git still has the change")
+                        : Code.PINNED.because("the fleet is pinned after a revert");
+        String unpin =
+                "let fleet %s follow Git again, including the reverted change"
+                        .formatted(pin.fleet());
+        return reason.with(Outlook.BLOCKED)
+                .with(Cause.of(pin.reverted().revision()))
+                .withDetails(List.of("reason of the revert: " + pin.request().reason()))
+                .withActions(
+                        List.of(
+                                facts.remedies().undo(pin.revision(), pin.reverted().revision()),
+                                HistoryAction.ofFleet(Kind.UNPIN, unpin, pin.fleet(), "", "")));
+    }
+
+    /**
+     * @param index of the first mark's entry
+     */
+    static HistoryReason failure(
+            List<Mark> marks, FleetHistory history, int index, FleetFacts facts) {
+        String since = history.at(index).map(each -> " since " + each.label()).orElse("");
+        Mark first = marks.getFirst();
+        FleetRevisions own = facts.revisions();
+        List<HistoryAction> actions = new ArrayList<>();
+        // Without a later change, a restart has only hidden the fault.
+        if (own.good()
+                .filter(good ->
+                        history.indexOf(good.revision(), Instant.MAX, facts.syncs()) > index)
+                .isPresent()) {
+            awaitUptime(own).ifPresent(actions::add);
+        }
+        if (first.isOfConfiguration()) {
+            actions.add(
+                    own.replacements().stream()
+                            .map(FleetRevisions.Replacement::earlier)
+                            .filter(own::isKnownGood)
+                            .findFirst()
+                            .map(good ->
+                                    revert(
+                                            own.fleet(),
+                                            good.revision(),
+                                            "revert fleet %s to its last revision without a failure"))
+                            .orElseGet(() ->
+                                    facts.remedies()
+                                            .undo(
+                                                    history.revisionBefore(index),
+                                                    first.revision())));
+        } else {
+            actions.add(
+                    HistoryAction.manual(
+                            Kind.OTHER,
+                            first.isOfRestart()
+                                    ? "check the secrets and files that the collectors read when they restarted"
+                                    : "return to the previous version, or repair the hosts"));
+        }
+        facts.remedies().accept(own.fleet()).ifPresent(actions::add);
+        return Code.REGRESSION
+                .because(
+                        first.kind() == Mark.Kind.REGRESSION
+                                ? "a regression is unresolved" + since
+                                : "a failed check is unresolved" + since)
+                .with(
+                        new Cause(
+                                "",
+                                first.revision(),
+                                "",
+                                first.hosts(),
+                                Optional.of(new RolloutId(first.rollout())),
+                                Optional.empty()))
+                .withDetails(
+                        marks.stream()
+                                .flatMap(each ->
+                                        Stream.of(
+                                                each.text(),
+                                                each.waitsFor().isEmpty()
+                                                        ? ""
+                                                        : "it waits for " + each.waitsFor()))
+                                .toList())
+                .withActions(actions);
+    }
+
+    /** Comes before the undo, which would restart the collectors and so this wait. */
+    static Optional<HistoryAction> awaitUptime(FleetRevisions revisions) {
+        List<Mark> open = revisions.openMarks();
+        if (open.isEmpty() || !open.stream().allMatch(Mark::needsOnlyUptime)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                HistoryAction.manualIn(
+                        revisions.fleet(),
+                        "wait for the collectors of fleet %s%s; it does not show now, and each change restarts this wait"
+                                .formatted(revisions.fleet(), Mark.MORE_UPTIME)));
+    }
+
+    static HistoryAction revert(String fleet, String to, String text) {
+        return HistoryAction.ofFleet(Kind.REVERT, text.replace("%s", fleet), fleet, "--to", to);
+    }
+
+    static HistoryReason promotion(Stage stage, FleetHistory history, FleetFacts facts) {
+        boolean hasFailed =
+                stage.waits().stream()
+                        .anyMatch(wait ->
+                                wait.reason() == Stage.Reason.FAILED
+                                        || wait.reason() == Stage.Reason.REVERTED
+                                        || wait.reason() == Stage.Reason.PINNED);
+        // A failure that can be accepted also ends when its check passes, as it does after a fix.
+        List<String> recheck =
+                stage.remedies().stream()
+                        .filter(each -> hasFailed && each.kind() == Stage.Remedy.Kind.ACCEPT)
+                        .map(each ->
+                                "if fleet %s already runs a fix, the failure ends when its check passes; that fleet's status names the missing evidence"
+                                        .formatted(each.fleet()))
+                        .toList();
+        Outlook otherwise = stage.state() == Stage.State.HELD ? Outlook.HELD : Outlook.COMING;
+        FleetScope own =
+                new FleetScope(Optional.of(Set.of(facts.revisions().fleet())), Optional.empty());
+        Cause cause =
+                stage.blocker()
+                        .map(wait ->
+                                new Cause(
+                                        wait.reason().text(),
+                                        wait.revision(),
+                                        wait.upstream(),
+                                        wait.hosts(),
+                                        Optional.empty(),
+                                        stage.expectedAt()
+                                                .map(at -> at.truncatedTo(ChronoUnit.SECONDS))))
+                        .orElse(Cause.NONE);
+        return new HistoryReason(
+                Code.PROMOTION,
+                RevisionLabels.withOwnCommits(sentence(stage), history),
+                hasFailed && recheck.isEmpty() ? Outlook.BLOCKED : otherwise,
+                cause,
+                Stream.concat(stage.details(own).stream(), recheck.stream()).toList(),
+                Stream.concat(stage.details(FleetScope.EVERYTHING).stream(), recheck.stream())
+                        .toList(),
+                facts.remedies().of(stage));
+    }
+
+    /**
+     * A stage leaves out the subject where that is the change itself, as in "soaking in fleet
+     * staging".
+     */
+    private static String sentence(Stage stage) {
+        boolean hasSubject =
+                stage.blocker()
+                        .filter(wait ->
+                                wait.revision().equals(stage.revision())
+                                        && wait.reason() != Stage.Reason.SOAKING
+                                        && wait.reason() != Stage.Reason.ROLLING_OUT)
+                        .isPresent();
+        return (hasSubject ? "" : "it is ") + stage.sentence();
+    }
+
+    /** The fix of a stopped change may be committed already. */
+    static HistoryReason withLaterCommit(HistoryReason stopped, HistoryReason waiting) {
+        return new HistoryReason(
+                stopped.code(),
+                stopped.text() + ", while a later commit awaits its promotion",
+                stopped.outlook(),
+                stopped.cause(),
+                Stream.concat(
+                                Stream.of("the later commit waits because " + waiting.text()),
+                                stopped.details().stream())
+                        .toList(),
+                List.of(),
+                stopped.actions());
+    }
+
+    /** The commit that ends a reason may be pushed already, but not applied. */
+    static HistoryReason withRejection(HistoryReason reason, HistoryReason rejection) {
+        return new HistoryReason(
+                reason.code(),
+                reason.text() + "; also, " + rejection.text(),
+                reason.outlook(),
+                reason.cause(),
+                reason.details(),
+                reason.upstreamDetails(),
+                Stream.concat(reason.actions().stream(), rejection.actions().stream()).toList());
+    }
+
+    static HistoryReason rejected(String revision, boolean isHeld, String text) {
+        return (isHeld ? Code.HELD_BACK : Code.REJECTED)
+                .because(text)
+                .with(Cause.of(revision))
+                .with(isHeld ? Outlook.COMING : Outlook.BLOCKED)
+                .withActions(
+                        List.of(
+                                isHeld
+                                        ? HistoryAction.manual(
+                                                Kind.OTHER,
+                                                "have the revision confirmed or approved")
+                                        : HistoryAction.manual(
+                                                Kind.COMMIT, "commit a fix of the invalid files")));
+    }
+}

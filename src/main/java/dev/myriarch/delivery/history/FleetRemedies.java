@@ -1,0 +1,234 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.history.HistoryAction.Kind;
+import dev.myriarch.delivery.promotion.Stage;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.GitRevertGuard;
+import dev.myriarch.fleet.assignment.Mark;
+import dev.myriarch.fleet.gitops.model.CommitLog;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.GitRevert;
+import dev.myriarch.lib.base.Ellipsis;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Offers a command only if it would work. Confined to one fleet in one pass of the leader. */
+final class FleetRemedies implements FleetFacts.Remedies {
+    private static final int MAX_TITLES = 3;
+    private static final int MAX_SUBJECT = 80;
+
+    /** Each check validates a repository, so only the newest entries get one. */
+    private static final int MAX_HOTFIX_CHECKS = 5;
+
+    private final FleetHistory history;
+    private final AssignmentHistory assignments;
+    private final Function<String, CommitLog> logSince;
+    private final Predicate<String> isAcceptedAsHotfix;
+    private final Map<List<String>, HistoryAction> undos = new HashMap<>();
+
+    FleetRemedies(
+            FleetHistory history,
+            AssignmentHistory assignments,
+            Function<String, CommitLog> logSince,
+            Predicate<String> isAcceptedAsHotfix) {
+        this.history = history;
+        this.assignments = assignments;
+        this.logSince = logSince;
+        this.isAcceptedAsHotfix = isAcceptedAsHotfix;
+    }
+
+    @Override
+    public HistoryAction undo(String from, String to) {
+        return undos.computeIfAbsent(
+                List.of(from, to),
+                _ -> {
+                    GitRevert revert =
+                            logSince.apply(from.isEmpty() ? to : from)
+                                    .revert(history.fleet(), from, to, assignments.evaluated());
+                    if (new GitRevertGuard(assignments.state().get())
+                            .restoresFailure(revert, logSince)) {
+                        return edit(
+                                titles(revert.commits())
+                                        + ", except for what it fixes; git revert could restore a change that has failed",
+                                to);
+                    }
+                    if (revert.command().isEmpty() || !revert.conflicts().isEmpty()) {
+                        return undoByEdit(history.fleet(), to, revert);
+                    }
+                    String text =
+                            Stream.concat(
+                                            Stream.of(
+                                                    "revert %s in Git, and push"
+                                                            .formatted(titles(revert.commits()))),
+                                            revert.sideEffects().stream())
+                                    .collect(Collectors.joining("; "));
+                    return new HistoryAction(
+                            Kind.GIT_REVERT,
+                            text,
+                            revert.command().get(),
+                            revert.fleets(),
+                            "",
+                            to,
+                            Optional.empty());
+                });
+    }
+
+    /** The revision itself may be a commit of another team, which must stay. */
+    static HistoryAction undoByEdit(String fleet, String revision, GitRevert revert) {
+        List<FleetCommit> commits = revert.commits();
+        String change =
+                !commits.isEmpty() && commits.stream().allMatch(FleetCommit::hasTitle)
+                        ? titles(commits)
+                        : "what changed in fleet %s with revision %s"
+                                .formatted(fleet, ShortRevision.compact(revision));
+        String warning =
+                revert.conflicts().isEmpty()
+                        ? ""
+                        : "; git revert may conflict with later commits to the same files";
+        return edit(change + warning, revision);
+    }
+
+    private static HistoryAction edit(String change, String revision) {
+        return new HistoryAction(
+                Kind.COMMIT,
+                "commit an edit that undoes " + change,
+                "",
+                List.of(),
+                "",
+                revision,
+                Optional.empty());
+    }
+
+    private static String titles(List<FleetCommit> commits) {
+        return commits.stream()
+                        .limit(MAX_TITLES)
+                        .map(each ->
+                                "%s (%s)"
+                                        .formatted(
+                                                ShortRevision.compact(each.sha()),
+                                                Ellipsis.inMiddle(each.subject(), MAX_SUBJECT)))
+                        .collect(Collectors.joining(", "))
+                + (commits.size() > MAX_TITLES
+                        ? " and " + Plural.of(commits.size() - MAX_TITLES, "more commit")
+                        : "");
+    }
+
+    /** Accepting lets the change go on to the fleets after this one. */
+    @Override
+    public Optional<HistoryAction> accept(String fleet) {
+        List<Mark> open = assignments.of(fleet).openMarks();
+        if (open.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new HistoryAction(
+                        Kind.ACCEPT,
+                        "accept the failure in fleet %s as harmless".formatted(fleet),
+                        Mark.acceptCommand(fleet, open) + HistoryAction.REASON,
+                        withDownstreams(fleet),
+                        fleet,
+                        "",
+                        Optional.empty()));
+    }
+
+    @Override
+    public List<HistoryAction> of(Stage stage) {
+        List<HistoryAction> actions = new ArrayList<>();
+        stage.remedies().stream()
+                .filter(remedy -> remedy.kind() == Stage.Remedy.Kind.ACCEPT)
+                .forEach(remedy ->
+                        FleetReasons.awaitUptime(assignments.of(remedy.fleet()))
+                                .ifPresent(actions::add));
+        stage.blocker()
+                .filter(wait -> wait.reason() == Stage.Reason.PINNED)
+                .ifPresent(wait -> actions.add(endPin(wait.upstream())));
+        stage.remedies().forEach(remedy -> of(remedy).ifPresent(actions::add));
+        stage.blocker()
+                .filter(wait -> !wait.commands().isEmpty())
+                .ifPresent(wait ->
+                        // Skipping the wait stays the last resort.
+                        actions.add(
+                                Math.max(0, actions.size() - 1),
+                                new HistoryAction(
+                                        Kind.OTHER,
+                                        "if the offline hosts are gone for good, delete their agents from fleet "
+                                                + wait.upstream(),
+                                        String.join(" && ", wait.commands()),
+                                        withDownstreams(wait.upstream()),
+                                        wait.upstream(),
+                                        "",
+                                        Optional.empty())));
+        return actions;
+    }
+
+    private static HistoryAction endPin(String upstream) {
+        return HistoryAction.manualIn(
+                upstream,
+                "end the pin of fleet %s by undoing the reverted change in Git; that fleet's status names the commits"
+                        .formatted(upstream));
+    }
+
+    private Optional<HistoryAction> of(Stage.Remedy remedy) {
+        String fleet = remedy.fleet();
+        String revision = remedy.revision();
+        int index = history.lastIndex(each -> each.revision().equals(revision));
+        String name =
+                history.at(index)
+                        .map(HistoryEntry::label)
+                        .filter(label -> !revision.startsWith(label))
+                        .map(label ->
+                                "%s (synced as revision %s)"
+                                        .formatted(label, ShortRevision.compact(revision)))
+                        .orElse(ShortRevision.compact(revision));
+        return switch (remedy.kind()) {
+            // Without an entry, the revision changes nothing in this fleet.
+            case UNDO ->
+                    Optional.of(
+                            index < 0
+                                    ? edit(
+                                            "what changed in the upstream fleet with revision "
+                                                    + name,
+                                            revision)
+                                    : undo(history.revisionBefore(index), revision));
+            case ACCEPT -> accept(fleet);
+            case HOTFIX ->
+                    index >= history.entries().size() - MAX_HOTFIX_CHECKS
+                                    && isAcceptedAsHotfix.test(revision)
+                            ? Optional.of(
+                                    HistoryAction.ofFleet(
+                                            Kind.HOTFIX,
+                                            "promote only %s to fleet %s, as a hotfix"
+                                                    .formatted(name, fleet),
+                                            fleet,
+                                            "--only",
+                                            revision))
+                            : Optional.empty();
+            case PROMOTE ->
+                    Optional.of(
+                            HistoryAction.ofFleet(
+                                    Kind.PROMOTE,
+                                    "promote %s and all earlier commits to fleet %s, also those that failed or have not soaked"
+                                            .formatted(name, fleet),
+                                    fleet,
+                                    "--revision",
+                                    revision));
+        };
+    }
+
+    private List<String> withDownstreams(String fleet) {
+        return assignments.evaluated().fleets().stream()
+                .filter(each -> each.name().equals(fleet) || each.upstreams().contains(fleet))
+                .map(Fleet::name)
+                .toList();
+    }
+}

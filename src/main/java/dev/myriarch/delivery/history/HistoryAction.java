@@ -1,0 +1,87 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.lib.base.output.ShellWords;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A way to end a {@link HistoryReason}.
+ *
+ * @param text names no fleet but {@code fleet}, because a caller may not see the others
+ * @param command empty if no single command does it
+ * @param fleets all that it changes
+ * @param fleet like {@code revision} and {@code rollout}, an argument of the command; may be empty
+ */
+public record HistoryAction(
+        Kind kind,
+        String text,
+        String command,
+        List<String> fleets,
+        String fleet,
+        String revision,
+        Optional<RolloutId> rollout) {
+    static final String REASON = " --reason REASON";
+
+    public HistoryAction {
+        fleets = List.copyOf(fleets);
+    }
+
+    public enum Kind {
+        REVERT,
+        GIT_REVERT,
+        ROLLBACK,
+        ACCEPT,
+        PROMOTE,
+        HOTFIX,
+        UNPIN,
+        APPROVE,
+        RESUME,
+        RETRY,
+        ABORT,
+        OVERRIDE,
+        COMMIT,
+        OTHER
+    }
+
+    static HistoryAction manual(Kind kind, String text) {
+        return new HistoryAction(kind, text, "", List.of(), "", "", Optional.empty());
+    }
+
+    static HistoryAction manualIn(String fleet, String text) {
+        return new HistoryAction(Kind.OTHER, text, "", List.of(), fleet, "", Optional.empty());
+    }
+
+    /**
+     * @param option takes the revision; both are empty for a command without one
+     */
+    static HistoryAction ofFleet(
+            Kind kind, String text, String fleet, String option, String revision) {
+        String verb = kind == Kind.HOTFIX ? "promote" : kind.name().toLowerCase(Locale.ROOT);
+        String argument =
+                option.isEmpty()
+                        ? ""
+                        : " %s %s".formatted(option, ShortRevision.argument(revision));
+        String command =
+                "myrctl fleet %s %s%s%s".formatted(verb, ShellWords.quote(fleet), argument, REASON);
+        return new HistoryAction(
+                kind, text, command, List.of(fleet), fleet, revision, Optional.empty());
+    }
+
+    static HistoryAction ofRollout(
+            Kind kind, String text, Rollout rollout, String verb, String arguments) {
+        String fleet = rollout.change().fleet();
+        String command = "myrctl rollout %s %s%s".formatted(verb, rollout.id(), arguments);
+        return new HistoryAction(
+                kind,
+                text + " in fleet " + fleet,
+                command,
+                List.of(fleet),
+                fleet,
+                "",
+                Optional.of(rollout.id()));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.lib.base.Ellipsis;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Why an entry, a fleet or an agent is in its state.
+ *
+ * @param text one sentence that can follow "because"; anyone who sees the fleet may read it
+ * @param upstreamDetails replace {@code details} for a caller who sees all upstream fleets
+ * @param actions each one ends the reason; for a failed change, the first one undoes it
+ */
+public record HistoryReason(
+        Code code,
+        String text,
+        Outlook outlook,
+        Cause cause,
+        List<String> details,
+        List<String> upstreamDetails,
+        List<HistoryAction> actions) {
+    static final int MAX_ITEMS = 10;
+    private static final int MAX_TEXT = 500;
+
+    public HistoryReason {
+        text = Ellipsis.inMiddle(text, MAX_TEXT);
+        details = limited(details);
+        upstreamDetails = limited(upstreamDetails);
+        actions = actions.stream().limit(MAX_ITEMS).toList();
+    }
+
+    public enum Code {
+        RUNNING,
+        REGRESSION,
+        CATCH_UP,
+        ROLLOUT,
+        ROLLOUT_PAUSED,
+        APPROVAL,
+        STOPPED_ROLLOUT,
+        REVERTED,
+        PINNED,
+        PROMOTION,
+        PREVIOUS_ROLLOUT,
+        CHANGES_STOPPED,
+        PENDING,
+        RENDER_ERROR,
+        NO_AGENTS,
+        UNMANAGED_VERSION,
+        LATER_COMMIT,
+        UNDONE,
+        NO_CHANGE,
+        REJECTED,
+        HELD_BACK,
+        NOT_SYNCED,
+        TOO_OLD,
+        NOT_APPLIED,
+        UNAVAILABLE;
+
+        public HistoryReason because(String text) {
+            return new HistoryReason(
+                    this, text, Outlook.COMING, Cause.NONE, List.of(), List.of(), List.of());
+        }
+    }
+
+    /** Whether it is worth waiting for a change that has not run. */
+    public enum Outlook {
+        COMING,
+        /** An upstream fleet holds it, and can recover. */
+        HELD,
+        /** It needs a commit, an unpin or a similar decision. */
+        BLOCKED,
+        NEVER
+    }
+
+    /**
+     * A text is empty if it does not apply. The hosts are those of {@code fleet}, if that is given.
+     */
+    public record Cause(
+            String detailCode,
+            String revision,
+            String fleet,
+            List<String> hosts,
+            Optional<RolloutId> rollout,
+            Optional<Instant> until) {
+        static final Cause NONE = of("");
+
+        public Cause {
+            hosts = limited(hosts);
+        }
+
+        static Cause of(String revision) {
+            return new Cause("", revision, "", List.of(), Optional.empty(), Optional.empty());
+        }
+    }
+
+    private static List<String> limited(List<String> texts) {
+        return texts.stream()
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .limit(MAX_ITEMS)
+                .map(each -> Ellipsis.inMiddle(each, MAX_TEXT))
+                .toList();
+    }
+
+    HistoryReason with(Outlook next) {
+        return new HistoryReason(code, text, next, cause, details, upstreamDetails, actions);
+    }
+
+    HistoryReason with(Cause next) {
+        return new HistoryReason(code, text, outlook, next, details, upstreamDetails, actions);
+    }
+
+    HistoryReason withDetails(List<String> next) {
+        return new HistoryReason(code, text, outlook, cause, next, upstreamDetails, actions);
+    }
+
+    HistoryReason withActions(List<HistoryAction> next) {
+        return new HistoryReason(code, text, outlook, cause, details, upstreamDetails, next);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import dev.myriarch.fleet.gitops.sync.CommitHistory;
+import dev.myriarch.lib.base.names.HotfixId;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Names revisions after a fleet's own commits, as its status does. The revision itself is the last
+ * commit of a sync, which may be that of another team. Thread-safe.
+ */
+public record RevisionLabels(HistoryStore store, CommitHistory commits) {
+    private static final Pattern NAMED_REVISION = Pattern.compile("(?<=revision )\\w+");
+
+    /** By revision, the fleet's latest commit up to it; absent if the history has none. */
+    public Map<String, OwnCommit> ownCommits(String fleet, List<String> revisions) {
+        FleetHistory history = store.all().getOrDefault(fleet, FleetHistory.empty(fleet));
+        Map<String, HistoryStore.Sync> syncs = store.syncs(Set.copyOf(revisions));
+        Map<String, OwnCommit> found = new HashMap<>();
+        for (String revision : revisions) {
+            history.at(history.indexOf(revision, Instant.MAX, syncs))
+                    .flatMap(RevisionLabels::namingCommit)
+                    .ifPresent(own -> found.put(revision, own));
+        }
+        return found;
+    }
+
+    /** Adds the fleet's own commit wherever a text names one of its entries as "revision X". */
+    public UnaryOperator<String> inTexts(String fleet) {
+        FleetHistory history = store.all().getOrDefault(fleet, FleetHistory.empty(fleet));
+        return text -> withOwnCommits(text, history);
+    }
+
+    static String withOwnCommits(String text, FleetHistory history) {
+        return NAMED_REVISION
+                .matcher(text)
+                .replaceAll(name ->
+                        history.at(
+                                        history.lastIndex(each ->
+                                                ShortRevision.of(each.revision())
+                                                        .equals(name.group())))
+                                .map(each -> ShortRevision.withLabel(each.revision(), each.label()))
+                                .orElse(name.group()));
+    }
+
+    /** The revisions of a directory have no subject. */
+    private static Optional<OwnCommit> namingCommit(HistoryEntry entry) {
+        return entry.commits().stream()
+                .filter(each -> entry.label().endsWith(ShortRevision.compact(each.sha())))
+                .filter(each -> !each.subject().isEmpty())
+                .findFirst();
+    }
+
+    /** Also for a hotfix that is only planned, and so has no entry yet. */
+    public String label(String fleet, String revision) {
+        List<String> sources =
+                HotfixId.parse(revision).map(this::sources).orElse(List.of(revision));
+        Map<String, OwnCommit> own = ownCommits(fleet, sources);
+        return sources.stream()
+                .map(each -> Optional.ofNullable(own.get(each)).map(OwnCommit::sha).orElse(each))
+                .map(ShortRevision::compact)
+                .collect(Collectors.joining(" + "));
+    }
+
+    private List<String> sources(HotfixId id) {
+        return Stream.concat(Stream.of(id.base()), id.fixes().stream())
+                .map(prefix -> {
+                    List<CommitHistory.Entry> found = commits.find(prefix);
+                    return found.size() == 1 ? found.getFirst().commit().sha() : prefix;
+                })
+                .toList();
+    }
+}

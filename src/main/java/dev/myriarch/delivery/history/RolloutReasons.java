@@ -1,0 +1,210 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.history.HistoryAction.Kind;
+import dev.myriarch.delivery.history.HistoryReason.Cause;
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HistoryReason.Outlook;
+import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.Waiting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The reasons that come from a rollout. They have no counts, which would change with each host.
+ * Pure.
+ */
+final class RolloutReasons {
+    private RolloutReasons() {}
+
+    static HistoryReason live(Rollout rollout, FleetFacts facts) {
+        if (facts.followed().areChangesStopped()) {
+            return FleetReasons.CHANGES_STOPPED.with(cause(rollout, Optional.empty()));
+        }
+        Optional<Waiting> wait = Optional.ofNullable(facts.waits().get(rollout.id()));
+        String text = "the %s %s".formatted(subject(rollout), state(rollout, wait));
+        HistoryReason reason =
+                switch (rollout.state().status()) {
+                    case PAUSED -> Code.ROLLOUT_PAUSED.because(text);
+                    case FAILED -> Code.STOPPED_ROLLOUT.because(text).with(Outlook.BLOCKED);
+                    case ROLLING_BACK -> Code.STOPPED_ROLLOUT.because(text);
+                    case WAITING_APPROVAL -> Code.APPROVAL.because(text);
+                    case PENDING, RUNNING, COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED ->
+                            Code.ROLLOUT.because(text);
+                };
+        Stream<String> failures =
+                facts.revisions().openMarks().stream()
+                        .filter(mark ->
+                                mark.rollout().equals(rollout.id().uuid())
+                                        && !mark.hosts().isEmpty())
+                        .map(mark ->
+                                "it failed on %s: %s"
+                                        .formatted(String.join(", ", mark.hosts()), mark.text()));
+        String progress = wait.map(Waiting::text).orElse(rollout.state().reason());
+        return reason.with(cause(rollout, wait))
+                .withDetails(Stream.concat(Stream.of(progress), failures).toList())
+                .withActions(actions(rollout, wait));
+    }
+
+    static HistoryReason behind(Rollout live, FleetFacts facts) {
+        Optional<Waiting> wait = Optional.ofNullable(facts.waits().get(live.id()));
+        String subject =
+                live.purpose() == RolloutPurpose.CHANGE ? "previous rollout" : subject(live);
+        return Code.PREVIOUS_ROLLOUT
+                .because(
+                        "it waits for the fleet's %s, which %s"
+                                .formatted(subject, state(live, wait)))
+                .with(cause(live, wait))
+                .withActions(actions(live, wait));
+    }
+
+    static HistoryReason stopped(Rollout rollout, HistoryAction undo) {
+        String how = rollout.state().status() == RolloutStatus.ABORTED ? "aborted" : "rolled back";
+        return ended(rollout, "the %s was %s".formatted(subject(rollout), how))
+                .withActions(
+                        rollout.purpose() == RolloutPurpose.REVERT
+                                ? List.of(
+                                        FleetReasons.revert(
+                                                rollout.change().fleet(),
+                                                rollout.change().to(),
+                                                "revert fleet %s again"))
+                                : List.of(undo, FleetReasons.FIX));
+    }
+
+    static HistoryReason failedEverywhere(Rollout rollout, HistoryAction undo) {
+        return ended(rollout, "the %s succeeded on no host".formatted(subject(rollout)))
+                .withActions(
+                        rollout.purpose() == RolloutPurpose.REVERT
+                                ? List.of(retry(rollout))
+                                : List.of(undo, retry(rollout), FleetReasons.FIX));
+    }
+
+    private static HistoryReason ended(Rollout rollout, String text) {
+        return Code.STOPPED_ROLLOUT
+                .because(text)
+                .with(Outlook.BLOCKED)
+                .with(cause(rollout, Optional.empty()))
+                .withDetails(List.of(rollout.state().reason()));
+    }
+
+    private static Cause cause(Rollout rollout, Optional<Waiting> wait) {
+        return new Cause(
+                wait.map(each -> each.code().text()).orElse(rollout.state().status().text()),
+                FleetFacts.revisionOf(rollout),
+                "",
+                List.of(),
+                Optional.of(rollout.id()),
+                wait.flatMap(Waiting::until));
+    }
+
+    private static String subject(Rollout rollout) {
+        RolloutKind kind = rollout.change().kind();
+        if (kind.isVersioned()) {
+            return "rollout of %s %s".formatted(kind.text(), rollout.change().to());
+        }
+        return rollout.purpose() == RolloutPurpose.CHANGE ? "rollout" : rollout.purpose().text();
+    }
+
+    private static String state(Rollout rollout, Optional<Waiting> wait) {
+        return switch (rollout.state().status()) {
+            case PAUSED -> "is paused";
+            case FAILED -> "has failed";
+            case WAITING_APPROVAL -> "awaits approval";
+            case ROLLING_BACK -> "is rolling back";
+            case PENDING, RUNNING, COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED ->
+                    switch (wait.map(Waiting::code).orElse(Waiting.Code.APPLYING)) {
+                        case FREEZE -> "waits for the end of a freeze";
+                        case WINDOW -> "waits for a maintenance window";
+                        case BACKLOG -> "waits for queues to drain";
+                        case OFFLINE, UPDATER_OFFLINE -> "waits for an offline host";
+                        case MERGE -> "waits for a merge";
+                        default -> "is in progress";
+                    };
+        };
+    }
+
+    private static List<HistoryAction> actions(Rollout rollout, Optional<Waiting> wait) {
+        RolloutStatus status = rollout.state().status();
+        if (status == RolloutStatus.WAITING_APPROVAL) {
+            return List.of(
+                    HistoryAction.ofRollout(
+                            Kind.APPROVE, "approve the next wave", rollout, "approve", ""));
+        }
+        if (status.isStopped()) {
+            return decisions(rollout);
+        }
+        return switch (wait.map(Waiting::code).orElse(Waiting.Code.APPLYING)) {
+            case FREEZE ->
+                    List.of(
+                            HistoryAction.ofRollout(
+                                    Kind.OVERRIDE,
+                                    "roll out despite the freeze",
+                                    rollout,
+                                    "override-freeze",
+                                    HistoryAction.REASON));
+            case BACKLOG ->
+                    List.of(
+                            HistoryAction.ofRollout(
+                                    Kind.OVERRIDE,
+                                    "restart now and lose the queued data",
+                                    rollout,
+                                    "override-backlog",
+                                    HistoryAction.REASON));
+            default -> List.of();
+        };
+    }
+
+    /** A restart has no rollback, and that of a revert would restore the reverted change. */
+    private static List<HistoryAction> decisions(Rollout rollout) {
+        List<HistoryAction> actions = new ArrayList<>();
+        if (rollout.purpose() == RolloutPurpose.CHANGE) {
+            actions.add(
+                    HistoryAction.ofRollout(
+                            Kind.ROLLBACK,
+                            "undo the change on every host",
+                            rollout,
+                            "rollback",
+                            ""));
+        }
+        if (rollout.counts().of(TargetStatus.FAILED) > 0) {
+            actions.add(retry(rollout));
+        }
+        if (rollout.state().status() == RolloutStatus.PAUSED) {
+            actions.add(
+                    DataFlowNotes.pausing(rollout).isEmpty()
+                            ? HistoryAction.ofRollout(
+                                    Kind.RESUME,
+                                    "continue with the remaining hosts",
+                                    rollout,
+                                    "resume",
+                                    HistoryAction.REASON)
+                            : HistoryAction.manual(
+                                    Kind.OTHER, "accept each finding of the rollout"));
+        }
+        if (rollout.purpose() != RolloutPurpose.CHANGE) {
+            actions.add(
+                    HistoryAction.ofRollout(
+                            Kind.ABORT,
+                            "leave the remaining hosts as they are",
+                            rollout,
+                            "abort",
+                            ""));
+        }
+        return actions;
+    }
+
+    static HistoryAction retry(Rollout rollout) {
+        return HistoryAction.ofRollout(
+                Kind.RETRY,
+                "after a repair, try the failed hosts again",
+                rollout,
+                "retry",
+                HistoryAction.REASON);
+    }
+}

@@ -1,0 +1,141 @@
+package dev.myriarch.delivery.history.api;
+
+import dev.myriarch.delivery.history.HistoryAction;
+import dev.myriarch.delivery.history.HistoryEntry;
+import dev.myriarch.delivery.history.HistoryReader;
+import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.RevisionStatus;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.CommitTitleDto;
+import dev.myriarch.platform.gen.HistoryActionDto;
+import dev.myriarch.platform.gen.HistoryEntryDto;
+import dev.myriarch.platform.gen.HistoryReasonDto;
+import dev.myriarch.platform.gen.RevisionLookupDto;
+import dev.myriarch.platform.gen.RevisionStatusDto;
+import dev.myriarch.platform.gen.RevisionTitleDto;
+import dev.myriarch.platform.gen.RolloutSummaryDto;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Turns a fleet's history into bodies of the API, without what the caller may not see of other
+ * fleets.
+ */
+public record HistoryBodies(HistoryReader.View view, FleetScope scope, List<String> upstreams) {
+
+    static HistoryBodies of(HistoryReader.View view, String fleet, FleetScope scope) {
+        return new HistoryBodies(
+                view, scope, view.fleet(fleet).map(Fleet::upstreams).orElse(List.of()));
+    }
+
+    RevisionStatusDto status(RevisionStatus status) {
+        return new RevisionStatusDto(
+                status.text(),
+                text(status.state()),
+                status.isUpToDate(),
+                status.reason().isEmpty(),
+                status.commitsBehind(),
+                status.running().map(HistoryBodies::title),
+                status.reason().map(this::reason));
+    }
+
+    static RevisionTitleDto title(HistoryEntry entry) {
+        Optional<HistoryEntry.OwnCommit> latest = entry.commits().stream().findFirst();
+        return new RevisionTitleDto(
+                entry.revision(),
+                entry.label(),
+                latest.map(HistoryEntry.OwnCommit::subject).orElse(""),
+                latest.map(HistoryEntry.OwnCommit::author).orElse(""));
+    }
+
+    HistoryEntryDto entry(HistoryEntry entry) {
+        HistoryEntry.Status status = entry.status();
+        return new HistoryEntryDto(
+                title(entry),
+                entry.commits().stream()
+                        .map(each -> new CommitTitleDto(each.sha(), each.subject(), each.author()))
+                        .toList(),
+                entry.commitCount(),
+                entry.source().syncedAt(),
+                text(status.state()),
+                status.isWell(),
+                status.ran(),
+                reason(status.reason()),
+                status.rollouts().stream().map(RolloutId::uuid).toList());
+    }
+
+    RevisionLookupDto lookup(HistoryReader.Lookup lookup, List<RolloutSummaryDto> rollouts) {
+        HistoryReason reason = lookup.reason();
+        String outcome =
+                switch (reason.outlook()) {
+                    case COMING, HELD -> "coming";
+                    case BLOCKED -> "blocked";
+                    case NEVER -> "never";
+                };
+        boolean isHeld =
+                reason.code() == HistoryReason.Code.PROMOTION
+                        && reason.outlook() != HistoryReason.Outlook.COMING;
+        return new RevisionLookupDto(
+                lookup.ran() ? "ran" : outcome,
+                isHeld ? Optional.of(true) : Optional.empty(),
+                reason(reason),
+                lookup.entry().map(this::entry),
+                Optional.of(rollouts));
+    }
+
+    private HistoryReasonDto reason(HistoryReason reason) {
+        HistoryReason.Cause cause = reason.cause();
+        boolean seesCause = cause.fleet().isEmpty() || scope.sees(cause.fleet());
+        boolean showsUpstreams =
+                seesCause
+                        && upstreams.stream().allMatch(scope::sees)
+                        && !reason.upstreamDetails().isEmpty();
+        return new HistoryReasonDto(
+                text(reason.code()),
+                present(cause.detailCode()),
+                reason.text(),
+                showsUpstreams ? reason.upstreamDetails() : reason.details(),
+                present(cause.revision()),
+                present(cause.fleet()),
+                seesCause ? cause.hosts() : List.of(),
+                cause.rollout().map(RolloutId::uuid),
+                cause.until(),
+                reason.actions().stream()
+                        .filter(each -> each.fleet().isEmpty() || scope.sees(each.fleet()))
+                        .map(view::withLaterFleets)
+                        .map(this::action)
+                        .toList());
+    }
+
+    private HistoryActionDto action(HistoryAction action) {
+        List<String> visible = action.fleets().stream().filter(scope::sees).toList();
+        List<String> names = new ArrayList<>(visible);
+        if (visible.size() < action.fleets().size()) {
+            names.add(
+                    Plural.of(action.fleets().size() - visible.size(), "fleet")
+                            + " that you cannot see");
+        }
+        boolean isNamed = names.isEmpty() || action.fleets().equals(List.of(action.fleet()));
+        return new HistoryActionDto(
+                text(action.kind()),
+                action.text() + (isNamed ? "" : "; this affects " + String.join(", ", names)),
+                present(action.command()),
+                visible,
+                present(action.fleet()),
+                present(action.revision()),
+                action.rollout().map(RolloutId::uuid));
+    }
+
+    private static Optional<String> present(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
+    }
+
+    public static String text(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

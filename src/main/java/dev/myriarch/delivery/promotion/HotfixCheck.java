@@ -1,0 +1,103 @@
+package dev.myriarch.delivery.promotion;
+
+import dev.myriarch.delivery.promotion.hotfix.HotfixComposer;
+import dev.myriarch.delivery.promotion.hotfix.HotfixSources;
+import dev.myriarch.delivery.promotion.hotfix.PromotionOutcome;
+import dev.myriarch.fleet.assignment.RevisionStore;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.names.HotfixId;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Decides whether a waiting revision can be promoted as a hotfix. Thread-safe. */
+public final class HotfixCheck {
+    private final HotfixComposer composer;
+    private final Supplier<List<String>> olderReplicas;
+
+    /**
+     * @param olderReplicas names of live replicas that would drop a hotfix as the leader
+     */
+    public HotfixCheck(
+            RevisionStore revisions, Supplier<List<String>> olderReplicas, InstantSource clock) {
+        this.composer = new HotfixComposer(revisions::files, clock);
+        this.olderReplicas = olderReplicas;
+    }
+
+    /** For code that prints the command. The files are compared and validated only once. */
+    public boolean accepts(Promotion promotion, String revision) {
+        int index = promotion.indexOf(revision);
+        try {
+            return index > promotion.promotedIndex()
+                    && check(promotion, index) instanceof PromotionOutcome.Accepted;
+        } catch (MyriarchException e) {
+            if (e.code() != ErrorCode.UNAVAILABLE) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /**
+     * @param index of a pending step
+     */
+    PromotionOutcome check(Promotion promotion, int index) {
+        PromotionOutcome outcome =
+                refusal(promotion, index)
+                        .<PromotionOutcome>map(PromotionOutcome.Refused::new)
+                        .orElseGet(() -> composer.check(sources(promotion, index)));
+        List<String> older =
+                outcome instanceof PromotionOutcome.Accepted ? olderReplicas.get() : List.of();
+        return older.isEmpty()
+                ? outcome
+                : new PromotionOutcome.Refused(
+                        "these replicas run a version without hotfixes: %s; finish the upgrade first"
+                                .formatted(String.join(", ", older)));
+    }
+
+    /** What the fleet would follow with a revision that it {@link #accepts}. */
+    public List<RepositoryFile> files(Promotion promotion, String revision) {
+        return composer.files(sources(promotion, promotion.indexOf(revision)));
+    }
+
+    private static HotfixSources sources(Promotion promotion, int index) {
+        return HotfixRules.sources(
+                HotfixRules.plus(promotion, index, PromotionChoice.PREVIEW, Instant.EPOCH));
+    }
+
+    private static Optional<String> refusal(Promotion promotion, int index) {
+        List<Step> steps = promotion.steps();
+        Step step = steps.get(index);
+        if (promotion.promotedIndex() < 0
+                || HotfixId.parse(promotion.base().revision()).isPresent()) {
+            return Optional.of(
+                    "the fleet has no promoted commit to put it on; promote it with the revisions before it");
+        }
+        if (HotfixRules.of(promotion, step).isPresent()) {
+            return Optional.of("it is already a hotfix of the fleet");
+        }
+        if (promotion.hotfixes().wanted().size() >= HotfixId.MAX_FIXES) {
+            return Optional.of(
+                    "the fleet has %d hotfixes, which is the limit; first roll out a revision that contains them"
+                            .formatted(HotfixId.MAX_FIXES));
+        }
+        if (index == steps.size() - 1 && promotion.pending().size() >= CommitRules.MAX_PENDING) {
+            return Optional.of(
+                    "so many revisions wait that the latest ones count as one; promote it with the revisions before it");
+        }
+        return steps.subList(index + 1, steps.size()).stream()
+                .filter(later ->
+                        !step.own().isEmpty()
+                                && (later.own().isInverseOf(step.own())
+                                        || later.own().touches(step.own())))
+                .findFirst()
+                .map(later ->
+                        "the later revision %s has undone or changed one of its values; promote that one"
+                                .formatted(ShortRevision.of(later.revision())));
+    }
+}

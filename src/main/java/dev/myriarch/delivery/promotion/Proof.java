@@ -1,0 +1,34 @@
+package dev.myriarch.delivery.promotion;
+
+import java.util.List;
+
+/**
+ * What the data flow analysis of an upstream fleet has not shown of a change.
+ *
+ * @param isIdle no agent has shown that data goes through any part of it
+ * @param unproven the parts with their reasons, for users who may see that fleet
+ * @param needsOperator it is idle, and more data would not change that
+ */
+public record Proof(boolean isIdle, List<String> unproven, boolean needsOperator) {
+    /** Also of a change that is not analyzed. */
+    public static final Proof WITHOUT_DOUBT = new Proof(false, List.of(), false);
+
+    public Proof {
+        unproven = List.copyOf(unproven);
+    }
+
+    /** Evidence is not lost when traffic ends, or with the memory of a leader. */
+    Proof improvedBy(Proof later) {
+        return new Proof(
+                isIdle && later.isIdle,
+                unproven.stream().filter(later.unproven::contains).toList(),
+                isIdle && later.needsOperator);
+    }
+
+    /** What ends the wait of an idle change. */
+    String advice() {
+        return needsOperator
+                ? "more data will not confirm it; check the data in your backend, then skip the wait"
+                : "give those checks data, or skip the wait";
+    }
+}

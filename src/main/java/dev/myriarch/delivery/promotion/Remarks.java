@@ -1,0 +1,112 @@
+package dev.myriarch.delivery.promotion;
+
+import dev.myriarch.delivery.promotion.Stage.Remark;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * What the stages of a pass say besides their state and their waits. Immutable once it is built.
+ */
+final class Remarks {
+    static final String WAITING_REVERT =
+            "the revert is not in effect: its revision contains commits that still wait, and no earlier revision lacks only the reverted change";
+
+    private static final int MAX_NAMED = 5;
+
+    private final PromotionPass pass;
+    private final List<Step> steps;
+    private final List<List<Remark>> byStep = new ArrayList<>();
+
+    Remarks(PromotionPass pass) {
+        this.pass = pass;
+        steps = pass.promotion().steps();
+        steps.forEach(_ -> byStep.add(new ArrayList<>()));
+        pass.promotion().after().fleets().forEach(this::addRestarts);
+        addReverts();
+        pass.promotion().after().fleets().forEach(this::addUnproven);
+    }
+
+    List<Remark> of(int index) {
+        return byStep.get(index);
+    }
+
+    /** Explains why earlier commits wait for longer than their own soak. */
+    private void addRestarts(String upstream) {
+        int[] replacedAt = new int[steps.size()];
+        int count = 0;
+        for (int index = pass.promotion().promotedIndex() + 1; index < steps.size(); index++) {
+            pass.requirements(upstream, index).stream()
+                    .filter(each -> each.kind() == Requirement.Kind.DROPPED && each.replacesSteps())
+                    .mapToInt(Requirement::goneAt)
+                    .min()
+                    .ifPresent(at -> replacedAt[at]++);
+            count += replacedAt[index];
+            if (count > 0) {
+                String text =
+                        count == 1
+                                ? "a value of an earlier commit was changed before the end of its soak in fleet %s, so the commits since then wait for the new value"
+                                        .formatted(upstream)
+                                : "values of %d earlier commits were changed before the end of their soak in fleet %s; nothing after them is promoted until these settings stay the same for the whole soak, or an operator skips the wait"
+                                        .formatted(count, upstream);
+                of(index).add(new Remark(upstream, text, ""));
+            }
+        }
+    }
+
+    /** Whether a revert behind waiting changes is in effect, although its own revision waits. */
+    private void addReverts() {
+        Promotion promotion = pass.promotion();
+        RevertRules.pendingReverts(promotion)
+                .forEach((index, isInEffect) ->
+                        promotion
+                                .revision()
+                                .ifPresent(revision ->
+                                        of(index)
+                                                .add(
+                                                        new Remark(
+                                                                "",
+                                                                isInEffect
+                                                                        ? "the revert does not wait for that: until then the fleet follows revision %s, without the reverted commit"
+                                                                                .formatted(
+                                                                                        ShortRevision
+                                                                                                .of(
+                                                                                                        revision))
+                                                                        : WAITING_REVERT,
+                                                                ""))));
+    }
+
+    /** Each step has the parts of the earlier ones that are promoted with it. */
+    private void addUnproven(String upstream) {
+        Set<String> parts = new TreeSet<>();
+        int promoted = pass.promotion().promotedIndex();
+        for (int index = 0; index < steps.size(); index++) {
+            Step step = steps.get(index);
+            int at = step.isPending() ? steps.size() - 1 : promoted;
+            for (Requirement each : pass.requirements(upstream, index)) {
+                if (each.goneAt() > at && (each.isOfValue() || pass.keeps(at, index))) {
+                    parts.addAll(each.soak().proof().unproven());
+                }
+            }
+            if (!parts.isEmpty()) {
+                of(index)
+                        .add(
+                                new Remark(
+                                        upstream,
+                                        Plural.of(parts.size(), "part")
+                                                + " unproven in fleet "
+                                                + upstream,
+                                        parts.stream()
+                                                .limit(MAX_NAMED)
+                                                .collect(Collectors.joining("; "))));
+            }
+            if (step.progress().status() == Step.Status.PROMOTED) {
+                parts.clear();
+            }
+        }
+    }
+}

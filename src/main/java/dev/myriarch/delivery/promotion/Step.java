@@ -1,0 +1,152 @@
+package dev.myriarch.delivery.promotion;
+
+import dev.myriarch.fleet.assignment.FleetChange;
+import dev.myriarch.fleet.gitops.model.PromotedRevision;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One accepted revision on its way to a fleet.
+ *
+ * @param number rises by commit; a revision can become active twice
+ * @param own what it changes for the fleet
+ * @param soaks by upstream fleet that it changes
+ * @param waitsFor the upstream fleets in which this change must soak; see {@link Requirements}
+ */
+public record Step(
+        long number,
+        PromotedRevision source,
+        Instant seenAt,
+        FleetChange own,
+        Map<String, Soak> soaks,
+        Set<String> waitsFor,
+        Progress progress) {
+    public Step {
+        soaks = Map.copyOf(soaks);
+        waitsFor = Set.copyOf(waitsFor);
+    }
+
+    /** How a step has reached the fleet. */
+    public enum Status {
+        PENDING,
+        /** As a part of a later revision; it could not have been promoted alone. */
+        INCLUDED,
+        /** As a part of a later revision; it could have been promoted too. */
+        ELIGIBLE,
+        /** It has been the fleet's promoted revision. */
+        PROMOTED
+    }
+
+    /**
+     * @param promotedAt also empty for a revision from before the fleet had upstream fleets
+     * @param isReplaced a later commit has undone a change that it contains
+     * @param hasFailed it contains a change that failed or was reverted in the fleet itself
+     */
+    public record Progress(
+            Status status,
+            Optional<Instant> promotedAt,
+            boolean isReplaced,
+            boolean hasFailed,
+            Optional<Skip> skip) {
+        static final Progress NEW =
+                new Progress(Status.PENDING, Optional.empty(), false, false, Optional.empty());
+
+        private Progress with(Status next, Optional<Instant> at) {
+            return new Progress(next, at, isReplaced, hasFailed, skip);
+        }
+
+        private Progress with(boolean replaced, boolean failed, Optional<Skip> skipped) {
+            return new Progress(status, promotedAt, replaced, failed, skipped);
+        }
+    }
+
+    /**
+     * An operator's decision not to wait.
+     *
+     * @param by reference of a principal
+     */
+    public record Skip(String by, String reason, Instant at) {}
+
+    public String revision() {
+        return source.revision();
+    }
+
+    /** Of its own fleet and the upstream fleets, those whose configuration it changes. */
+    public Stream<String> reconfigured(String fleet) {
+        return Stream.concat(
+                Stream.of(fleet).filter(_ -> own.changesConfiguration()),
+                soaks.entrySet().stream()
+                        .filter(each -> each.getValue().change().changesConfiguration())
+                        .map(Map.Entry::getKey));
+    }
+
+    public boolean isPending() {
+        return progress.status() == Status.PENDING;
+    }
+
+    /** Whether a return to its settings is a revert. */
+    boolean isKnownGood() {
+        return !progress.isReplaced() && progress.status().compareTo(Status.ELIGIBLE) >= 0;
+    }
+
+    Optional<Soak> soak(String upstream) {
+        return Optional.ofNullable(soaks.get(upstream));
+    }
+
+    Step with(String upstream, Soak soak) {
+        Map<String, Soak> next = new HashMap<>(soaks);
+        next.put(upstream, soak);
+        return with(next, waitsFor);
+    }
+
+    Step with(Map<String, Soak> nextSoaks, Set<String> nextWaits) {
+        return new Step(number, source, seenAt, own, nextSoaks, nextWaits, progress);
+    }
+
+    Step withoutWaits() {
+        return with(soaks, Set.of());
+    }
+
+    public Step passed(Status status, Instant at) {
+        return with(progress.with(status, Optional.of(at)));
+    }
+
+    Step ranEarlier() {
+        return with(progress.with(Status.PROMOTED, Optional.empty()));
+    }
+
+    Step pendingAgain() {
+        return with(progress.with(Status.PENDING, Optional.empty()));
+    }
+
+    Step replaced() {
+        return with(progress.with(true, progress.hasFailed(), progress.skip()));
+    }
+
+    Step failed(boolean hasFailed) {
+        return with(progress.with(progress.isReplaced(), hasFailed, progress.skip()));
+    }
+
+    Step skipped(Skip skip) {
+        return with(progress.with(progress.isReplaced(), progress.hasFailed(), Optional.of(skip)));
+    }
+
+    private Step with(Progress next) {
+        return new Step(number, source, seenAt, own, soaks, waitsFor, next);
+    }
+
+    /** What it changes for an upstream fleet. */
+    FleetChange change(String upstream) {
+        return soak(upstream).map(Soak::change).orElse(FleetChange.NONE);
+    }
+
+    /** Whether it changes the fleet and this upstream fleet through the same edit. */
+    boolean isSharedWith(String upstream) {
+        return !own.isEmpty()
+                && soak(upstream).filter(each -> !each.notes().isSeparate()).isPresent();
+    }
+}

@@ -1,0 +1,225 @@
+package dev.myriarch.delivery.recovery;
+
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.RevisionStore;
+import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.audit.AuditEvent;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Reverts and unpins fleets, on any replica and without Git. It stores the pin; {@link
+ * RevisionReconciler} does the rest on the leader. Thread-safe.
+ */
+public final class FleetReverts {
+    private final FleetContext context;
+
+    public FleetReverts(FleetContext context) {
+        this.context = context;
+    }
+
+    /**
+     * @param to a revision or its first digits; empty for {@link RevertTargets#byDefault}
+     * @param labels gives the label of a revision in the fleet's status
+     * @param isOver ends the comparison of a large fleet
+     * @throws MyriarchException when the fleet cannot be reverted to {@code to}
+     */
+    public RevertPlan plan(
+            Snapshot active,
+            Fleet fleet,
+            String to,
+            UnaryOperator<String> labels,
+            BooleanSupplier isOver) {
+        String name = fleet.name();
+        FleetRevisions own = context.revisions().store().read().of(name);
+        Optional<Pin> pin = own.pin().filter(Pin::holds);
+        AssignmentHistory history = context.revisions().before(active);
+        RevertTargets targets =
+                new RevertTargets(name, context.store().earlier(own.replacements()), pin);
+        Optional<String> revision =
+                to.isEmpty() ? targets.byDefault() : Optional.of(targets.resolve(to, labels));
+        Optional<FleetSource> source =
+                revision.flatMap(each ->
+                        history.pinned(
+                                own.undoneBy(
+                                        each,
+                                        active.revisionOf(name),
+                                        "",
+                                        context.clock().instant()),
+                                each,
+                                own.nameIn(each)));
+        RevertDiff diff =
+                source.map(each ->
+                                RevertDiff.of(
+                                        context.renderer().members(name).iterator(),
+                                        agent -> context.renderer().render(each, agent),
+                                        isOver))
+                        .orElse(RevertDiff.NONE);
+        Optional<String> refusal;
+        if (revision.isEmpty()
+                && targets.earlier().stream()
+                        .anyMatch(each -> !own.marksOn(each.revision()).isEmpty())) {
+            refusal =
+                    Optional.of(
+                            "every earlier revision of fleet %s has failed or was reverted; choose one with --to, or fix the change in Git"
+                                    .formatted(name));
+        } else if (revision.isEmpty()) {
+            refusal =
+                    Optional.of(
+                            "fleet %s has no earlier revision that the server has kept; revert the change in Git"
+                                    .formatted(name));
+        } else if (source.isEmpty()) {
+            refusal =
+                    Optional.of(
+                            "the server cannot read revision %s any more; choose another one"
+                                    .formatted(ShortRevision.of(revision.get())));
+        } else {
+            refusal = context.upgradeRefusal().or(() -> refusal(revision.get(), diff, pin));
+        }
+        return new RevertPlan(
+                targets.distinct(),
+                revision,
+                refusal,
+                diff,
+                context.requested().policy(active, fleet),
+                revision.filter(_ -> context.store().isGit())
+                        .map(each -> targets.gitRange(each, active.revisionOf(name)))
+                        .orElse(""),
+                context.rollouts().findLive(name, RolloutKind.CONFIG).map(Rollout::id),
+                source.map(each -> unenforced(active.requiredProcessors(fleet), each))
+                        .orElse(List.of()));
+    }
+
+    private static List<String> unenforced(List<RequiredProcessor> required, FleetSource target) {
+        List<RequiredProcessor> earlier = target.revision().requiredProcessors(target.fleet());
+        return required.stream()
+                .filter(now -> earlier.stream().noneMatch(each -> each.covers(now)))
+                .map(RequiredProcessor::id)
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<String> refusal(String revision, RevertDiff diff, Optional<Pin> pin) {
+        String name = ShortRevision.of(revision);
+        if (diff.agents() > 0 && diff.errors() == diff.agents()) {
+            return Optional.of(
+                    "revision %s renders for no agent of the fleet: %s"
+                            .formatted(name, diff.error()));
+        }
+        if (!diff.complete() || diff.changed() > 0 || diff.differsFromAssigned()) {
+            return Optional.empty();
+        }
+        if (pin.isPresent()) {
+            return pin.filter(each -> each.revision().equals(revision))
+                    .map(_ ->
+                            "the fleet is already pinned to %s; choose another revision, or unpin it"
+                                    .formatted(name));
+        }
+        return diff.agents() == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "the fleet already has the configuration of %s; choose an earlier revision"
+                                .formatted(name));
+    }
+
+    /**
+     * @param id of the pin and of its rollout
+     * @throws MyriarchException when the plan has a refusal, or another revision was applied since
+     */
+    public Pin revert(
+            UUID id, Snapshot active, String fleet, RevertPlan plan, Pin.Request request) {
+        if (plan.refusal().isPresent()) {
+            throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, plan.refusal().get());
+        }
+        RevisionStore store = context.revisions().store();
+        RevisionStore.State read = store.read();
+        String to = plan.to().orElseThrow();
+        String from = active.revisionOf(fleet);
+        FleetRevisions own = read.of(fleet);
+        Pin pin =
+                new Pin(
+                        id,
+                        fleet,
+                        Pin.State.REQUESTED,
+                        to,
+                        own.nameIn(to),
+                        own.undoneBy(to, from, plan.gitRange(), request.at()),
+                        request);
+        Value.Mapping details =
+                new Value.Mapping(
+                        Map.of(
+                                "to",
+                                Value.of(pin.revision()),
+                                "from",
+                                Value.of(from),
+                                "expedited",
+                                Value.of(request.expedited()),
+                                "reason",
+                                Value.of(request.reason())));
+        FleetRevisions next = own.reverted(id, to, request.at()).withPin(Optional.of(pin));
+        if (own.pin().filter(Pin::isSuspended).isPresent()) {
+            // The new pin withholds both the original change and its fix.
+            next = next.withholding(from, fleet, request.at());
+        }
+        AuditEvent record =
+                AuditAction.REVERT_FLEET.event(request.at(), request.by(), fleet, true, details);
+        if (!read.revision().equals(active.revision())
+                || from.isEmpty()
+                || !store.keptRevisions().contains(to)
+                || !store.write(read, List.of(next), List.of(record), request.at())) {
+            throw new MyriarchException(
+                    ErrorCode.CONFLICT,
+                    "the revisions of the fleet have changed meanwhile; check the diff and try again");
+        }
+        context.announce(fleet);
+        return pin;
+    }
+
+    /**
+     * Lets the fleet follow the active revision again, under its policy.
+     *
+     * @throws MyriarchException when it is not pinned
+     */
+    public Pin unpin(String fleet, String by, String reason) {
+        // The leader changes the state of a new pin once, so one retry is enough.
+        for (int attempt = 0; attempt < 2; attempt++) {
+            Pin pin =
+                    context.pin(fleet)
+                            .filter(Pin::holds)
+                            .orElseThrow(() ->
+                                    new MyriarchException(
+                                            ErrorCode.PRECONDITION_FAILED,
+                                            "fleet %s is not pinned".formatted(fleet)));
+            AuditEvent record = context.unpinned(pin, by, reason);
+            if (context.update(pin, pin.with(Pin.State.RELEASING), List.of(record))) {
+                return pin;
+            }
+        }
+        throw new MyriarchException(
+                ErrorCode.CONFLICT, "the pin of fleet %s has changed meanwhile".formatted(fleet));
+    }
+
+    /** Those that the fleet can be reverted to. */
+    public List<String> earlierRevisions(String fleet) {
+        FleetRevisions own = context.revisions().store().read().of(fleet);
+        return context.store().earlier(own.replacements()).stream()
+                .map(EarlierRevision::revision)
+                .toList();
+    }
+}

@@ -1,0 +1,98 @@
+package dev.myriarch.delivery.recovery;
+
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * What a revert or a promotion changes on the agents of a fleet.
+ *
+ * @param agents how many were compared
+ * @param complete false when the time limit ended the comparison
+ * @param changed how many are offered something else than the revision renders for them
+ * @param differsFromAssigned the revision renders something else than the fleet follows now
+ * @param errors how many the revision does not render for; they keep their configuration
+ * @param error the first of those errors; empty for none
+ * @param changes the most common first
+ * @param texts the new configurations of {@code changes}
+ */
+public record RevertDiff(
+        int agents,
+        boolean complete,
+        int changed,
+        boolean differsFromAssigned,
+        int errors,
+        String error,
+        List<RolloutStore.RefChange> changes,
+        Map<ConfigHash, byte[]> texts) {
+    public static final RevertDiff NONE =
+            new RevertDiff(0, true, 0, false, 0, "", List.of(), Map.of());
+
+    /** Where each host has its own configuration, the first ones stand for the others. */
+    private static final int MAX_GROUPS = 200;
+
+    private static final int MAX_SHOWN = 10;
+
+    public static RevertDiff of(
+            Iterator<Agent> members, Function<Agent, RenderResult> render, BooleanSupplier isOver) {
+        Map<RolloutTarget.Refs, RolloutStore.RefChange> groups = new LinkedHashMap<>();
+        Map<ConfigHash, byte[]> texts = new HashMap<>();
+        int agents = 0;
+        int changed = 0;
+        int errors = 0;
+        boolean differs = false;
+        String error = "";
+        while (members.hasNext() && !isOver.getAsBoolean()) {
+            Agent agent = members.next();
+            agents++;
+            switch (render.apply(agent)) {
+                case RenderResult.Failed failed -> error = errors++ == 0 ? failed.summary() : error;
+                case RenderResult.Rendered rendered -> {
+                    Optional<ConfigHash> next = Optional.of(rendered.hash());
+                    differs |= !agent.assignment().assigned().equals(next);
+                    if (!agent.assignment().desired().equals(next)) {
+                        changed++;
+                        group(agent, rendered, groups, texts);
+                    }
+                }
+            }
+        }
+        List<RolloutStore.RefChange> shown =
+                groups.values().stream()
+                        .sorted(Comparator.comparingInt(RolloutStore.RefChange::agents).reversed())
+                        .limit(MAX_SHOWN)
+                        .toList();
+        return new RevertDiff(
+                agents, !members.hasNext(), changed, differs, errors, error, shown, texts);
+    }
+
+    private static void group(
+            Agent agent,
+            RenderResult.Rendered next,
+            Map<RolloutTarget.Refs, RolloutStore.RefChange> groups,
+            Map<ConfigHash, byte[]> texts) {
+        RolloutTarget.Refs refs =
+                new RolloutTarget.Refs(
+                        agent.assignment().desired().map(ConfigHash::hex).orElse(""),
+                        next.hash().hex());
+        if (groups.size() < MAX_GROUPS || groups.containsKey(refs)) {
+            texts.putIfAbsent(next.hash(), next.body());
+            groups.merge(
+                    refs,
+                    new RolloutStore.RefChange(refs, 1, agent.id()),
+                    (known, _) ->
+                            new RolloutStore.RefChange(refs, known.agents() + 1, known.example()));
+        }
+    }
+}

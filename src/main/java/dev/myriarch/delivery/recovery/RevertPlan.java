@@ -1,0 +1,26 @@
+package dev.myriarch.delivery.recovery;
+
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a revert would do.
+ *
+ * @param revisions those that the fleet can be reverted to, the latest first
+ * @param to the chosen one; empty when there is none
+ * @param refusal why the revert would be rejected
+ * @param gitRange as in {@link Pin.Reverted}
+ * @param replaces the live rollout that the revert would end
+ * @param unenforced the processors that the active revision requires, and the chosen one does not
+ */
+public record RevertPlan(
+        List<EarlierRevision> revisions,
+        Optional<String> to,
+        Optional<String> refusal,
+        RevertDiff diff,
+        PolicySnapshot policy,
+        String gitRange,
+        Optional<RolloutId> replaces,
+        List<String> unenforced) {}

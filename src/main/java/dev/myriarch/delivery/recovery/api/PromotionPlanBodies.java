@@ -1,0 +1,105 @@
+package dev.myriarch.delivery.recovery.api;
+
+import dev.myriarch.delivery.history.RevisionLabels;
+import dev.myriarch.delivery.promotion.PromotionChoice;
+import dev.myriarch.delivery.recovery.PromotionPlan;
+import dev.myriarch.delivery.recovery.RevertDiff;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.api.RolloutChanges;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.gitops.model.CommitLog;
+import dev.myriarch.fleet.gitops.model.PromotedRevision;
+import dev.myriarch.fleet.gitops.sync.CommitHistory;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.CommitTitleDto;
+import dev.myriarch.platform.gen.PromotionPlanDto;
+import dev.myriarch.platform.gen.PromotionPlanRevisionDto;
+import dev.myriarch.platform.gen.PromotionPlanVersionDto;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Promotion plans as the API shows them. They list only commits that change the fleet, which every
+ * user of the fleet may see. Thread-safe.
+ *
+ * @param olderReplicas names of live replicas that would reject a request with a plan ID
+ */
+public record PromotionPlanBodies(
+        CommitHistory commits,
+        RevisionLabels labels,
+        RenderedConfigs rendered,
+        SecretRedactor redactor,
+        Supplier<List<String>> olderReplicas) {
+    PromotionPlanDto plan(PromotionPlan plan, PromotionRefusals refusals) {
+        PromotionChoice choice = plan.choice();
+        UnaryOperator<String> labelled = labels.inTexts(choice.promotion().fleet());
+        Optional<String> refusal = refusals.of(choice).map(labelled);
+        Optional<String> to =
+                choice.target().filter(_ -> refusal.isEmpty()).map(PromotedRevision::revision);
+        RevertDiff diff = plan.diff();
+        return new PromotionPlanDto(
+                choice.promotion().fleet(),
+                Optional.of(choice.id())
+                        .filter(_ -> refusal.isEmpty() && olderReplicas.get().isEmpty()),
+                choice.revision(),
+                choice.isHotfix(),
+                choice.promotion().revision(),
+                to,
+                to.map(each -> labels.label(choice.promotion().fleet(), each)),
+                refusal,
+                revisions(choice, refusals.caller().fleets(), labelled),
+                choice.staysWaiting(),
+                diff.agents(),
+                diff.changed(),
+                new RolloutChanges(
+                                hash ->
+                                        Optional.ofNullable(diff.texts().get(hash))
+                                                .or(() -> rendered.find(hash)),
+                                redactor)
+                        .compare(RolloutKind.CONFIG, diff.changes()),
+                plan.versions().stream()
+                        .map(each ->
+                                new PromotionPlanVersionDto(
+                                        each.program().name().toLowerCase(Locale.ROOT),
+                                        each.from(),
+                                        each.to()))
+                        .toList(),
+                refusals.fleet().updates().configPolicy(),
+                plan.warnings());
+    }
+
+    private List<PromotionPlanRevisionDto> revisions(
+            PromotionChoice choice, FleetScope scope, UnaryOperator<String> labelled) {
+        CommitLog log =
+                commits.log(
+                        choice.carried().stream()
+                                .flatMap(each -> Stream.of(each.parent(), each.stage().revision()))
+                                .toList());
+        return choice.carried().stream()
+                .map(each ->
+                        new PromotionPlanRevisionDto(
+                                each.stage().revision(),
+                                each.stage().state().text(),
+                                each.hasFailed(),
+                                labelled.apply(each.stage().message(scope)),
+                                log
+                                        .between(
+                                                choice.promotion().fleet(),
+                                                each.parent(),
+                                                each.stage().revision())
+                                        .reversed()
+                                        .stream()
+                                        .map(commit ->
+                                                new CommitTitleDto(
+                                                        commit.sha(),
+                                                        commit.subject(),
+                                                        commit.author()))
+                                        .toList()))
+                .toList();
+    }
+}

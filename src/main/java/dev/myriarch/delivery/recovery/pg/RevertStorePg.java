@@ -1,0 +1,118 @@
+package dev.myriarch.delivery.recovery.pg;
+
+import dev.myriarch.delivery.recovery.EarlierRevision;
+import dev.myriarch.delivery.recovery.RevertStore;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.blueprint.collector.HostReferences;
+import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Row;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads rollouts together with the kept revisions and their commits. Thread-safe. */
+public final class RevertStorePg implements RevertStore {
+    private static final String EARLIER =
+            """
+            SELECT p.author AS previous_author, p.message AS previous_message, p.committed_at AS previous_time,
+              n.author AS next_author, n.message AS next_message, n.committed_at AS next_time
+            FROM kept_revisions k LEFT JOIN gitops_commits p USING (revision) LEFT JOIN gitops_commits n ON n.revision = ?
+            WHERE k.revision = ?
+            """;
+
+    private static final String IS_GIT =
+            """
+            SELECT c.author <> '' AS found FROM gitops_status s JOIN gitops_commits c ON c.revision = s.applied_revision
+            """;
+
+    private static final String STOPPED_REVERT =
+            """
+            SELECT origin = 'ui' AND status IN ('aborted', 'rolled_back') AS found FROM rollouts
+            WHERE fleet = ? AND kind = 'config' AND purpose <> 'restart'
+            ORDER BY created_at DESC, id DESC LIMIT 1
+            """;
+
+    /** A template can give each host its own. */
+    private static final String VARIABLES =
+            """
+            SELECT reference FROM rendered_configs CROSS JOIN LATERAL unnest(host_references) AS reference
+            WHERE hash IN (SELECT desired_config_hash FROM agents WHERE fleet_name = ?)
+              AND starts_with(reference, '${env:')
+            GROUP BY reference ORDER BY count(*) DESC, reference LIMIT 1000
+            """;
+
+    /** The column host_references lacks the variables that have a default. */
+    private static final String COMMON_CONFIGS =
+            """
+            SELECT body FROM rendered_configs WHERE hash IN (
+              SELECT desired_config_hash FROM agents WHERE fleet_name = ?
+              GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 200)
+            """;
+
+    private final Jdbc jdbc;
+
+    public RevertStorePg(Jdbc jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public List<EarlierRevision> earlier(List<FleetRevisions.Replacement> replacements) {
+        return replacements.stream().flatMap(each -> earlier(each).stream()).toList();
+    }
+
+    private Optional<EarlierRevision> earlier(FleetRevisions.Replacement replacement) {
+        FleetRevisions.Entry ran = replacement.earlier();
+        FleetRevisions.Entry by = replacement.by();
+        return jdbc.one(
+                EARLIER,
+                parameters -> parameters.text(by.revision()).text(ran.revision()),
+                row ->
+                        new EarlierRevision(
+                                commit(row, ran, "previous"),
+                                commit(row, by, "next"),
+                                by.at(),
+                                by.byRevert(),
+                                replacement.isKnownGood()));
+    }
+
+    /** The history of syncs ends before that of rollouts; then only the revision is known. */
+    private static Commit commit(Row row, FleetRevisions.Entry entry, String prefix) {
+        return new Commit(
+                entry.revision(),
+                row.optionalText(prefix + "_author").orElse(""),
+                row.optionalText(prefix + "_message").orElse(""),
+                row.optionalInstant(prefix + "_time").orElse(entry.at()));
+    }
+
+    @Override
+    public List<String> variables(String fleet) {
+        Jdbc.Binder ofFleet = parameters -> parameters.text(fleet);
+        List<String> needed = jdbc.list(VARIABLES, ofFleet, row -> row.text("reference"));
+        Stream<String> optional =
+                jdbc
+                        .list(
+                                COMMON_CONFIGS,
+                                ofFleet,
+                                row -> HostReferences.withDefaults(row.bytes("body")))
+                        .stream()
+                        .flatMap(Set::stream)
+                        .sorted();
+        return Stream.concat(needed.stream(), optional).distinct().toList();
+    }
+
+    @Override
+    public boolean isGit() {
+        return jdbc.one(IS_GIT, Jdbc.Binder.NONE, row -> row.bool("found")).orElse(false);
+    }
+
+    @Override
+    public boolean endsWithStoppedRevert(String fleet) {
+        return jdbc.one(
+                        STOPPED_REVERT,
+                        parameters -> parameters.text(fleet),
+                        row -> row.bool("found"))
+                .orElse(false);
+    }
+}

@@ -1,5 +1,0 @@
-/** The API for reverts, pins and restarts of fleets. Start with {@link FleetActionHandlers}. */
-@NullMarked
-package dev.myriarch.delivery.revert.api;
-
-import org.jspecify.annotations.NullMarked;

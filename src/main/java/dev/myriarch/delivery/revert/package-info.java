@@ -1,8 +1,0 @@
-/**
- * Reverts, unpins and restarts whole fleets. Start with {@link FleetReverts}; {@link
- * RevisionReconciler} is the part of the leader.
- */
-@NullMarked
-package dev.myriarch.delivery.revert;
-
-import org.jspecify.annotations.NullMarked;

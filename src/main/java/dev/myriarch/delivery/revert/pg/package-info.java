@@ -1,7 +1,0 @@
-/**
- * The revisions that fleets can be reverted to, from PostgreSQL. Start with {@link RevertStorePg}.
- */
-@NullMarked
-package dev.myriarch.delivery.revert.pg;
-
-import org.jspecify.annotations.NullMarked;

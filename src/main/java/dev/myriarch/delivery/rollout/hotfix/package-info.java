@@ -1,8 +1,0 @@
-/**
- * Puts the files that one sync changed on top of a fleet's promoted revision. Start with {@link
- * HotfixComposer}.
- */
-@NullMarked
-package dev.myriarch.delivery.rollout.hotfix;
-
-import org.jspecify.annotations.NullMarked;
