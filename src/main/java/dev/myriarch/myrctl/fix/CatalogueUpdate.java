@@ -42,6 +42,7 @@ public final class CatalogueUpdate {
     private final FragmentGroup group;
     private final ReleasedEntry released;
     private final FragmentLines lines;
+    private final CatalogueEntry entry;
 
     public sealed interface Outcome {
         /** The fragment is current, or not from the catalogue. */
@@ -66,11 +67,16 @@ public final class CatalogueUpdate {
     }
 
     private CatalogueUpdate(
-            Snapshot snapshot, FragmentGroup group, ReleasedEntry released, FragmentLines lines) {
+            Snapshot snapshot,
+            FragmentGroup group,
+            ReleasedEntry released,
+            FragmentLines lines,
+            CatalogueEntry entry) {
         this.snapshot = snapshot;
         this.group = group;
         this.released = released;
         this.lines = lines;
+        this.entry = entry;
     }
 
     /** Destinations first, because the advice for a source depends on their queues. */
@@ -95,6 +101,17 @@ public final class CatalogueUpdate {
      */
     public static Outcome plan(
             Snapshot snapshot, Collection<RepositoryFile> files, Candidate candidate) {
+        return plan(snapshot, files, candidate, Catalogue.bundled()::entry);
+    }
+
+    /**
+     * @param catalogue the current entries by name
+     */
+    static Outcome plan(
+            Snapshot snapshot,
+            Collection<RepositoryFile> files,
+            Candidate candidate,
+            Function<String, CatalogueEntry> catalogue) {
         FragmentGroup group =
                 FragmentGroup.of(
                         new BlueprintTree(snapshot), candidate.blueprint(), candidate.name());
@@ -107,14 +124,26 @@ public final class CatalogueUpdate {
                             group.to());
             // Entries can share their main configuration, as loki and otlp-http do.
             return entries.stream()
-                    .filter(each ->
-                            lines.hasCommentAbove(text -> text.startsWith(each.provenance())))
-                    .max(Comparator.comparing(each -> each.wrote(group.fragments())))
+                    .filter(each -> provenance(each, lines).isPresent())
+                    .max(
+                            Comparator.comparing(
+                                            (ReleasedEntry each) -> each.wrote(group.fragments()))
+                                    .thenComparingLong(each ->
+                                            lines.commentsAbove().stream()
+                                                    .filter(each::wroteComment)
+                                                    .count()))
                     .or(() ->
                             entries.stream()
                                     .filter(each -> each.wrote(group.fragments()))
                                     .findFirst())
-                    .map(entry -> new CatalogueUpdate(snapshot, group, entry, lines).plan())
+                    .map(each ->
+                            new CatalogueUpdate(
+                                            snapshot,
+                                            group,
+                                            each,
+                                            lines,
+                                            catalogue.apply(each.entryName()))
+                                    .plan())
                     .orElse(new Outcome.Nothing());
         } catch (FormatException | MyriarchException e) {
             return entries.stream().anyMatch(each -> each.wrote(group.fragments()))
@@ -123,16 +152,20 @@ public final class CatalogueUpdate {
         }
     }
 
+    private static Optional<ProvenanceComment> provenance(
+            ReleasedEntry released, FragmentLines lines) {
+        return lines.commentsAbove().stream()
+                .flatMap(each -> released.provenance(each).stream())
+                .findFirst();
+    }
+
     private Outcome plan() {
-        CatalogueEntry entry = Catalogue.bundled().entry(released.entryName());
         Addition addition = add(entry, false);
         String text = withSameIds(addition.fragments());
         List<Value> current = list(text);
         boolean unedited =
-                released.wrote(group.fragments())
+                hasReleasedFragments(current)
                         && group.isConsecutive()
-                        && hasSharedConditionsOf(current)
-                        && group.joinsPipelinesAs(current)
                         && released.parameters().stream().allMatch(this::isDeclared)
                         && !lines.hasOtherComments(released::wroteComment);
         if (current.equals(group.fragments())
@@ -152,7 +185,25 @@ public final class CatalogueUpdate {
         }
         return group.overridden(current)
                 .<Outcome>map(Outcome.Kept::new)
-                .orElseGet(() -> replace(entry, addition, text));
+                .orElseGet(() -> replace(addition, text));
+    }
+
+    private boolean hasReleasedFragments(List<Value> current) {
+        return released.asStep(entry)
+                .map(step ->
+                        list(withSameIds(add(step, false).fragments())).equals(group.fragments()))
+                .orElseGet(() ->
+                        released.wrote(group.fragments())
+                                && hasSharedConditionsOf(current)
+                                && group.joinsPipelinesAs(current));
+    }
+
+    /** Two releases can write the same fragments below different comments. */
+    private boolean isGenerated(String comment) {
+        return ReleasedEntry.all(group.name()).stream()
+                .anyMatch(each ->
+                        each.entryName().equals(released.entryName())
+                                && each.wroteComment(comment));
     }
 
     private boolean hasSharedConditionsOf(List<Value> current) {
@@ -169,7 +220,7 @@ public final class CatalogueUpdate {
         return fragments.stream().filter(each -> each.at("name").equals(name)).findFirst();
     }
 
-    private Outcome replace(CatalogueEntry entry, Addition addition, String fragments) {
+    private Outcome replace(Addition addition, String fragments) {
         String parameters =
                 Stream.of(addition.parameters().split("(?m)(?=^- name: )"))
                         .filter(each ->
@@ -177,7 +228,7 @@ public final class CatalogueUpdate {
                                         .isEmpty())
                         .collect(Collectors.joining());
         try {
-            RepositoryFile file = lines.replace(released::wroteComment, fragments, parameters);
+            RepositoryFile file = lines.replace(this::isGenerated, fragments, parameters);
             YamlReader.read(file.content(), YamlLimits.defaults());
             List<String> notes = new ArrayList<>();
             for (Value added : parameters.isEmpty() ? List.<Value>of() : list(parameters)) {
@@ -195,7 +246,7 @@ public final class CatalogueUpdate {
                     .map(group.name()::expand)
                     .filter(need -> !released.wroteComment("Needs: " + need))
                     .forEach(need -> notes.add(group.name().text() + " needs: " + need));
-            notes.addAll(notes(entry, addition));
+            notes.addAll(notes(addition));
             return new Outcome.Updated(file, entry.name(), notes, narrowedLabels());
         } catch (YamlException e) {
             return new Outcome.Kept("another part of the file uses one of its YAML anchors");
@@ -262,17 +313,21 @@ public final class CatalogueUpdate {
                 .isPresent();
     }
 
-    /** Only new declarations are written, so any valid value will do for the required ones. */
-    private static Map<String, String> values(CatalogueEntry entry) {
+    /**
+     * Only new declarations are written, so any valid value will do for the required ones. A step's
+     * fields, source and condition are not declared, and come from its comment.
+     */
+    private Map<String, String> values() {
         Map<String, String> values = new HashMap<>();
         entry.parameters().stream()
                 .filter(CatalogueEntry.Parameter::required)
                 .forEach(each -> values.put(each.name(), ParameterValues.text(each.value())));
+        provenance(released, lines).ifPresent(comment -> values.putAll(comment.values()));
         return values;
     }
 
     /** The advice of {@code myrctl add} depends on the later fragments too. */
-    private List<String> notes(CatalogueEntry entry, Addition inPlace) {
+    private List<String> notes(Addition inPlace) {
         try {
             return add(entry, true).notes();
         } catch (MyriarchException _) {
@@ -281,7 +336,7 @@ public final class CatalogueUpdate {
         }
     }
 
-    private Addition add(CatalogueEntry entry, boolean withLaterFragments) {
+    private Addition add(CatalogueEntry added, boolean withLaterFragments) {
         BlueprintObject rest =
                 group.removed(
                         entry.parameters().stream()
@@ -295,8 +350,7 @@ public final class CatalogueUpdate {
                                 .map(each ->
                                         each.meta().key().equals(rest.meta().key()) ? rest : each)
                                 .toList()),
-                new AdditionRequest(
-                        entry, rest.name(), group.name(), values(entry), group.pipelines()));
+                new AdditionRequest(added, rest.name(), group.name(), values(), group.pipelines()));
     }
 
     /** Old or new component names, as the fragment has them: renaming is a step of its own. */

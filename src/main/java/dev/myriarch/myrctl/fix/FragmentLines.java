@@ -38,8 +38,8 @@ final class FragmentLines {
         this.firstComment = first;
     }
 
-    boolean hasCommentAbove(Predicate<String> wanted) {
-        return comments(firstComment, span.first()).stream().map(Comment::text).anyMatch(wanted);
+    List<String> commentsAbove() {
+        return comments(firstComment, span.first()).stream().map(Comment::text).toList();
     }
 
     /** Whether a comment among the fragments' own lines is the user's. */

@@ -1,6 +1,8 @@
 package dev.myriarch.myrctl.fix;
 
+import dev.myriarch.delivery.catalogue.CatalogueEntry;
 import dev.myriarch.delivery.catalogue.InstanceName;
+import dev.myriarch.delivery.catalogue.ProcessingStep;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.lib.base.Value;
@@ -13,8 +15,10 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -28,8 +32,19 @@ record ReleasedEntry(Value fields, InstanceName name) {
     private static final List<String> TESTED =
             List.of(
                     "tested end to end with a real collector.",
+                    "run by a real collector against a mock, not against the vendor's service.",
                     "validated by a real collector; no data was sent.",
                     "neither run nor validated by a real collector.");
+
+    /** In the fragments that limit a step to a source. */
+    private static final List<String> SOURCE_COMMENTS =
+            List.of(
+                    "Marks the data of one source for the steps that are limited to it.",
+                    "Moves it behind this step, if another one has added it.",
+                    "The operator tells files apart by their path, and patterns may look at indentation.");
+
+    /** The syntaxes of a step's parameters that only its {@link ProvenanceComment} shows. */
+    private static final Set<String> UNDECLARED = Set.of("field", "field-or-body", "other-field");
 
     /** All entries, as if they were added under this name. */
     static List<ReleasedEntry> all(InstanceName name) {
@@ -45,7 +60,56 @@ record ReleasedEntry(Value fields, InstanceName name) {
 
     /** The declarations without {@code enabled}; their names have no prefix. */
     List<Value> parameters() {
-        return fields.at("parameters").elementsOrEmpty();
+        return fields.at("parameters").elementsOrEmpty().stream()
+                .filter(each -> !UNDECLARED.contains(Documents.text(each.at("syntax"))))
+                .toList();
+    }
+
+    /**
+     * A step's statements depend on its fields and its source, so {@link #wrote} cannot recognize
+     * them. The caller adds the returned entry, and compares the fragments.
+     *
+     * @return the current entry with the released templates; empty if this is no step
+     */
+    Optional<CatalogueEntry> asStep(CatalogueEntry current) {
+        if (!isStep()) {
+            return Optional.empty();
+        }
+        var step =
+                new ProcessingStep(
+                        ProcessingStep.Stage.valueOf(
+                                Documents.text(fields.at("stage")).toUpperCase(Locale.ROOT)),
+                        Optional.of(Documents.text(fields.at("operator")))
+                                .filter(operator -> !operator.isEmpty()));
+        List<CatalogueEntry.Option> options =
+                fields.at("options").elementsOrEmpty().stream()
+                        .map(each ->
+                                new CatalogueEntry.Option(
+                                        Documents.text(each.at("name")),
+                                        Documents.text(each.at("when")),
+                                        config(each)))
+                        .toList();
+        return Optional.of(
+                new CatalogueEntry(
+                        current.name(),
+                        current.category(),
+                        current.description(),
+                        current.tested(),
+                        fields.at("signals").textsOrEmpty(),
+                        current.parameters(),
+                        new CatalogueEntry.Configuration(
+                                config(fields),
+                                options,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                current.configuration().hostName(),
+                                current.configuration().chart()),
+                        Optional.of(step)));
+    }
+
+    private boolean isStep() {
+        return fields.entriesOrEmpty().containsKey("stage");
     }
 
     /**
@@ -59,7 +123,8 @@ record ReleasedEntry(Value fields, InstanceName name) {
         List<Value> options = fields.at("options").elementsOrEmpty();
         String enabled = ".params." + name.parameter("enabled");
         Value main = fragments.getFirst();
-        if (fragments.size() <= options.size()
+        if (isStep()
+                || fragments.size() <= options.size()
                 || !isConfig(config(fields), main)
                 || !has(main, Set.of("name", "when", "config", "lists"))
                 || !main.at("when").equals(Value.of("[[ %s ]]".formatted(enabled)))) {
@@ -85,16 +150,22 @@ record ReleasedEntry(Value fields, InstanceName name) {
      * NAME.host. Its condition depends on the blueprint, and is not compared.
      */
     boolean isShared(Value fragment, Value main) {
-        String receiver =
-                String.join(", ", main.at("config").at("receivers").entriesOrEmpty().keySet());
         return has(fragment, Set.of("name", "when", "config", "lists"))
                 && shared().filter(each -> isNamed(fragment, Documents.text(each.at("suffix"))))
                         .flatMap(each -> each.at("variants").textsOrEmpty().stream())
                         .anyMatch(config ->
                                 isConfig(
-                                        config.replace(
-                                                "<receiver>", Json.write(Value.of(receiver))),
+                                        config.replace("<receiver>", ids(main, "receivers"))
+                                                .replace("<exporter>", ids(main, "exporters")),
                                         fragment));
+    }
+
+    private static String ids(Value fragment, String section) {
+        return Json.write(
+                Value.of(
+                        String.join(
+                                ", ",
+                                fragment.at("config").at(section).entriesOrEmpty().keySet())));
     }
 
     private Stream<Value> shared() {
@@ -110,15 +181,23 @@ record ReleasedEntry(Value fields, InstanceName name) {
         List<String> comments = new ArrayList<>();
         comments.add(
                 Documents.text(fields.at("title")) + ": " + Documents.text(fields.at("summary")));
-        TESTED.forEach(tested -> comments.add(provenance() + tested));
+        provenance(comment)
+                .ifPresent(found -> TESTED.forEach(tested -> comments.add(found.start() + tested)));
         comments.add("The same for parts of the blueprint that only some agents get.");
         fields.at("needs")
                 .textsOrEmpty()
                 .forEach(need -> comments.add("Needs: " + name.expand(need)));
+        if (isStep()) {
+            comments.addAll(SOURCE_COMMENTS);
+        }
         Stream<String> own =
                 Stream.concat(Stream.of(fields), fields.at("options").elementsOrEmpty().stream())
                         .map(ReleasedEntry::config);
-        Stream.concat(own, shared().flatMap(each -> each.at("variants").textsOrEmpty().stream()))
+        Stream.of(
+                        own,
+                        Stream.of(Documents.text(fields.at("operator"))),
+                        shared().flatMap(each -> each.at("variants").textsOrEmpty().stream()))
+                .flatMap(configs -> configs)
                 .flatMap(config -> name.expand(config).lines())
                 .map(String::strip)
                 .filter(line -> line.startsWith("# "))
@@ -126,14 +205,22 @@ record ReleasedEntry(Value fields, InstanceName name) {
         return comments.contains(comment);
     }
 
-    /** How the comment above the fragment names the entry. */
-    String provenance() {
-        return "From the catalogue entry %s, ".formatted(entryName());
+    /** Empty unless the comment names this entry. */
+    Optional<ProvenanceComment> provenance(String comment) {
+        return ProvenanceComment.parse(comment)
+                .filter(each -> each.entry().equals(entryName()))
+                .filter(each -> isStep() || each.values().isEmpty());
     }
 
     private boolean isOption(Value option, Value fragment, String enabled) {
         String when = name.expand(Documents.text(option.at("when")));
-        return has(fragment, Set.of("name", "when", "config"))
+        // An option lists the extensions that it defines.
+        boolean hasExtensions = !fragment.at("config").at("extensions").entriesOrEmpty().isEmpty();
+        return has(
+                        fragment,
+                        hasExtensions
+                                ? Set.of("name", "when", "config", "lists")
+                                : Set.of("name", "when", "config"))
                 && isNamed(fragment, Documents.text(option.at("name")))
                 && fragment.at("when").equals(Value.of("[[ and %s %s ]]".formatted(enabled, when)))
                 && isConfig(config(option), fragment);
