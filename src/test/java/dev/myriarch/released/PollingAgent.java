@@ -8,6 +8,7 @@ import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.lib.proto.AgentConfigFile;
+import dev.myriarch.lib.proto.AgentConfigMap;
 import dev.myriarch.lib.proto.AgentRemoteConfig;
 import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.lib.proto.PackageStatus;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,14 +48,18 @@ final class PollingAgent {
     private final AgentToServer.Builder state;
     private Instant nextTelemetryAt = Instant.MIN;
     private Instant failingSince = Instant.MAX;
+    private Predicate<String> isRejected = _ -> false;
 
     private PollingAgent(AgentToServer.Builder state) {
         this.state = state;
     }
 
     static PollingAgent create(String hostName, String siteType, Instant now) {
-        AgentToServer.Builder state =
-                AgentMessages.of(new AgentId(UuidV7.create(now)), 0, CAPABILITIES);
+        return create(new AgentId(UuidV7.create(now)), hostName, siteType, now);
+    }
+
+    static PollingAgent create(AgentId id, String hostName, String siteType, Instant now) {
+        AgentToServer.Builder state = AgentMessages.of(id, 0, CAPABILITIES);
         state.getAgentDescriptionBuilder()
                 .addIdentifyingAttributes(attribute("service.name", "otelcol-contrib"))
                 .addIdentifyingAttributes(attribute("service.version", "0.149.0"))
@@ -142,9 +148,18 @@ final class PollingAgent {
         failingSince = time;
     }
 
+    /** It reports such a configuration as failed, and keeps the one that it runs. */
+    void rejectConfigsWith(String text) {
+        isRejected = config -> config.contains(text);
+    }
+
     /** The configuration that it runs; empty before the first. */
     String config() {
-        return state.getEffectiveConfig().getConfigMap().getConfigMapMap().values().stream()
+        return content(state.getEffectiveConfig().getConfigMap());
+    }
+
+    private static String content(AgentConfigMap files) {
+        return files.getConfigMapMap().values().stream()
                 .map(AgentConfigFile::getBody)
                 .map(body -> body.toStringUtf8())
                 .collect(Collectors.joining());
@@ -177,15 +192,26 @@ final class PollingAgent {
     boolean poll(ServerProcess server, String token) {
         Optional<AgentRemoteConfig> offer = report(server, token);
         if (offer.isPresent()) {
-            state.getRemoteConfigStatusBuilder()
-                    .setLastRemoteConfigHash(offer.get().getConfigHash())
-                    .setStatus(RemoteConfigStatuses.RemoteConfigStatuses_APPLIED);
-            state.getEffectiveConfigBuilder().setConfigMap(offer.get().getConfig());
-            startCollector(server.now());
+            apply(offer.get(), server.now());
             Optional<AgentRemoteConfig> _ = report(server, token);
         }
         reportDataFlow(server, token);
         return offer.isPresent();
+    }
+
+    private void apply(AgentRemoteConfig offer, Instant now) {
+        var status =
+                state.getRemoteConfigStatusBuilder()
+                        .clear()
+                        .setLastRemoteConfigHash(offer.getConfigHash());
+        if (isRejected.test(content(offer.getConfig()))) {
+            status.setStatus(RemoteConfigStatuses.RemoteConfigStatuses_FAILED)
+                    .setErrorMessage("the test collector rejects this configuration");
+            return;
+        }
+        status.setStatus(RemoteConfigStatuses.RemoteConfigStatuses_APPLIED);
+        state.getEffectiveConfigBuilder().setConfigMap(offer.getConfig());
+        startCollector(now);
     }
 
     void logWarning(ServerProcess server, String token, String text) {

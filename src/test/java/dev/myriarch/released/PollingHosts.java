@@ -28,6 +28,17 @@ record PollingHosts(
     static final String UPDATER = "-updater";
     static final String ROLLOUTS = "/rollouts?includeHostPackages=true";
 
+    /** For a new server. The recording stores the token. */
+    String createEnrollmentToken() {
+        server.await("the first revision is applied", () -> server.appliedSyncs() > 0);
+        String token =
+                ApiClient.text(
+                        server.api().answer("/enrollment-tokens", "{\"name\": \"test\"}"),
+                        "secret");
+        values.put(ServerRecording.ENROLLMENT_TOKEN, token);
+        return token;
+    }
+
     void enroll(String host, String fleet, String enrollmentToken) {
         HttpResponse<byte[]> response =
                 server.post("/v1/opamp/credential?hostName=" + host, enrollmentToken, "");
@@ -79,6 +90,19 @@ record PollingHosts(
         for (String fleet : fleets) {
             await(() -> fleet + " runs " + text, () -> agent(fleet + "-1").config().contains(text));
             Value _ = awaitRollout(fleet, "completed");
+        }
+    }
+
+    /** A new host has no stored configuration, so the server needs the files of that revision. */
+    void assertNewHostsGetTheSameConfig(List<String> fleets) {
+        for (String fleet : fleets) {
+            enroll(fleet + "-2", fleet, value(ServerRecording.ENROLLMENT_TOKEN));
+        }
+        awaitFirstConfigs();
+        for (String fleet : fleets) {
+            assertThat(agent(fleet + "-2").config())
+                    .as(fleet)
+                    .isEqualTo(agent(fleet + "-1").config());
         }
     }
 

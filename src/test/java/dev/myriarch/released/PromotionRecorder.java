@@ -1,11 +1,8 @@
 package dev.myriarch.released;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -33,19 +30,15 @@ record PromotionRecorder(Release release, Build build, Path work) {
             Path settings = ServerFiles.write(work, "", Build.dsn(database), release.snapshot());
             Files.writeString(
                     settings,
-                    SecretRotation.SETTINGS + "rollouts: {tickInterval: 1s, planInterval: 5s}\n",
+                    SecretRotation.SETTINGS + ServerFiles.FAST_ROLLOUTS,
                     StandardOpenOption.APPEND);
             try (ServerProcess server = ServerProcess.start(build, work, database)) {
                 server.awaitReady();
-                fill(server, new PollingHosts(server, agents, values));
+                PollingHosts hosts = new PollingHosts(server, agents, values);
+                fill(server, hosts);
                 server.download("/.well-known/myriarch-signing-key.pem", recording.publicKey());
                 server.download("/api/v1/audit?format=ndjson&signed=true", recording.auditExport());
-                Files.writeString(
-                        recording.responses(),
-                        ReplayResult.text(
-                                requests(server).stream()
-                                        .map(request -> response(server, request))
-                                        .toList()));
+                new RecordedResponses(hosts, recording).record(requests(server));
                 server.stop();
                 values.put(ServerRecording.DUMPED_AT, server.now().toString());
             }
@@ -55,21 +48,14 @@ record PromotionRecorder(Release release, Build build, Path work) {
                 server.awaitReady();
                 PollingHosts hosts = new PollingHosts(server, agents, values);
                 new WaitingRevisions(server, hosts).finish();
-                for (String host : hosts.names()) {
-                    ServerRecording.write(recording.finalConfig(host), hosts.agent(host).config());
-                }
+                recording.writeFinalConfigs(hosts);
                 server.stop();
             }
         }
     }
 
     private void fill(ServerProcess server, PollingHosts hosts) throws IOException {
-        server.await("the first revision is applied", () -> server.appliedSyncs() > 0);
-        String token =
-                ApiClient.text(
-                        server.api().answer("/enrollment-tokens", "{\"name\": \"test\"}"),
-                        "secret");
-        hosts.values().put(ServerRecording.ENROLLMENT_TOKEN, token);
+        String token = hosts.createEnrollmentToken();
         Stream.concat(WaitingRevisions.UPSTREAM.stream(), WaitingRevisions.DOWNSTREAM.stream())
                 .forEach(fleet -> hosts.enroll(fleet + "-1", fleet, token));
         SecretRotation rotation = new SecretRotation(server, hosts);
@@ -83,7 +69,7 @@ record PromotionRecorder(Release release, Build build, Path work) {
         revisions.assertState();
     }
 
-    private static List<String> requests(ServerProcess server) {
+    private List<String> requests(ServerProcess server) {
         List<String> requests =
                 new ArrayList<>(
                         List.of(
@@ -98,11 +84,9 @@ record PromotionRecorder(Release release, Build build, Path work) {
         server.items("/agents")
                 .forEach(agent ->
                         requests.add("GET /agents/" + ApiClient.text(agent, "id") + "/credential"));
+        if (release.hasFleetHistory()) {
+            requests.addAll(RecordedResponses.historyRequests(server));
+        }
         return requests;
-    }
-
-    static ReplayResult response(ServerProcess server, String request) {
-        HttpResponse<byte[]> response = server.get(request.replace("GET ", "/api/v1"));
-        return new ReplayResult(request, response.statusCode(), new String(response.body(), UTF_8));
     }
 }

@@ -23,6 +23,10 @@ record Release(String commit) {
         return all().stream().filter(Release::hasPromotionAndHostPackages).toList();
     }
 
+    static List<Release> withFleetHistory() {
+        return all().stream().filter(Release::hasFleetHistory).toList();
+    }
+
     Path directory() {
         return RECORDINGS.resolve(toString());
     }
@@ -59,6 +63,11 @@ record Release(String commit) {
     /** Promotion, host packages and credentials, taps and signed exports came in one release. */
     boolean hasPromotionAndHostPackages() {
         return hasInterface("api GET /fleets/{name}/promotion");
+    }
+
+    /** Histories, failures, hotfixes, declarations and decommissioning came in one release. */
+    boolean hasFleetHistory() {
+        return hasInterface("api GET /fleet-history");
     }
 
     private boolean hasInterface(String name) {

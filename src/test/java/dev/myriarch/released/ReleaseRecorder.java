@@ -73,6 +73,9 @@ record ReleaseRecorder(Release release, Build build, Path work) {
             new PromotionRecorder(release, build, work.resolve("promotion")).record();
             new PackageHost(build, work.resolve("host")).record(PackageHost.recordingOf(release));
         }
+        if (release.hasFleetHistory()) {
+            new HistoryRecorder(release, build, work.resolve("history")).record();
+        }
     }
 
     /** Replays twice, because a result that the release itself does not repeat is of no use. */

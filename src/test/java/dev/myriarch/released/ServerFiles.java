@@ -10,6 +10,9 @@ import java.nio.file.Path;
 final class ServerFiles {
     static final String SETTINGS = "myriarchd.yaml";
 
+    /** Further settings, for a recording with many rollouts. */
+    static final String FAST_ROLLOUTS = "rollouts: {tickInterval: 1s, planInterval: 5s}\n";
+
     /** Recorded settings and databases depend on these three values. */
     static final String ADMIN_TOKEN = "myra_" + "test".repeat(8);
 

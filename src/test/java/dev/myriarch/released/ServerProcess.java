@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 /** {@code myriarchd serve} of one build, in a directory with {@link ServerFiles}. */
 final class ServerProcess implements AutoCloseable {
     static final String MAIN = "dev.myriarch.app.Myriarchd";
-    static final String OBJECTS = "repository/objects.yaml";
+    static final String REPOSITORY = "repository";
+    static final String OBJECTS = REPOSITORY + "/objects.yaml";
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final ProcessUnderTest process;
@@ -100,10 +101,14 @@ final class ServerProcess implements AutoCloseable {
 
     /** Replaces a text in the repository, and waits until the server has applied the revision. */
     void commit(String text, String replacement) throws IOException {
-        String objects = Files.readString(directory.resolve(OBJECTS)).replace(text, replacement);
+        commit(OBJECTS, text, replacement);
+    }
+
+    void commit(String file, String text, String replacement) throws IOException {
+        String objects = Files.readString(directory.resolve(file)).replace(text, replacement);
         long before = appliedSyncs();
         Path next = Files.writeString(directory.resolve("next"), objects);
-        Files.move(next, directory.resolve(OBJECTS), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(next, directory.resolve(file), StandardCopyOption.ATOMIC_MOVE);
         await("the revision is applied", () -> appliedSyncs() > before);
     }
 

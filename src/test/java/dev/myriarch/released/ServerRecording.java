@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files that {@link ServerRecorder} or {@link PromotionRecorder} writes for a release. */
+/**
+ * The files that {@link ServerRecorder}, {@link PromotionRecorder} or {@link HistoryRecorder}
+ * writes for a release.
+ */
 record ServerRecording(Path directory) {
     /** The fleet whose rollout has finished, in a release that has rollouts. */
     static final String STORES = "stores";
@@ -52,10 +56,24 @@ record ServerRecording(Path directory) {
         return new ServerRecording(release.directory().resolve("promotion"));
     }
 
+    static ServerRecording ofHistory(Release release) {
+        return new ServerRecording(release.directory().resolve("history"));
+    }
+
     static List<ServerRecording> all(Release release) {
-        return release.hasPromotionAndHostPackages()
-                ? List.of(of(release), ofPromotion(release))
-                : List.of(of(release));
+        List<ServerRecording> all = new ArrayList<>(List.of(of(release)));
+        if (release.hasPromotionAndHostPackages()) {
+            all.add(ofPromotion(release));
+        }
+        if (release.hasFleetHistory()) {
+            all.add(ofHistory(release));
+        }
+        return all;
+    }
+
+    /** What the release logged about revocations after the dump. */
+    Path revocations() {
+        return directory.resolve("revocations.txt");
     }
 
     /** What the API returned just before the dump. */
@@ -69,10 +87,6 @@ record ServerRecording(Path directory) {
 
     Path settings() {
         return directory.resolve(ServerFiles.SETTINGS);
-    }
-
-    Path objects() {
-        return directory.resolve("objects.yaml");
     }
 
     Path auditExport() {
@@ -122,8 +136,7 @@ record ServerRecording(Path directory) {
     void writeServerFiles(Path target, TestDatabase database) throws IOException {
         Files.copy(settings(), target.resolve(ServerFiles.SETTINGS));
         ServerFiles.writeSecrets(target, Build.dsn(database));
-        Files.createDirectories(target.resolve("repository"));
-        Files.copy(objects(), target.resolve(ServerProcess.OBJECTS));
+        copyObjects(directory, target.resolve(ServerProcess.REPOSITORY));
     }
 
     Instant dumpedAt() throws IOException {
@@ -145,10 +158,28 @@ record ServerRecording(Path directory) {
     void save(Path work, TestDatabase database, Map<String, PollingAgent> agents)
             throws IOException {
         write(settings(), Files.readString(work.resolve(ServerFiles.SETTINGS)));
-        write(objects(), Files.readString(work.resolve(ServerProcess.OBJECTS)));
+        copyObjects(work.resolve(ServerProcess.REPOSITORY), directory);
         write(dump(), DatabaseDump.dump(database));
         for (Map.Entry<String, PollingAgent> agent : agents.entrySet()) {
             write(agent(agent.getKey()), agent.getValue().text());
+        }
+    }
+
+    void writeFinalConfigs(PollingHosts hosts) throws IOException {
+        for (String host : hosts.names()) {
+            write(finalConfig(host), hosts.agent(host).config());
+        }
+    }
+
+    /** Copies the files of a repository, which are the YAML files other than the settings. */
+    private static void copyObjects(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.list(from)) {
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                if (name.endsWith(".yaml") && !name.equals(ServerFiles.SETTINGS)) {
+                    write(to.resolve(name), Files.readString(file));
+                }
+            }
         }
     }
 

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,11 +42,11 @@ class StoredPromotionPgTest {
         SecretRotation rotation = new SecretRotation(server, hosts);
         revisions.failExports();
         revisions.assertState();
-        awaitRecordedResponses(hosts, recording);
+        new RecordedResponses(hosts, recording).awaitSame();
         rotation.assertState();
         List<String> recordedHosts = hosts.names();
         int rollouts = server.items(PollingHosts.ROLLOUTS).size();
-        assertNewHostsGetThePromotedRevision(hosts);
+        hosts.assertNewHostsGetTheSameConfig(WaitingRevisions.DOWNSTREAM);
 
         rotation.finish();
         revisions.finish();
@@ -60,45 +59,5 @@ class StoredPromotionPgTest {
         assertThat(server.items(PollingHosts.ROLLOUTS))
                 .as("four promotions, and a revert in two fleets")
                 .hasSize(rollouts + 6);
-    }
-
-    /** Waits, because some fields depend on agents that are reconnecting. */
-    private static void awaitRecordedResponses(PollingHosts hosts, ServerRecording recording)
-            throws IOException {
-        List<ReplayResult> recorded = ReplayResult.parse(Files.readString(recording.responses()));
-        assertThat(recorded).extracting(ReplayResult::status).containsOnly(200);
-        ResultComparison comparison =
-                new ResultComparison(
-                        new VaryingValues(
-                                Files.readString(recording.dump()), recording.dumpedAt()));
-        Supplier<List<String>> problems =
-                () ->
-                        AcceptedBreaks.ofResponses(recording)
-                                .problems(
-                                        recorded.stream()
-                                                .flatMap(was ->
-                                                        comparison
-                                                                .differences(
-                                                                        was,
-                                                                        PromotionRecorder.response(
-                                                                                hosts.server(),
-                                                                                was.input()))
-                                                                .stream())
-                                                .toList());
-        hosts.await(
-                () -> "the recorded responses: " + problems.get(), () -> problems.get().isEmpty());
-    }
-
-    /** A new host has no stored configuration, so the server needs the files of that revision. */
-    private static void assertNewHostsGetThePromotedRevision(PollingHosts hosts) {
-        for (String fleet : WaitingRevisions.DOWNSTREAM) {
-            hosts.enroll(fleet + "-2", fleet, hosts.value(ServerRecording.ENROLLMENT_TOKEN));
-        }
-        hosts.awaitFirstConfigs();
-        for (String fleet : WaitingRevisions.DOWNSTREAM) {
-            assertThat(hosts.agent(fleet + "-2").config())
-                    .as(fleet)
-                    .isEqualTo(hosts.agent(fleet + "-1").config());
-        }
     }
 }
