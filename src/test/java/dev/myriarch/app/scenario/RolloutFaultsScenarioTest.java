@@ -50,9 +50,10 @@ class RolloutFaultsScenarioTest {
         requireTime();
         postgres = opened(PostgresUnderTest.start(folder));
         cluster = opened(new ClusterUnderTest(folder, postgres.url(), "10s"));
+        // A target never has the status verifying if a busy leader first sees it after healthWait.
         cluster.policy(
                 """
-                healthWait: 5s, waves: [{name: few, percent: 40},
+                healthWait: 20s, waves: [{name: few, percent: 40},
                   {name: rest, percent: 100, requireApproval: true}]\
                 """);
         replicas.add(next());
