@@ -28,7 +28,10 @@ record Replay(ServerRecording recording, Build build, Path work) {
     private static final Duration AFTER_DUMP = Duration.ofMinutes(20);
 
     /** Agents report only at the start, and stay online however long the replay takes. */
-    private static final String SETTINGS = "opamp: {offlineAfter: 24h}\n";
+    static final Duration OFFLINE_AFTER = Duration.ofHours(24);
+
+    private static final String SETTINGS =
+            "opamp: {offlineAfter: %dh}\n".formatted(OFFLINE_AFTER.toHours());
 
     /** The stored agents are all alike, so searches need one that differs from them. */
     private static final Map<String, String> OTHER_AGENT =

@@ -65,13 +65,20 @@ record VaryingValues(String storedData, Instant start) {
 
     /** Replaces the times, full or short IDs and tokens that arose in the replay. */
     String mask(String text) {
-        String masked =
-                TIME.matcher(text).replaceAll(time -> isInReplay(time.group()) ? "<now>" : "$0");
+        String masked = TIME.matcher(text).replaceAll(time -> maskTime(time.group()));
         return ID.matcher(masked).replaceAll(id -> storedData.contains(id.group()) ? "$0" : "<id>");
     }
 
-    private boolean isInReplay(String text) {
+    /** After a restart, a deadline includes the time that agents have to reconnect. */
+    private String maskTime(String text) {
         Instant time = Instant.parse(text);
+        if (isInReplay(time)) {
+            return "<now>";
+        }
+        return isInReplay(time.minus(Replay.OFFLINE_AFTER)) ? "<after reconnect>" : text;
+    }
+
+    private boolean isInReplay(Instant time) {
         return time.isAfter(start.minusSeconds(60)) && time.isBefore(start.plus(LONGEST_REPLAY));
     }
 }
