@@ -147,6 +147,8 @@ keep_providers() {
 # True when a source is newer than the last build, so that later starts are quick.
 outdated() {
   [ -f "$root/target/.built" ] && [ -f "$root/target/myriarch.jar" ] || return 0
+  # Only its directory shows that a file was deleted or renamed.
+  [ -z "$(find "$root/src/main" -type d -newer "$root/target/.built" -print -quit)" ] || return 0
   [ -n "$(find "$root/pom.xml" "$root/api" "$root/src/main" "$root/src/build" "$root/docs/operate/runbooks.md" "$root/web" \
     \( -name node_modules -o -name dist -o -name schema.d.ts \) -prune \
     -o -type f -newer "$root/target/.built" -print -quit)" ]
@@ -221,6 +223,11 @@ exec_fleet_bench() {
   fi
   exec ${network[@]+"${network[@]}"} "$JAVA_HOME/bin/java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
     -cp "$test_classpath" "dev.myriarch.bench.scale.$1" "${@:2}"
+}
+
+# Exports CHROMIUM, the browser of the tests. False if there is none.
+use_chromium() {
+  CHROMIUM=${CHROMIUM:-$(command -v chromium || command -v chromium-browser || command -v google-chrome)} && export CHROMIUM
 }
 
 # Sets debian to the root folder of a small Debian with systemd.

@@ -54,8 +54,8 @@ jobs:
       # As root, which installs Debian packages and starts machines with systemd.
       - run: |
           sudo git config --system --add safe.directory '*'
-          sudo --preserve-env=CHROMIUM,JAVA_HOME env "PATH=$PATH" scripts/tiers run --keep-going "$PART"
-      - if: failure()
+          sudo --preserve-env=CHROMIUM,GITHUB_ACTIONS,JAVA_HOME env "PATH=$PATH" scripts/tiers run --keep-going "$PART"
+      - if: always() # a scenario that passed on its rerun has its failure in the reports
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: reports-${{ matrix.part }}

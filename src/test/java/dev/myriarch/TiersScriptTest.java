@@ -50,6 +50,44 @@ final class TiersScriptTest {
     }
 
     @Test
+    void aFailureThatLeavesAFileReplacesAnEarlierPass() throws IOException {
+        repository.write("scripts/crash", "#!/bin/sh\nmkdir target/once || ! touch crash.log\n");
+        String commit = commitList("[one]\nrun scripts/crash\n");
+
+        repository.run("scripts/tiers run one; ! scripts/tiers run one");
+
+        assertThat(status()).containsExactly("one " + commit + " failed");
+    }
+
+    @Test
+    void endsAProcessThatAPartLeftRunning() throws IOException {
+        repository.write("scripts/leak", "#!/bin/sh\nsleep 600 &\n");
+        String commit = commitList("[one]\nrun scripts/leak\n");
+
+        repository.run("scripts/tiers run one");
+
+        assertThat(status()).containsExactly("one " + commit + " passed");
+    }
+
+    @Test
+    void sigtermStopsThePartAndRecordsNothing() throws IOException {
+        repository.write("scripts/long", "#!/bin/sh\ntouch target/started\nsleep 600\n");
+        commitList("[one]\nrun scripts/long\n");
+
+        List<String> output =
+                repository.run(
+                        """
+                        scripts/tiers run one &
+                        until [ -f target/started ]; do sleep 0.1; done
+                        kill $!
+                        wait $! || echo $?
+                        """);
+
+        assertThat(output).endsWith("143");
+        assertThat(status()).containsExactly("one never not run");
+    }
+
+    @Test
     void missingRunsOnlyThePartsThatHaveNotPassed() throws IOException {
         commitList("[one]\nrun mkdir target/one\n[two]\nrun mkdir target/two\n");
 
