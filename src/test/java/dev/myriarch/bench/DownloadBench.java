@@ -1,11 +1,13 @@
 package dev.myriarch.bench;
 
+import dev.myriarch.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -24,23 +26,29 @@ public final class DownloadBench {
     private DownloadBench() {}
 
     /**
-     * @param args rounds, hosts, then the commands of our server and of nginx, whose words have a
-     *     line each
+     * @param args rounds, hosts, bytes of the file, then the commands of our server and of nginx,
+     *     whose words have a line each
      */
     public static void main(String[] args) throws Exception {
         int rounds = Integer.parseInt(args[0]);
         int hosts = Integer.parseInt(args[1]);
-        try (MeasuredProcess ours = MeasuredProcess.start(args[2].lines().toList());
-                MeasuredProcess nginx = MeasuredProcess.start(args[3].lines().toList())) {
+        long size = Long.parseLong(args[2]);
+        try (MeasuredProcess ours = MeasuredProcess.start(args[3].lines().toList());
+                MeasuredProcess nginx = MeasuredProcess.start(args[4].lines().toList())) {
+            // The port of nginx is printed before nginx starts.
+            Await.present(
+                    "nginx listens",
+                    Duration.ofMinutes(1),
+                    Await.attempt(() -> load(nginx.port(), () -> {})));
             // Until the compiler is done with what is measured.
             for (int warmUp = 0; warmUp < 4; warmUp++) {
-                measure(ours, hosts);
+                measure(ours, hosts, size);
             }
-            measure(nginx, hosts);
+            measure(nginx, hosts, size);
             List<Double> shares = new ArrayList<>();
             for (int round = 0; round < rounds; round++) {
-                double mine = measure(ours, hosts);
-                double other = measure(nginx, hosts);
+                double mine = measure(ours, hosts, size);
+                double other = measure(nginx, hosts, size);
                 shares.add(mine / other);
                 System.out.printf(
                         "{\"hosts\":%d,\"ours\":%.0f,\"nginx\":%.0f,\"share\":%.2f}%n",
@@ -54,7 +62,7 @@ public final class DownloadBench {
     }
 
     /** Megabytes per CPU second of the server. */
-    private static double measure(MeasuredProcess server, int hosts) throws Exception {
+    private static double measure(MeasuredProcess server, int hosts, long size) throws Exception {
         double start = server.cpuSeconds();
         long bytes = 0;
         try (ExecutorService threads = Executors.newFixedThreadPool(hosts)) {
@@ -63,7 +71,13 @@ public final class DownloadBench {
                 downloads.add(threads.submit((Callable<Long>) () -> load(server.port(), () -> {})));
             }
             for (Future<Long> download : downloads) {
-                bytes += download.get();
+                long received = download.get();
+                if (received < size) {
+                    throw new AssertionError(
+                            "a response has %d bytes, but the file has %d"
+                                    .formatted(received, size));
+                }
+                bytes += received;
             }
         }
         return bytes / 1e6 / (server.cpuSeconds() - start);

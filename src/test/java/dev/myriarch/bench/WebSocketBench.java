@@ -12,6 +12,7 @@ import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,19 +27,15 @@ import javax.net.ssl.TrustManagerFactory;
  * JSON; see docs/develop/benchmarks.md.
  */
 public final class WebSocketBench implements AutoCloseable {
-    private static final int SOCKETS = 10_000;
-    private static final int WARM_UP = 2_000;
     private static final int AT_ONCE = 64;
     private static final int PER_SECOND = 1_000;
-
-    /** Longer than the time after which the server sends its pings. */
-    private static final Duration IDLE = Duration.ofSeconds(45);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(5);
 
     private final MeasuredProcess server;
     private final URI uri;
     private final WebSocketClient client;
 
-    private WebSocketBench(MeasuredProcess server, boolean tls, Path folder)
+    private WebSocketBench(MeasuredProcess server, boolean tls, Path folder, int sockets)
             throws IOException, GeneralSecurityException {
         this.server = server;
         uri =
@@ -50,7 +47,7 @@ public final class WebSocketBench implements AutoCloseable {
         client =
                 new WebSocketClient(
                         tls ? trusting(folder.resolve("authority.crt")) : SSLContext.getDefault(),
-                        SOCKETS,
+                        sockets,
                         new SecureRandom(),
                         InstantSource.system());
     }
@@ -58,40 +55,52 @@ public final class WebSocketBench implements AutoCloseable {
     /** Milliseconds that each opening took from when it was due, ascending, and how many failed. */
     private record Openings(List<Double> millis, int failed, double seconds, double cpuSeconds) {
         double percentile(int percent) {
-            return millis.isEmpty() ? 0 : millis.get((millis.size() - 1) * percent / 100);
+            return millis.get((millis.size() - 1) * percent / 100);
         }
     }
 
     /**
      * @param args folder with the certificate of the authority, {@code sockets} or {@code
-     *     tls-sockets}, the command of the server with a line for each word
+     *     tls-sockets}, the command of the server with a line for each word, the number of sockets,
+     *     and the seconds that they are idle
      */
     public static void main(String[] args) throws Exception {
         boolean tls = args[1].equals("tls-sockets");
+        int sockets = Integer.parseInt(args[3]);
+        Duration idle = Duration.ofSeconds(Long.parseLong(args[4]));
         try (MeasuredProcess server = MeasuredProcess.start(args[2].lines().toList())) {
-            try (WebSocketBench warmUp = new WebSocketBench(server, tls, Path.of(args[0]))) {
-                warmUp.open(WARM_UP, 0);
+            try (WebSocketBench warmUp =
+                    new WebSocketBench(server, tls, Path.of(args[0]), sockets)) {
+                warmUp.open(Math.ceilDiv(sockets, 5), 0);
             }
             Memory before = withoutConnections(server);
-            try (WebSocketBench bench = new WebSocketBench(server, tls, Path.of(args[0]))) {
-                Openings burst = bench.open(SOCKETS, 0);
+            try (WebSocketBench bench =
+                    new WebSocketBench(server, tls, Path.of(args[0]), sockets)) {
+                Openings burst = bench.open(sockets, 0);
                 print(args[1], "at once: " + AT_ONCE, burst);
-                bench.idle(args[1], before);
+                bench.idle(args[1], before, idle);
             }
             if (tls) {
                 // So many handshakes a second are more than two cores can compute.
                 return;
             }
             withoutConnections(server);
-            try (WebSocketBench bench = new WebSocketBench(server, tls, Path.of(args[0]))) {
-                print(args[1], "per second: " + PER_SECOND, bench.open(SOCKETS, PER_SECOND));
+            try (WebSocketBench bench =
+                    new WebSocketBench(server, tls, Path.of(args[0]), sockets)) {
+                print(args[1], "per second: " + PER_SECOND, bench.open(sockets, PER_SECOND));
             }
         }
     }
 
     private static Memory withoutConnections(MeasuredProcess server) throws IOException {
         Memory memory = server.memory();
+        Instant deadline = Instant.now().plus(CLOSE_TIMEOUT);
         while (memory.virtualThreads() > 10) {
+            if (Instant.now().isAfter(deadline)) {
+                throw new AssertionError(
+                        "the server still has %d virtual threads after its sockets closed"
+                                .formatted(memory.virtualThreads()));
+            }
             LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
             memory = server.memory();
         }
@@ -129,6 +138,9 @@ public final class WebSocketBench implements AutoCloseable {
         for (Thread thread : threads) {
             thread.join();
         }
+        if (millis.isEmpty()) {
+            throw new AssertionError("none of %d WebSockets to %s opened".formatted(count, uri));
+        }
         return new Openings(
                 millis.stream().sorted().toList(),
                 count - millis.size(),
@@ -157,13 +169,13 @@ public final class WebSocketBench implements AutoCloseable {
                                 openings.percentile(100)));
     }
 
-    private void idle(String kind, Memory before) throws IOException {
+    private void idle(String kind, Memory before, Duration idle) throws IOException {
         double cpu = server.cpuSeconds();
         long start = System.nanoTime();
-        long left = IDLE.toNanos();
+        long left = idle.toNanos();
         while (left > 0) {
             LockSupport.parkNanos(left);
-            left = IDLE.toNanos() - (System.nanoTime() - start);
+            left = idle.toNanos() - (System.nanoTime() - start);
         }
         cpu = (server.cpuSeconds() - cpu) / ((System.nanoTime() - start) / 1e9);
         int open = client.openConnections();

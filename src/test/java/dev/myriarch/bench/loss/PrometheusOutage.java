@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * A generated host sends its metrics through a generated gateway to a real Prometheus. After an
- * outage of five minutes, a query tells which scrapes are missing.
+ * outage (by default of five minutes), a query tells which scrapes are missing.
  *
  * @param destination the gateway's catalogue entry, and its parameters
  * @param settings of Prometheus
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record PrometheusOutage(
         String name, List<String> destination, Fault fault, String settings, boolean expectsGap) {
-    private static final Duration OUTAGE = Duration.ofMinutes(5);
+    private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("outageSeconds", 300));
     private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
 
     /** Longer than the longest pause between two retries. */
