@@ -1,5 +1,7 @@
 package dev.myriarch.app.dev;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
@@ -53,6 +55,7 @@ public final class FleetHistoryBenchmark {
             double first = millis[0];
             Arrays.sort(millis);
             List<Value> rows = api.get("/fleet-history").at("fleets").elementsOrEmpty();
+            assertThat(rows).as("fleets in the history").hasSizeGreaterThanOrEqualTo(fleets);
             System.out.printf(
                     Locale.ROOT,
                     "%d fleets, %d cells: first %.0f ms, median %.0f ms, p95 %.0f ms%n",

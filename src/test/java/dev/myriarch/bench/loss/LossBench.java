@@ -1,5 +1,6 @@
 package dev.myriarch.bench.loss;
 
+import dev.myriarch.bench.NameFilter;
 import dev.myriarch.lib.files.FileTrees;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.Supervisor;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Sends numbered records through real collectors with the generated repository, and prints how many
@@ -30,19 +31,20 @@ public final class LossBench {
     private LossBench() {}
 
     public static void main(String[] arguments) throws Exception {
-        List<String> wanted = List.of(arguments);
-        Predicate<String> isWanted =
-                name -> wanted.isEmpty() || wanted.stream().anyMatch(name::contains);
+        NameFilter filter = new NameFilter(List.of(arguments));
         List<Scenario> scenarios =
-                Scenario.ALL.stream().filter(each -> isWanted.test(each.name())).toList();
+                Scenario.ALL.stream().filter(each -> filter.matches(each.name())).toList();
         List<PrometheusOutage> outages =
-                PrometheusOutage.ALL.stream().filter(each -> isWanted.test(each.name())).toList();
+                PrometheusOutage.ALL.stream().filter(each -> filter.matches(each.name())).toList();
         int total = scenarios.size() + outages.size();
-        if (total == 0) {
-            System.err.printf(
-                    "the scenarios are %s and %s%n",
-                    Scenario.ALL.stream().map(Scenario::name).toList(),
-                    PrometheusOutage.ALL.stream().map(PrometheusOutage::name).toList());
+        List<String> names =
+                Stream.concat(
+                                Scenario.ALL.stream().map(Scenario::name),
+                                PrometheusOutage.ALL.stream().map(PrometheusOutage::name))
+                        .toList();
+        List<String> unmatched = filter.unmatched(names);
+        if (!unmatched.isEmpty()) {
+            System.err.printf("no scenario matches %s; the scenarios are %s%n", unmatched, names);
             System.exit(2);
         }
         Path peers =

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,6 +34,8 @@ final class BrowserProbe implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final int MAX_BODY_BYTES = 16 << 20;
+    private static final Set<String> INVALID_REQUEST =
+            Set.of("status 400", "status 401", "status 403", "status 404");
     static final List<String> PAGES = ScaleProbe.PAGES.values().stream().sorted().toList();
 
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
@@ -77,7 +80,14 @@ final class BrowserProbe implements AutoCloseable {
         return List.copyOf(done);
     }
 
+    /** Fails if a page's route is missing or denied, because load causes neither. */
     static Figures put(List<Request> pages, Figures figures) {
+        for (Request page : pages) {
+            if (page.failure().filter(INVALID_REQUEST::contains).isPresent()) {
+                throw new AssertionError(
+                        "GET %s got %s".formatted(page.page(), page.failure().get()));
+            }
+        }
         return figures.put(Figure.PAGES, pages.size())
                 .put(
                         Figure.PAGE_P99_MILLIS,

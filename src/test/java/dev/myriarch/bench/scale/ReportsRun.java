@@ -48,6 +48,10 @@ final class ReportsRun {
             throw new AssertionError("%d collectors sent only %d reports".formatted(count, sent));
         }
         long unstored = accepted - awaitStored(replica, accepted);
+        if (unstored == accepted) {
+            throw new AssertionError(
+                    "none of %d reports was stored; failed: %s".formatted(sent, failures));
+        }
         if (unstored > 0) {
             failures.put("accepted, but not stored", unstored);
         }

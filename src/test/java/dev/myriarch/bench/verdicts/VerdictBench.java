@@ -1,5 +1,6 @@
 package dev.myriarch.bench.verdicts;
 
+import dev.myriarch.bench.NameFilter;
 import dev.myriarch.lib.files.FileTrees;
 import dev.myriarch.testing.DevServer;
 import dev.myriarch.testing.Supervisor;
@@ -45,13 +46,11 @@ public final class VerdictBench {
             throws IOException, InterruptedException, ExecutionException {
         List<String> wanted =
                 List.of(arguments).stream().filter(each -> !each.equals(RECORD)).toList();
-        List<Case> cases =
-                Case.all().stream()
-                        .filter(each ->
-                                wanted.isEmpty() || wanted.stream().anyMatch(each.name()::contains))
-                        .toList();
-        if (cases.isEmpty()) {
-            System.err.println("no case has such a name; see " + Case.DIRECTORY);
+        NameFilter filter = new NameFilter(wanted);
+        List<Case> cases = Case.all().stream().filter(each -> filter.matches(each.name())).toList();
+        List<String> unmatched = filter.unmatched(cases.stream().map(Case::name).toList());
+        if (!unmatched.isEmpty()) {
+            System.err.printf("no case matches %s; see %s%n", unmatched, Case.DIRECTORY);
             System.exit(2);
         }
         Path directory = Files.createTempDirectory("myriarch-verdicts");

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.preview;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.fleet.agent.pg.AgentPopulation;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -34,13 +36,16 @@ final class PreviewBenchmark {
                 Instant begin = Instant.now();
                 long before = processor();
                 Preview preview = fleet.previewer().of(candidate, _ -> Optional.empty());
+                int changed =
+                        preview.fleets().stream().mapToInt(Preview.FleetChange::changed).sum();
                 System.out.printf(
                         Locale.ROOT,
                         "%,d of %,d agents change: said after %d ms, %d ms of CPU of the server%n",
-                        preview.fleets().stream().mapToInt(Preview.FleetChange::changed).sum(),
+                        changed,
                         preview.agents(),
                         Duration.between(begin, Instant.now()).toMillis(),
                         (processor() - before) / 1_000_000);
+                assertThat(changed).as("agents that change").isPositive();
             }
         }
     }

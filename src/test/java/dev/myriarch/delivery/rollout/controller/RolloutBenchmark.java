@@ -1,7 +1,10 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.delivery.rollout.FirstOfferBenchmark;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.fleet.agent.pg.AgentPopulation;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
@@ -68,6 +71,9 @@ final class RolloutBenchmark {
             FleetInDatabase.letApply(database, agents);
             measure(watched, "tick, all have reported (once)", runner::tick);
             System.out.println("in the end: " + fleet.rollout().counts().byStatus());
+            assertThat(fleet.rollout().counts().of(TargetStatus.VERIFYING))
+                    .as("agents that have applied the change")
+                    .isPositive();
         }
         System.out.printf(
                 Locale.ROOT, "%n%,d agents, medians of %d runs after one%n%n", agents, RUNS - 1);

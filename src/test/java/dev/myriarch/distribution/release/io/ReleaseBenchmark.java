@@ -1,5 +1,7 @@
 package dev.myriarch.distribution.release.io;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.sun.management.OperatingSystemMXBean;
 import dev.myriarch.distribution.release.ReleaseTracker;
 import dev.myriarch.distribution.release.pg.ReleaseStorePg;
@@ -65,6 +67,8 @@ final class ReleaseBenchmark {
                     (THREADS.getCurrentThreadCpuTime() - thread) / 1_000_000,
                     (processorTime() - before) / 1_000_000,
                     Duration.between(start, clock.instant()).toMillis());
+            assertThat(outcome).isEqualTo(ReleaseTracker.Outcome.READ);
+            assertThat(store.list("otelcol-contrib")).as("the imported releases").isNotEmpty();
         }
     }
 

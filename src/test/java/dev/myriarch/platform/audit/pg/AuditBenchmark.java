@@ -6,11 +6,16 @@ import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.testing.TestDatabase;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -23,7 +28,7 @@ final class AuditBenchmark {
     /**
      * @param arguments changes of each run
      */
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws InterruptedException, ExecutionException {
         int changes = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 10_000;
         System.out.println("| Chain | Changes a second | Median in ms | 99 of 100 in ms |");
         System.out.println("| --- | ---: | ---: | ---: |");
@@ -51,27 +56,32 @@ final class AuditBenchmark {
 
     /** Each change is a transaction, as actions are. */
     private static void measure(PooledDatabase database, String chain, int changes)
-            throws InterruptedException {
+            throws InterruptedException, ExecutionException {
         AtomicBoolean over = new AtomicBoolean();
-        Thread leader =
-                Thread.ofVirtual()
-                        .start(() -> {
-                            AuditChainPg links = new AuditChainPg(database);
-                            while (chain.equals("kept") && !over.get()) {
-                                int _ = links.extend(Instant.now());
-                            }
-                        });
+        FutureTask<Void> leader =
+                new FutureTask<>(() -> {
+                    AuditChainPg links = new AuditChainPg(database);
+                    while (chain.equals("kept") && !over.get()) {
+                        int _ = links.extend(Instant.now());
+                    }
+                    return null;
+                });
+        Thread.startVirtualThread(leader);
+        List<Future<?>> writers = new ArrayList<>();
         long[] nanos = new long[changes];
         AtomicInteger next = new AtomicInteger();
         long begin = System.nanoTime();
         try (ExecutorService people = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int person = 0; person < PEOPLE; person++) {
-                people.execute(() -> record(database, next, nanos));
+                writers.add(people.submit(() -> record(database, next, nanos)));
             }
         }
         double seconds = (System.nanoTime() - begin) / 1e9;
         over.set(true);
-        leader.join();
+        leader.get();
+        for (Future<?> writer : writers) {
+            writer.get();
+        }
         Arrays.sort(nanos);
         System.out.printf(
                 Locale.ROOT,

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis.generated;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.analysis.Analyzer;
 import dev.myriarch.delivery.rollout.analysis.RoundInput;
@@ -34,6 +36,7 @@ final class CostBenchmark {
         CostBenchmark benchmark = new CostBenchmark();
         GeneratedRollout.Result result =
                 new GeneratedRollout(scenario(agents), benchmark::timed).run(Duration.ofMinutes(5));
+        assertThat(benchmark.millisByInterval).as("intervals with an analysis round").isNotEmpty();
         benchmark.millisByInterval.forEach((interval, rounds) ->
                 System.out.printf(
                         Locale.ROOT,
