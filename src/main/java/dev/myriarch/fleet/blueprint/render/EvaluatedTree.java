@@ -38,6 +38,6 @@ record EvaluatedTree(
 
     /** Whether it may be remembered without a text: it may have come with somebody's question. */
     boolean isSmall() {
-        return ConfigEvaluator.leastLength(tree) <= RenderCache.MAX_BYTES;
+        return ConfigEvaluator.leastLength(tree) <= RenderCache.MAX_FAILURE_BYTES;
     }
 }

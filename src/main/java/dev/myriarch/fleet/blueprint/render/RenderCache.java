@@ -16,8 +16,14 @@ import java.util.function.Supplier;
 final class RenderCache<K> {
     private static final int MAX_TOTAL_BYTES = 4 << 20;
 
-    /** Larger ones are few, and their trees take many times as much memory. */
-    static final int MAX_BYTES = 1 << 16;
+    /**
+     * Larger ones are few, and their trees take many times as much memory. Each masking step of the
+     * catalogue adds about 64 KiB.
+     */
+    private static final int MAX_BYTES = 1 << 18;
+
+    /** Failures do not count towards the total. */
+    static final int MAX_FAILURE_BYTES = 1 << 16;
 
     private final ReentrantLock lock = new ReentrantLock();
 

@@ -53,6 +53,15 @@ final class RenderCacheTest {
     }
 
     @Test
+    void agentsShareAConfigurationOfTheSizeThatMaskingHas() {
+        Map<String, String> large = Map.of("site", "x".repeat(60_000));
+        RenderResult.Rendered one = rendered(render(large, Optional.empty()));
+
+        assertThat(one.body()).hasSizeGreaterThan(100_000);
+        assertThat(render(large, Optional.empty())).isSameAs(one);
+    }
+
+    @Test
     void whatATemplateLooksAtIsNotShared() {
         RenderResult.Rendered one = rendered(render(Map.of("site", "one"), Optional.empty()));
         RenderResult.Rendered other = rendered(render(Map.of("site", "two"), Optional.empty()));
