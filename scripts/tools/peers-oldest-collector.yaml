@@ -1,4 +1,4 @@
-# Input of the collector builder for the smoke test of the oldest supported release.
+# Input of the collector builder for the tests of the oldest supported release.
 dist:
   name: otelcol
   description: Oldest collector of the end-to-end tests
@@ -9,6 +9,8 @@ receivers:
   - gomod: go.opentelemetry.io/collector/receiver/nopreceiver v0.149.0
 processors:
   - gomod: go.opentelemetry.io/collector/processor/batchprocessor v0.149.0
+  - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/processor/redactionprocessor v0.149.0
+  - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/processor/transformprocessor v0.149.0
 exporters:
   - gomod: go.opentelemetry.io/collector/exporter/nopexporter v0.149.0
   - gomod: go.opentelemetry.io/collector/exporter/otlphttpexporter v0.149.0
