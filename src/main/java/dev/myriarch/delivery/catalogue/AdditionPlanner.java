@@ -50,6 +50,7 @@ public final class AdditionPlanner {
     private final FragmentWriter writer;
     private final Map<String, Value> values;
     private final Optional<StepPlanner> step;
+    private final MaskTemplate masking;
     private final List<String> notes = new ArrayList<>();
 
     private AdditionPlanner(Snapshot snapshot, AdditionRequest request, Chain chain) {
@@ -59,6 +60,7 @@ public final class AdditionPlanner {
         this.outline = new BlueprintOutline(chain, name -> object(snapshot, name));
         this.writer = new FragmentWriter(request.entry(), request.name());
         this.values = ParameterValues.resolve(request.entry(), request.name(), request.values());
+        this.masking = new MaskTemplate(request.entry(), request.name(), values);
         this.step =
                 request.entry().step().isPresent()
                         ? Optional.of(
@@ -103,7 +105,7 @@ public final class AdditionPlanner {
         String parameters = writer.parameters(values);
         Map<String, Condition> pipelines =
                 step.map(StepPlanner::pipelines)
-                        .orElseGet(() -> PipelineChoice.of(entry, outline, request.pipelines()));
+                        .orElseGet(() -> PipelineChoice.of(request, values, outline));
         String config = expand(entry.configuration().main());
         for (ComponentKind kind : ComponentKind.values()) {
             ids(config, kind).forEach(id -> addComponent(kind, id, pipelines));
@@ -118,6 +120,7 @@ public final class AdditionPlanner {
         entry.configuration().state().map(this::condition).ifPresent(this::addStateDirectory);
         notes.addAll(SideEffects.of(entry, outline, pipelines.keySet()));
         entry.configuration().chart().preset().ifPresent(this::noteOtherWorkloads);
+        masking.note().ifPresent(notes::add);
         step.ifPresent(each -> completeStep(each, config));
         String fragments = writer.fragments(config, values);
         Blueprint parsed = parse(Addition.yaml(parameters, fragments));
@@ -338,7 +341,7 @@ public final class AdditionPlanner {
      * new name replaces it when no affected sample agent is too old for it.
      */
     private String expand(String template) {
-        String named = request.name().expand(template);
+        String named = masking.expand(request.name().expand(template));
         String config = step.map(each -> each.expand(named)).orElse(named);
         List<Optional<String>> versions =
                 affectedSamples().stream().map(SampleAgent::collectorVersion).toList();

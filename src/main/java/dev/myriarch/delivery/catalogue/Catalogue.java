@@ -40,6 +40,7 @@ public final class Catalogue {
                     Stream.of(
                                     read("sources.yaml", Category.SOURCE),
                                     read("steps.yaml", Category.PROCESSING),
+                                    read("masking.yaml", Category.PROCESSING),
                                     read("processing.yaml", Category.PROCESSING),
                                     read("destinations.yaml", Category.DESTINATION))
                             .flatMap(List::stream)

@@ -129,7 +129,8 @@ final class FragmentWriter {
                                 each.name()
                                         + " "
                                         + RecordField.quote(
-                                                ParameterValues.text(values, each.name())))
+                                                        ParameterValues.text(values, each.name()))
+                                                .replace("\\u002c", ","))
                         .collect(Collectors.joining(", "));
         return chosen.isEmpty() ? "" : " (" + chosen + ")";
     }

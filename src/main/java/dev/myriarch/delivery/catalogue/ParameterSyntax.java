@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.TextPattern;
 import dev.myriarch.lib.base.Nearest;
 import dev.myriarch.lib.base.Value;
@@ -7,7 +8,9 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the text of a parameter means, so that a value that would stop a collector or do nothing is
@@ -27,11 +30,22 @@ public enum ParameterSyntax {
     /** Another field than the one in the parameter {@code field}. */
     OTHER_FIELD,
     FIELD_AND_VALUE,
-    SOURCE;
+    SOURCE,
+    /** A list of {@link MaskPatterns#KINDS}. */
+    MASK_KINDS,
+    /** A list of fields. */
+    FIELDS,
+    /** A list of regular expressions, each for one key or value. */
+    VALUE_PATTERNS,
+    /** Whether the entry handles the signal after which the parameter is named. */
+    SIGNAL;
 
     private static final int MAX_FIELD_LENGTH = 256;
     private static final int MAX_FIELD_DEPTH = 10;
+    private static final int MAX_FIELDS = 50;
     private static final Pattern NAMED_GROUP = Pattern.compile("(?<!\\\\)\\(\\?P?<\\w++>");
+
+    private static final Pattern JSON_KEY = Pattern.compile("\\w\"(\\\\s[*?]| [*?])?:");
 
     /** The directives of the collector's strptime, which takes a digit for a Go layout. */
     private static final Pattern STRPTIME =
@@ -41,6 +55,8 @@ public enum ParameterSyntax {
     boolean isDeclared() {
         return switch (this) {
             case SETTING, REGEX, REGEX_WITH_GROUPS, SEARCH, TIME_FORMAT, TIME_ZONE -> true;
+            case VALUE_PATTERNS -> true;
+            case MASK_KINDS, FIELDS, SIGNAL -> false;
             case FIELD, FIELD_OR_BODY, OTHER_FIELD, FIELD_AND_VALUE, SOURCE -> false;
         };
     }
@@ -50,9 +66,24 @@ public enum ParameterSyntax {
      *
      * @param values those of all parameters of the entry
      */
-    Optional<String> problem(String text, Map<String, Value> values) {
+    Optional<String> problem(Value value, Map<String, Value> values) {
+        String text = ParameterValues.text(value);
+        List<String> list = value.textsOrEmpty();
         return switch (this) {
-            case SETTING, SOURCE -> Optional.empty();
+            case SETTING, SOURCE, SIGNAL -> Optional.empty();
+            case MASK_KINDS ->
+                    first(list, ParameterSyntax::maskKind)
+                            .or(() ->
+                                    unless(
+                                            Stream.of("find", "fields", "patterns")
+                                                    .map(values::get)
+                                                    .anyMatch(each ->
+                                                            !Value.emptySequence().equals(each)),
+                                            "must not be empty unless fields or patterns name something to mask"));
+            case FIELDS ->
+                    unless(list.size() <= MAX_FIELDS, "must have at most " + MAX_FIELDS + " fields")
+                            .or(() -> first(list, ParameterSyntax::field));
+            case VALUE_PATTERNS -> first(list, ParameterSyntax::valuePattern);
             case REGEX -> regex(text);
             case REGEX_WITH_GROUPS ->
                     regex(text)
@@ -84,6 +115,36 @@ public enum ParameterSyntax {
                                             "must be FIELD=VALUE, such as service.name=checkout; there is no other operator")
                                     .or(() -> field(text.split("=", 2)[0]));
         };
+    }
+
+    private static Optional<String> first(
+            List<String> elements, Function<String, Optional<String>> problem) {
+        return elements.stream().map(problem).flatMap(Optional::stream).findFirst();
+    }
+
+    private static Optional<String> maskKind(String kind) {
+        return unless(
+                MaskPatterns.KINDS.contains(kind),
+                "must list some of %s, not %s%s"
+                        .formatted(
+                                String.join(", ", MaskPatterns.KINDS),
+                                Quote.of(kind),
+                                Nearest.hint(kind, MaskPatterns.KINDS)));
+    }
+
+    private static Optional<String> valuePattern(String text) {
+        return unless(
+                        text.chars().noneMatch(Character::isISOControl),
+                        "has a control character: in double quotes, \\b is a backspace; use single quotes")
+                .or(() ->
+                        unless(
+                                !JSON_KEY.matcher(text).find(),
+                                "spans a key of JSON and its value, but patterns see each alone; name the key in fields"))
+                .or(() -> regex(text))
+                .or(() ->
+                        unless(
+                                !TextPattern.compile(text).matches(""),
+                                "has a pattern that matches the empty text, and so every value"));
     }
 
     private static Optional<String> field(String name) {

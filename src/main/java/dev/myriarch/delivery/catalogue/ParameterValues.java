@@ -92,7 +92,7 @@ public final class ParameterValues {
         for (Parameter parameter : entry.parameters()) {
             Optional<String> problem =
                     Optional.ofNullable(values.get(parameter.name()))
-                            .flatMap(value -> parameter.syntax().problem(text(value), values));
+                            .flatMap(value -> parameter.syntax().problem(value, values));
             if (problem.isPresent()) {
                 throw invalid("the value of %s %s".formatted(parameter.name(), problem.get()));
             }

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.catalogue.CatalogueEntry.Category;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,18 +17,27 @@ final class PipelineChoice {
      * A source joins one pipeline, because two would export its data twice. Other entries join all
      * pipelines of their signals, except those whose data would meet the entry again.
      *
-     * @param chosen the pipelines that the user named; empty for the default
+     * @param values those of all parameters
      */
     static Map<String, Condition> of(
-            CatalogueEntry entry, BlueprintOutline outline, List<String> chosen) {
+            AdditionRequest request, Map<String, Value> values, BlueprintOutline outline) {
+        CatalogueEntry entry = request.entry();
+        List<String> chosen = request.pipelines();
+        List<String> signals = MaskTemplate.signals(entry, values);
         Map<String, Condition> pipelines =
                 new LinkedHashMap<>(outline.keys("service", "pipelines"));
-        pipelines.keySet().removeIf(id -> !entry.signals().contains(BlueprintOutline.type(id)));
+        pipelines.keySet().removeIf(id -> !signals.contains(BlueprintOutline.type(id)));
         pipelines.keySet().removeIf(id -> id.endsWith(SharedConfig.HOST_SUFFIX));
         pipelines.keySet().removeIf(id -> id.endsWith(SourceRoute.SUFFIX));
         pipelines.keySet().removeIf(id -> id.endsWith(SharedConfig.EXPORT_SUFFIX));
         String choices = pipelines.isEmpty() ? "none" : String.join(", ", pipelines.keySet());
         for (String id : chosen) {
+            String signal = BlueprintOutline.type(id);
+            if (entry.signals().contains(signal) && !signals.contains(signal)) {
+                throw invalid(
+                        "%s joins the pipeline %s only with %s=true"
+                                .formatted(entry.name(), Quote.of(id), signal));
+            }
             if (!pipelines.containsKey(id)) {
                 throw invalid(
                         "%s can't join the pipeline %s; possible pipelines: %s"
@@ -49,7 +59,7 @@ final class PipelineChoice {
         if (pipelines.isEmpty() && !entry.signals().isEmpty()) {
             throw invalid(
                     "the blueprint has no %s pipeline for %s; add one with an exporter first"
-                            .formatted(String.join(" or ", entry.signals()), entry.name()));
+                            .formatted(String.join(" or ", signals), entry.name()));
         }
         return pipelines;
     }

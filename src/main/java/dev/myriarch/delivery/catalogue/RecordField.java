@@ -59,6 +59,18 @@ record RecordField(String name) {
         return locations;
     }
 
+    /** Each way to read the name as a key of {@code root}, dots included, and keys below that. */
+    List<Location> nestedIn(String root) {
+        List<String> names = List.of(name.split("\\.", -1));
+        List<Location> locations = new ArrayList<>();
+        for (int first = 1; first < names.size(); first++) {
+            List<String> keys = new ArrayList<>(names.subList(first, names.size()));
+            keys.addFirst(String.join(".", names.subList(0, first)));
+            locations.add(new Location(root, keys));
+        }
+        return locations;
+    }
+
     List<Location> inResource() {
         return name.equals(BODY)
                 ? List.of()

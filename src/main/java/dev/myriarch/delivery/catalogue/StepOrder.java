@@ -1,9 +1,11 @@
 package dev.myriarch.delivery.catalogue;
 
 import dev.myriarch.delivery.catalogue.ProcessingStep.Stage;
+import dev.myriarch.lib.base.names.MaskNames;
 import dev.myriarch.lib.json.Json;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the processors that need a step's result, whichever was added first. Pure. */
@@ -25,9 +27,16 @@ public final class StepOrder {
      */
     static List<String> anchors(
             Stage stage, BlueprintOutline outline, String pipeline, List<String> needLines) {
+        List<String> members = List.copyOf(outline.possibleMembers(pipeline, "processors"));
+        int lastReader = needLines.stream().mapToInt(members::indexOf).max().orElse(-1);
+        // A boundary may require only the second processor of remove-secrets.
+        Predicate<String> staysFirst =
+                id ->
+                        needLines.contains(id)
+                                || (members.indexOf(id) < lastReader && masks(outline, id));
         Stream<String> later =
-                outline.possibleMembers(pipeline, "processors").stream()
-                        .filter(id -> stage == Stage.LINES || !needLines.contains(id))
+                members.stream()
+                        .filter(id -> stage == Stage.LINES || !staysFirst.test(id))
                         .filter(id ->
                                 stage(outline, id)
                                         .filter(each -> each.compareTo(stage) > 0)
@@ -63,16 +72,22 @@ public final class StepOrder {
                 .toList();
     }
 
+    /** By its statements, because a user's own processor can be named transform/mask too. */
+    private static boolean masks(BlueprintOutline outline, String id) {
+        return mentions(outline, id, MaskNames.WITHHELD);
+    }
+
     static boolean mayReadLines(BlueprintOutline outline, String id) {
         return stageOfStep(id).isEmpty()
                 && (BlueprintOutline.type(id).equals("redaction") || mentions(outline, id, "body"));
     }
 
-    /** Redaction follows the parsers, because a masked line is often no JSON any more. */
+    /** Masking follows the parsers, whose patterns may not match a masked line. */
     private static Optional<Stage> stage(BlueprintOutline outline, String id) {
         boolean takesRecords =
                 switch (BlueprintOutline.type(id)) {
                     case "batch", "redaction" -> true;
+                    case "transform" -> masks(outline, id);
                     case "filter" -> mentions(outline, id, "severity");
                     default -> false;
                 };

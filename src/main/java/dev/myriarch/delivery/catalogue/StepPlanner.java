@@ -39,9 +39,7 @@ final class StepPlanner {
         this.request = request;
         this.step = request.entry().step().orElseThrow();
         this.outline = outline;
-        this.pipelines =
-                new LinkedHashMap<>(
-                        PipelineChoice.of(request.entry(), outline, request.pipelines()));
+        this.pipelines = new LinkedHashMap<>(PipelineChoice.of(request, values, outline));
         this.routes =
                 routes(
                         step,

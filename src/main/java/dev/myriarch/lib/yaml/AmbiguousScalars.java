@@ -67,13 +67,17 @@ public final class AmbiguousScalars {
     }
 
     /**
-     * For a Windows path, an invisible character or curly quotes; the warning never quotes the
-     * text.
+     * For a Windows path, a pattern with a backspace, an invisible character or curly quotes; the
+     * warning never quotes the text.
      */
     public static Optional<String> text(ScalarNode scalar) {
         String text = scalar.text();
         if (scalar.style() == YamlNode.Style.DOUBLE_QUOTED && WINDOWS_PATH.matcher(text).find()) {
             return Optional.of("this Windows path contains a control character: " + BACKSLASH);
+        }
+        if (scalar.style() == YamlNode.Style.DOUBLE_QUOTED && text.indexOf('\b') >= 0) {
+            return Optional.of(
+                    "\\b is a backspace here, so as a pattern this matches nothing: " + BACKSLASH);
         }
         if (text.chars().allMatch(c -> c <= 0x7F)) {
             return Optional.empty();

@@ -322,6 +322,11 @@ public final class CatalogueUpdate {
         entry.parameters().stream()
                 .filter(CatalogueEntry.Parameter::required)
                 .forEach(each -> values.put(each.name(), ParameterValues.text(each.value())));
+        if (entry.name().equals("mask-field")) {
+            // Its statements depend on whether the field is masked whole.
+            group.parameter(group.name().parameter("pattern"))
+                    .ifPresent(each -> values.put("pattern", Documents.text(each.at("default"))));
+        }
         provenance(released, lines).ifPresent(comment -> values.putAll(comment.values()));
         return values;
     }

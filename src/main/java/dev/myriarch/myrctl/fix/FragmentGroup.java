@@ -141,7 +141,8 @@ record FragmentGroup(
                                                 .containsAll(edit.entriesOrEmpty().keySet())
                                         && edit.at("add").textsOrEmpty().size() == 1
                                         && own.containsAll(edit.at("add").textsOrEmpty()))
-                && places(fragments()).equals(expected);
+                // The current entry may add a second component at each place.
+                && places(fragments()).equals(expected.stream().distinct().toList());
     }
 
     /**

@@ -22,6 +22,7 @@ import dev.myriarch.myrctl.fix.ComponentRenaming.StoredQueue;
 import dev.myriarch.myrctl.fix.FleetCollectors;
 import dev.myriarch.myrctl.fix.PipelineTestFiles;
 import dev.myriarch.myrctl.fix.RemainingMentions;
+import dev.myriarch.myrctl.fix.RemoveSecretsUpdate;
 import dev.myriarch.myrctl.fix.RenderingPair;
 import dev.myriarch.myrctl.fix.SourceFile;
 import dev.myriarch.myrctl.fix.StarterCorrection;
@@ -142,6 +143,23 @@ final class RepositoryFix {
                 "%s to the current entry %s".formatted(candidate.subject(), update.entry()));
         update.notes().forEach(note -> say(Kind.NOTE, note));
         update.warning().ifPresent(text -> say(Kind.WARNING, candidate.subject() + ": " + text));
+        if (update.entry().equals(RemoveSecretsUpdate.ENTRY)) {
+            new RemoveSecretsUpdate(snapshot, candidate).steps(objectFiles()).forEach(this::apply);
+        }
+    }
+
+    private void apply(RemoveSecretsUpdate.Step step) {
+        step.edit()
+                .apply(objectFiles())
+                .map(file -> apply(List.of(file)).map("then "::concat))
+                .orElse(Optional.of("its YAML cannot be edited line by line"))
+                .ifPresentOrElse(
+                        problem ->
+                                say(
+                                        Kind.WARNING,
+                                        "secrets can still get through until you update %s: %s"
+                                                .formatted(step.change(), problem)),
+                        () -> say(Kind.UPDATED, step.change()));
     }
 
     /** Returns the error or new warning that the files would cause; then nothing changes. */

@@ -74,8 +74,8 @@ public enum IssueCode {
               memoryLimitPercent: 025        # octal, so 21
               logFile: "D:\\temp\\app.log"     # \\t is a tab
             """,
-            "Remove a leading zero, or write 0o25 for an octal number. Put Windows paths in single"
-                    + " quotes. Retype text that has an invisible character or curly quotes."),
+            "Remove a leading zero, or write 0o25 for an octal number. Put Windows paths and regular"
+                    + " expressions in single quotes. Retype text that has an invisible character or curly quotes."),
     UNKNOWN_API_VERSION(
             Weight.ERROR,
             "The document uses an unsupported apiVersion.",
@@ -317,6 +317,15 @@ public enum IssueCode {
                 processors: [filter/noise]   # the parent has [memory_limiter, redaction]
             """,
             "Delete the list, and edit the inherited one under lists: add appends a component, and remove drops one without this remark."),
+    WEAK_MASKING(
+            Weight.INFO,
+            "A processor from remove-secrets or mask-field lets values through, as these entries did up to release 03ced3f2.",
+            """
+            pipelines:
+              logs:
+                processors: [redaction/remove-secrets]   # lacks transform/remove-secrets
+            """,
+            "Run myrctl fix. Replace an edited fragment with the entry mask, and rotate the secrets that may have reached the backend."),
     INVALID_LIST_EDIT(
             Weight.ERROR,
             "An entry of lists is incomplete, its path leads to no list, or the list lacks the element named by before or after.",

@@ -74,34 +74,6 @@ config: |
       log_conditions:
         - <limit and>log.severity_number != SEVERITY_NUMBER_UNSPECIFIED and log.severity_number < SEVERITY_NUMBER_[[ .params.minSeverity ]]
 ---
-name: remove-secrets
-title: Remove secrets
-summary: Masks passwords, tokens and keys in logs and traces.
-signals: [logs, traces]
-tested: end-to-end
-needs:
-  - Patterns for the secrets that your applications write. Only what matches a pattern is masked.
-parameters:
-  - name: attributePatterns
-    type: list
-    description: Regular expressions for the names of attributes whose whole value is masked.
-    default: ['(?i)(password|passwd|secret|api[_.-]?key|authorization|cookie|token$)']
-  - name: textPatterns
-    type: list
-    description: Regular expressions for text that is masked in attribute values and log bodies.
-    default:
-      - '(?i)(password|passwd|secret|token|api[_-]?key)["'']?\s*[=:]\s*("[^"]*"|[^\s&,;]+)'
-      - '(?i)\bbearer\s+[\w.~+/=-]{8,}'
-      - '\b(AKIA|ASIA)[0-9A-Z]{16}\b'
-config: |
-  processors:
-    redaction/<name>:
-      # Without this, the processor deletes every attribute that is not listed as allowed.
-      allow_all_keys: true
-      blocked_key_patterns: "[[ .params.attributePatterns ]]"
-      blocked_values: "[[ .params.textPatterns ]]"
-      summary: silent
----
 name: sample-traces
 title: Sample traces
 summary: Keeps a fixed share of traces, chosen by trace ID.

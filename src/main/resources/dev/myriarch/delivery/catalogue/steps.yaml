@@ -267,32 +267,6 @@ config: |
             - set(<root>[<to>], <field>) where <guard and><field> != nil and <root>[<to>] == nil
             - delete_key(<parent>, <key>) where <guard and><field> != nil and String(<field>) == String(<root>[<to>])
 ---
-name: mask-field
-title: Mask a field
-summary: Replaces the value of an attribute or a parsed field of log records, or a part of it.
-signals: [logs]
-tested: end-to-end
-stage: records
-needs:
-  - An attribute, or a field from a parser. A line that did not parse keeps the value; remove-secrets masks a pattern in all fields and lines.
-parameters:
-  - {name: field, type: string, syntax: field-or-body, description: Field to mask; a dot is the whole body., example: user.email}
-  - {name: pattern, type: string, syntax: regex, description: Regular expression for the parts to replace. The default is the whole value., default: '(?s).+', pattern: .+}
-  - {name: replacement, type: string, description: Text in their place., default: "****"}
-config: |
-  processors:
-    transform/<id>:
-      error_mode: ignore
-      log_statements:
-        - context: log
-          conditions: ['<limit>']
-          statements:
-            # Numbers, lists and maps are masked as text.
-            - <in record>set(<field>, String(<field>)) where <guard and>IsMatch(<field>, [[ ottlQuote .params.pattern ]])
-            - <in record>replace_pattern(<field>, [[ ottlQuote .params.pattern ]], [[ replace "$" "$$" .params.replacement | ottlQuote ]]) where <guard and><field> != nil
-            # Records share their resource, so its attribute is replaced whole: that can be repeated.
-            - <in resource>set(<field>, [[ ottlQuote .params.replacement ]]) where IsMatch(<field>, [[ ottlQuote .params.pattern ]])
----
 name: drop-metrics
 title: Drop metrics
 summary: Drops metrics by name.

@@ -14,6 +14,9 @@ final class CatalogueReferenceTest {
 
                         `myrctl add ENTRY` shows an entry's parameters and what it needs; [the guide](../operate/catalogue.md)
                         explains the rest. `CatalogueReferenceTest` writes this page.
+
+                        Of the entries that mask, `remove-secrets` takes several times the CPU of `mask`. In `mask`, `find=cards` and
+                        `patterns` are [the expensive choices](../operate/mask-data.md#choices).
                         """);
         for (CatalogueEntry.Category category : CatalogueEntry.Category.values()) {
             page.append(

@@ -80,7 +80,8 @@ final class CatalogueScenarioTest {
     static Stream<String> endToEnd() {
         return entries(CatalogueEntry.Tested.END_TO_END)
                 .filter(name -> !IN_A_CLUSTER.contains(name))
-                // StepScenarioTest runs the steps.
+                // MaskingPropertyScenarioTest runs it, and StepScenarioTest the steps.
+                .filter(name -> !name.equals("mask"))
                 .filter(name ->
                         END_TO_END.containsKey(name)
                                 || Catalogue.bundled().entry(name).step().isEmpty());
@@ -386,7 +387,7 @@ final class CatalogueScenarioTest {
                                 .formatted(attributes)
                         + RECORD.formatted("last", 9));
         assertThat(await(collector, "Span #0", "Str(last)"))
-                .contains("user: Str(ada)", "&page=2", "login **** **** done")
+                .contains("user: Str(ada)", "&page=2", "login password=**** Bearer **** done")
                 .doesNotContain("hunter");
     }
 

@@ -45,6 +45,9 @@ final class CatalogueTest {
                     snapshot(add(BLUEPRINT, request(first, first.name()), "0.149.0"), "0.149.0");
             List<String> earlier = render(one, "0.149.0").layers();
             for (CatalogueEntry second : ENTRIES) {
+                if (first.category() != second.category() && (isLarge(first) || isLarge(second))) {
+                    continue;
+                }
                 String name = second.equals(first) ? "second" : second.name();
                 RenderResult.Rendered both =
                         render(
@@ -55,6 +58,11 @@ final class CatalogueTest {
                 assertThat(both.layers()).containsAll(earlier).contains("b#" + name);
             }
         }
+    }
+
+    /** Slow to render, so it meets sources and destinations only in the test of all entries. */
+    private static boolean isLarge(CatalogueEntry entry) {
+        return List.of("mask", "remove-secrets").contains(entry.name());
     }
 
     @ParameterizedTest

@@ -102,6 +102,7 @@ final class StepPlannerTest {
         assertThat(logs(repository.render(), "processors"))
                 .endsWith(
                         "filter/drop-logs-by-text",
+                        "transform/remove-secrets",
                         "redaction/remove-secrets",
                         "transform/parse-logfmt",
                         "transform/parse-severity");
@@ -125,6 +126,46 @@ final class StepPlannerTest {
                     .contains("a boundary requires redaction/remove-secrets");
         }
         assertThat(repository.tryAdd("child", "parse-json").exitCode()).isZero();
+    }
+
+    @Test
+    void parsersRunBeforeAMaskThatWasAddedFirst() {
+        repository.add("mask");
+        repository.add("parse-json");
+
+        assertThat(logs(repository.render(), "processors"))
+                .endsWith("transform/parse-json", "transform/mask");
+    }
+
+    @Test
+    void aMaskJoinsMetricsOnlyOnRequestAndNamesItsKey() {
+        assertThat(repository.add("mask"))
+                .contains("pipelines: traces, logs\n")
+                .doesNotContain("HASH_KEY");
+        assertThat(repository.tryAdd("linux-host", "mask", "--name=b", "--pipeline=metrics").err())
+                .contains("only with metrics=true");
+        assertThat(repository.add("mask", "--name=labels", "metrics=true", "--pipeline=metrics"))
+                .contains("set the variable LABELS_HASH_KEY");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    find=email             | did you mean
+                    find=                  | must not be empty unless
+                    fields=a,.             | must name a field
+                    patterns=(             | must be a regular expression
+                    patterns=\\d*          | matches the empty text
+                    patterns=a"ssn":"\\d+" | name the key in fields
+                    patterns=["\\b[0-9]+"] | is a backspace
+                    """)
+    void rejectsAMaskThatWouldNotWork(String parameter, String message) {
+        CommandRun run = repository.tryAdd("linux-host", "mask", parameter);
+
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.err()).contains(message);
     }
 
     @Test

@@ -124,10 +124,10 @@ final class StepScenarioTest {
         repository.succeed("fmt", "--check");
     }
 
-    @Test
-    void theExampleOfTheGuidePrintsWhatThePageShows() throws IOException {
-        String[] blocks =
-                Files.readString(Path.of("docs/operate/parse-logs.md")).split("```\\w*\\R", -1);
+    @ParameterizedTest
+    @ValueSource(strings = {"parse-logs.md", "mask-data.md"})
+    void theExampleOfTheGuidePrintsWhatThePageShows(String page) throws IOException {
+        String[] blocks = Files.readString(Path.of("docs/operate", page)).split("```\\w*\\R", -1);
         blocks[1]
                 .lines()
                 .forEach(line -> repository.succeed(line.replaceAll("^myrctl |'", "").split(" ")));
@@ -212,6 +212,27 @@ final class StepScenarioTest {
                         Value.of(expected.size()),
                         "contains",
                         new Value.Sequence(expected)));
+    }
+
+    @Test
+    void aUsersTextStaysTextInAMask() throws IOException {
+        List<String> parts = new ArrayList<>(SYNTAX);
+        Collections.shuffle(parts, Seeds.random());
+        String field = "f" + String.join("", parts).replace(".", "") + "f";
+        String text = "t" + String.join("", parts) + "t";
+        repository.add(
+                "mask",
+                "find=",
+                "fields=" + Json.write(Value.ofTexts(List.of(field, "a." + field))),
+                "patterns=" + Json.write(Value.ofTexts(List.of(Pattern.quote("p" + text)))));
+        repository.add("mask-field", "field=.", "pattern=^here$", "replacement=" + text);
+        repository.add("parse-json");
+        Value line = Value.ofTexts(Map.of(field, "x", "b", "p" + text, "c", "here", "d", text));
+        Value masked = Value.ofTexts(Map.of(field, "****", "b", "****", "c", text, "d", text));
+
+        run(
+                list(lines("app", List.of(Json.write(line)))),
+                Map.of("contains", list(map("body", masked))));
     }
 
     private void addStepsWith(String text, String name) {

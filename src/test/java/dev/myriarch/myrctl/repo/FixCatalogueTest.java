@@ -34,7 +34,11 @@ final class FixCatalogueTest {
     @Test
     void updatesEveryReleasedFragmentOnceAndKeepsValuesAndStoredData() throws IOException {
         edit("    # Log files: ", "    # Ask the payments team first.\n    # Log files: ");
-        List<Value> parameters = spec().at("parameters").elementsOrEmpty();
+        // FixMaskingTest covers the one value that changes.
+        List<Value> parameters =
+                spec().at("parameters").elementsOrEmpty().stream()
+                        .filter(FixCatalogueTest::staysTheSame)
+                        .toList();
 
         CommandRun run = CommandRun.in(folder, "fix");
 
@@ -47,6 +51,7 @@ final class FixCatalogueTest {
                         "adds host.name to the data of host-metrics")
                 .doesNotContain("kept fragment", "warning:", "to the data of syslog");
         assertThat(spec().at("parameters").elementsOrEmpty())
+                .filteredOn(FixCatalogueTest::staysTheSame)
                 .startsWith(parameters.toArray(Value[]::new));
         assertThat(text())
                 .containsOnlyOnce("# Ask the payments team first.")
@@ -113,6 +118,10 @@ final class FixCatalogueTest {
         assertThat(run.out())
                 .contains("the blueprint big also sets exporters::kafka::sending_queue");
         assertThat(text()).contains("# the staging Loki", "# Trial until March.", "start_at: end");
+    }
+
+    private static boolean staysTheSame(Value parameter) {
+        return !parameter.at("name").equals(Value.of("removeSecretsTextPatterns"));
     }
 
     private void edit(String from, String to) throws IOException {

@@ -168,6 +168,28 @@ expect:
     - {body: plain text, resource: {host.name: xx}}
     - body: mail to **** sent
 ---
+name: masks a part of a field and keeps its structure
+add:
+  - [mask-field, field=user, 'pattern=\S+@\S+', 'replacement=<"$1">']
+  - [mask-field, --name=quoted, field=., 'pattern="pin":\d+']
+  - [mask-field, --name=whole, field=., source=other]
+  - [delete-field, field=user.ssn]
+  - [parse-json, source=app]
+input:
+  - receiver: file_log/app
+    lines:
+      - '{"user":{"mail":["to ada@example.com"],"ssn":"hunter2","age":36}}'
+      - '{"user":"{\"mail\":\"ada@example.com\",\"n\":1}"}'
+      - '{"pin":4711,"user":{"ssn":"hunter2"}}'
+  - {receiver: file_log/other, lines: ['{"a":"hunter2"}']}
+expect:
+  count: 4
+  notContains: [hunter2, ada@example.com, "4711"]
+  contains:
+    - body: {user: {mail: ['to <"$1">'], age: 36}}
+    - body: {user: '{"mail":"<\"$1\">","n":1}'}
+    - body: "****"
+---
 name: samples only the chosen records, and no warnings
 add: [[sample-logs, percent=0, where=path=/cart], [sample-logs, --name=all, percent=100, keepFrom=none], [parse-logfmt]]
 input:

@@ -65,6 +65,7 @@ public final class CollectorConfig {
         }
         check.findings.addAll(SupervisorSettingsCheck.check(tree));
         check.findings.addAll(PlaintextSecretCheck.check(tree));
+        check.findings.addAll(WeakMaskingCheck.check(tree));
         check.checkReferences(tree);
         check.findings.addAll(ReleaseSettingsCheck.check(tree, basis));
         return check.findings;

@@ -20,9 +20,9 @@ sealed interface DraftOperation {
         @Override
         public String title() {
             String title = entry.description().title();
-            String field = values.getOrDefault("field", ".");
+            String field = values.getOrDefault("field", values.getOrDefault("find", "."));
             return (entry.category() == CatalogueEntry.Category.PROCESSING ? title : "Add " + title)
-                    + (field.equals(".") ? "" : " (" + field + ")");
+                    + (field.isEmpty() || field.equals(".") ? "" : " (" + field + ")");
         }
     }
 

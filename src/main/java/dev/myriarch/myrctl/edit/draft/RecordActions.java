@@ -22,7 +22,6 @@ public final class RecordActions {
 
     private static final int MAX_SEARCHED = 2000;
 
-    private static final String EMAIL = "[\\pL\\pN._%+-]+@[\\pL\\pN.-]+\\.\\pL{2,}";
     private static final Pattern HAS_EMAIL =
             Pattern.compile("[\\pL\\pN._%+-]@[\\pL\\pN.-]{1,253}\\.\\pL{2}");
     private static final Pattern LOGFMT =
@@ -166,11 +165,7 @@ public final class RecordActions {
             actions.add(action("Parse logfmt", "parse-logfmt", Map.of("field", field)));
         }
         if (HAS_EMAIL.matcher(text).find()) {
-            actions.add(
-                    action(
-                            "Mask email addresses",
-                            "mask-field",
-                            Map.of("field", field, "pattern", EMAIL)));
+            actions.add(action("Mask email addresses", "mask", Map.of("find", "emails")));
         }
         return actions;
     }

@@ -44,6 +44,7 @@ final class ObjectReferenceTest {
                     "boundary_violation",
                     "required_processor",
                     "inherited_component_dropped",
+                    "weak_masking",
                     "not_regular_file",
                     "file_ignored",
                     "inventory_near_miss",

@@ -50,6 +50,27 @@ final class DraftTest {
     }
 
     @Test
+    void theActionForEmailAddressesAddsAMaskBehindALaterParser(@TempDir Path folder)
+            throws IOException {
+        Value action =
+                RecordActions.ofRecord(
+                                Value.ofTexts(Map.of("signal", "logs", "body", "to a@example.com")))
+                        .elementsOrEmpty()
+                        .getFirst();
+        assertThat(action.at("title")).isEqualTo(Value.of("Mask email addresses"));
+        assertThat(action.at("entry")).isEqualTo(Value.of("mask"));
+        assertThat(action.at("values")).isEqualTo(Value.ofTexts(Map.of("find", "emails")));
+        DraftFixture edit = DraftFixture.starter(folder);
+
+        edit.add("mask", "find: emails");
+        edit.add("parse-json", "");
+
+        assertThat(edit.processors()).endsWith("transform/parse-json", "transform/mask");
+        assertThat(edit.draft.changes().titles())
+                .containsExactly("Mask sensitive data (emails)", "Parse JSON");
+    }
+
+    @Test
     void aFleetWithoutASampleAgentRunsTheDefaultCollector(@TempDir Path folder) throws IOException {
         DraftFixture edit = DraftFixture.starter(folder);
         edit.editOnDisk("samples/agents/linux.yaml", DefaultCollector.VERSION, "0.161.0");
@@ -316,12 +337,7 @@ final class DraftTest {
         int choice = expected.size() < 2 ? 0 : random.nextInt(8);
         if (choice < 2) {
             List<String> entries =
-                    List.of(
-                            "parse-json",
-                            "parse-timestamp",
-                            "sample-logs",
-                            "drop-debug-logs",
-                            "remove-secrets");
+                    List.of("parse-json", "parse-timestamp", "sample-logs", "drop-debug-logs");
             edit.add(entries.get(random.nextInt(entries.size())), "");
             assertThat(edit.processors())
                     .hasSize(expected.size() + 1)

@@ -1,0 +1,164 @@
+package dev.myriarch.delivery.catalogue;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The expressions of {@code mask-patterns.yaml} for what a user wants to mask, as string literals
+ * of OTTL.
+ *
+ * @param find some of {@link #KINDS}
+ * @param fields names whose whole value is masked
+ */
+record MaskPatterns(List<String> find, List<String> fields) {
+    static final String SECRETS = "secrets";
+    static final List<String> KINDS = List.of(SECRETS, "emails", "cards", "ipv4", "ipv6");
+
+    /** The part MASK, inside a string literal. */
+    static final String MASK = "\\uFDD0";
+
+    private static final Value FILE = read();
+    private static final Pattern PART = Pattern.compile("<([A-Z_]+)>");
+
+    /** Between two names of a path in a text: a dot, or JSON up to a key of the map. */
+    private static final String PATH_SEPARATOR =
+            "(?:\\.|\\\\*\"\\s*:[\\s\\[]*\\{(?:[^{}]|\\{[^{}]*\\})*?\")";
+
+    /** The arguments of {@code replace_pattern}. */
+    record Rule(String pattern, String replacement) {}
+
+    MaskPatterns {
+        find = List.copyOf(find);
+        fields = List.copyOf(fields);
+    }
+
+    String step(String name) {
+        return literal(ParameterValues.text(FILE.at("steps").at(name)));
+    }
+
+    /** For the JSON of a record. */
+    List<Rule> jsonRules() {
+        return Stream.of(
+                        Optional.of("keyedValue").filter(_ -> hasKeys()),
+                        Optional.of("argument").filter(_ -> find.contains(SECRETS)))
+                .flatMap(Optional::stream)
+                .map(name -> new Rule(step(name), "\"$1\\\"" + MASK + "\\\"\""))
+                .toList();
+    }
+
+    /** For each key and value. */
+    List<Rule> textRules() {
+        return chosenRules()
+                .map(rule ->
+                        new Rule(
+                                literal(ParameterValues.text(rule.at("pattern"))),
+                                '"'
+                                        + ParameterValues.text(rule.at("replacement"))
+                                                .replace("*", MASK)
+                                        + '"'))
+                .toList();
+    }
+
+    /** A lower-cased record that matches none of them has nothing for the rules. */
+    List<String> hints() {
+        return Stream.concat(
+                        chosenRules().flatMap(rule -> rule.at("hints").textsOrEmpty().stream()),
+                        fields.stream().map(MaskPatterns::hint))
+                .distinct()
+                .map(this::literal)
+                .toList();
+    }
+
+    /** JSON may escape any other character. */
+    private static String hint(String field) {
+        String lastName = field.substring(field.lastIndexOf('.') + 1);
+        return Stream.of(lastName.split("\\W", -1))
+                .max(Comparator.comparingInt(String::length))
+                .orElseThrow()
+                .toLowerCase(Locale.ROOT);
+    }
+
+    private boolean hasKeys() {
+        return find.contains(SECRETS) || !fields.isEmpty();
+    }
+
+    private Stream<Value> chosenRules() {
+        return FILE.at("rules").elementsOrEmpty().stream()
+                .filter(rule -> {
+                    String kind = ParameterValues.text(rule.at("find"));
+                    return kind.equals("keys") ? hasKeys() : find.contains(kind);
+                });
+    }
+
+    private String literal(String pattern) {
+        return '"' + withParts(pattern).replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    private String withParts(String pattern) {
+        return PART.matcher(pattern)
+                .replaceAll(match -> Matcher.quoteReplacement(withParts(part(match.group(1)))));
+    }
+
+    private String part(String name) {
+        return switch (name) {
+            case "KEY" -> keys("<SECRET_KEY>", "\"", "\\.");
+            case "TEXT_KEY" ->
+                    keys("<SECRET_TEXT_KEY>", "(?:^|[^\\w.-]|\\\\[nrt])", PATH_SEPARATOR);
+            default ->
+                    ParameterValues.text(
+                            Objects.requireNonNull(FILE.at("parts").entriesOrEmpty().get(name)));
+        };
+    }
+
+    private String keys(String secrets, String beforeField, String dot) {
+        List<String> keys = new ArrayList<>();
+        if (find.contains(SECRETS)) {
+            keys.add(secrets);
+        }
+        for (String field : fields) {
+            keys.add(
+                    field.codePoints()
+                            .mapToObj(each -> each == '.' ? dot : spellings(each))
+                            .collect(Collectors.joining("", beforeField, "")));
+        }
+        return String.join("|", keys);
+    }
+
+    /** As itself and as JSON escapes it, with no character that means something to a blueprint. */
+    private static String spellings(int character) {
+        String text = Character.toString(character);
+        if (text.matches("[\\w @-]")) {
+            return text;
+        }
+        return "(?:\\\\?\\x{%x}|(?i:%s))"
+                .formatted(
+                        character,
+                        text.chars()
+                                .mapToObj("\\\\u%04x"::formatted)
+                                .collect(Collectors.joining()));
+    }
+
+    private static Value read() {
+        try (InputStream in =
+                Objects.requireNonNull(
+                        MaskPatterns.class.getResourceAsStream("mask-patterns.yaml"))) {
+            return YamlReader.read(in.readAllBytes(), YamlLimits.defaults()).getFirst().toValue();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.myriarch.delivery.catalogue;
+
+import dev.myriarch.delivery.catalogue.RecordField.Location;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The values that one group of masking statements reads and writes.
+ *
+ * @param context of OTTL
+ * @param attributes their path
+ * @param records values that can have fields, or be a line of JSON
+ * @param texts paths of values that are always strings
+ */
+record MaskScope(
+        String context, Optional<String> attributes, List<Location> records, List<String> texts) {
+    static final MaskScope RESOURCE = of("resource");
+    static final MaskScope SCOPE = of("scope");
+    static final MaskScope DATA_POINT = of("datapoint");
+    static final MaskScope SPAN = of("span", "name", "status.message", "trace_state");
+    static final MaskScope SPAN_EVENT = of("spanevent", "name");
+    static final MaskScope LOG =
+            new MaskScope(
+                    "log",
+                    Optional.of("log.attributes"),
+                    new RecordField(RecordField.BODY).inRecord(),
+                    List.of("log.event_name", "log.severity_text"));
+
+    MaskScope {
+        records = List.copyOf(records);
+        texts = List.copyOf(texts);
+    }
+
+    static MaskScope of(RecordField field) {
+        return new MaskScope("log", Optional.empty(), field.inRecord(), List.of());
+    }
+
+    private static MaskScope of(String context, String... texts) {
+        return new MaskScope(
+                context,
+                Optional.of(context + ".attributes"),
+                List.of(),
+                Stream.of(texts).map(each -> context + "." + each).toList());
+    }
+
+    /** The attributes, then the records, then the texts. */
+    List<String> paths() {
+        return Stream.of(attributes.stream(), records.stream().map(Location::path), texts.stream())
+                .flatMap(each -> each)
+                .toList();
+    }
+}

@@ -1,0 +1,289 @@
+package dev.myriarch.delivery.catalogue;
+
+import dev.myriarch.delivery.catalogue.MaskPatterns.Rule;
+import dev.myriarch.delivery.catalogue.RecordField.Location;
+import dev.myriarch.lib.base.names.MaskNames;
+import dev.myriarch.lib.base.names.SourceMark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the OTTL that masks the values of one {@link MaskScope}. Confined to one call of {@link
+ * #of}.
+ *
+ * <p>OTTL has neither loops nor recursion, and the redaction processor does not descend into
+ * attributes. So the statements write the values as JSON, split that into a flat map of keys,
+ * values and punctuation, apply the patterns to the keys and values, and join the pieces. A pattern
+ * thus sees each value alone, at any depth, and cannot damage the structure. Only values that have
+ * changed are written back.
+ *
+ * <p>The processor skips a statement that fails. Once {@code values} is in the cache, the record is
+ * therefore withheld unless the statements reach {@code result} or find nothing to mask.
+ */
+final class MaskStatements {
+    /** Keys and values of one record. The time of {@code flatten} grows with their square. */
+    private static final int MAX_PIECES = 10_000;
+
+    /** In a statement, {@code @name} is an entry of the cache. */
+    private static final Pattern CACHE_ENTRY = Pattern.compile("@(\\w+)");
+
+    private static final String MASK = '"' + MaskPatterns.MASK + '"';
+    private static final String SEPARATOR = "\"\\uFDD2\"";
+    private static final String QUOTE_NUMBER = "\"$2\\\"$1$3\\\"\"";
+
+    private final MaskScope scope;
+    private final MaskPatterns patterns;
+    private final Options options;
+    private final List<String> paths;
+    private final List<String> statements = new ArrayList<>();
+
+    /**
+     * Expressions of OTTL, which may contain templates.
+     *
+     * @param replacement as a value
+     * @param jsonReplacement the same inside a string of JSON, for {@code replace_pattern}
+     * @param hashKey for metrics, as the inside of a string literal
+     */
+    record Options(
+            Optional<OwnPattern> own,
+            String replacement,
+            String jsonReplacement,
+            Optional<String> hashKey) {}
+
+    /**
+     * @param isActive a condition; a user's pattern has no hint, so all records are searched
+     */
+    record OwnPattern(String pattern, String isActive) {}
+
+    private MaskStatements(MaskScope scope, MaskPatterns patterns, Options options) {
+        this.scope = scope;
+        this.patterns = patterns;
+        this.options = options;
+        this.paths = scope.paths();
+    }
+
+    static List<String> of(MaskScope scope, MaskPatterns patterns, Options options) {
+        var writer = new MaskStatements(scope, patterns, options);
+        writer.collectValues();
+        writer.takeOutLine();
+        writer.maskPaths();
+        writer.maskPieces();
+        writer.parseResult();
+        options.hashKey().ifPresent(writer::hashSeries);
+        scope.attributes().ifPresent(writer::writeAttributes);
+        writer.writeValues();
+        return List.copyOf(writer.statements);
+    }
+
+    private void collectValues() {
+        Stream<String> own = options.own().map(OwnPattern::isActive).stream();
+        if (scope.attributes().isEmpty()) {
+            collectField(own.collect(Collectors.joining()));
+            return;
+        }
+        String all = String.join(", ", paths);
+        add("set(@lower, ToLowerCase(Concat([%s], \" \")))", all);
+        // JSON has no NaN, but a record with one and nothing to mask must pass.
+        add("set(@flat[\"x\"], [%s]) where @lower == nil", all);
+        add("flatten(@flat) where @lower == nil");
+        add("set(@lower, ToLowerCase(ToKeyValueString(@flat))) where @lower == nil");
+        String hints =
+                patterns.hints().stream()
+                        .map(hint -> " or " + statement("IsMatch(@lower, %s)", hint))
+                        .collect(Collectors.joining());
+        add(
+                "set(@values, [%s]) where %s@lower == nil%s",
+                all, own.map(each -> each + " or ").collect(Collectors.joining()), hints);
+    }
+
+    private void collectField(String isActive) {
+        String exists =
+                scope.records().stream()
+                        .map(each -> each.guard() + each.path() + " != nil")
+                        .collect(Collectors.joining(" or "));
+        String empty = paths.stream().map(_ -> "false").collect(Collectors.joining(", "));
+        add("set(@values, [%s]) where %s and (%s)", empty, isActive, exists);
+        for (Location each : scope.records()) {
+            add(
+                    "set(@values[%d], %s) where @values != nil and %s%s != nil",
+                    index(each), each.path(), each.guard(), each.path());
+        }
+    }
+
+    /** A line of JSON is masked as it is written, so that its order and numbers stay. */
+    private void takeOutLine() {
+        for (Location each : scope.records()) {
+            int index = index(each);
+            add(
+                    "set(@lineAt, %d) where IsString(@values[%1$d]) and IsMatch(@values[%1$d], %s) and Len(ParseJSON(@values[%1$d])) > 0",
+                    index, patterns.step("jsonStart"));
+        }
+        if (!scope.records().isEmpty()) {
+            add("set(@line, @values[@lineAt]) where @lineAt != nil");
+            add("set(@values[@lineAt], false) where @line != nil");
+        }
+    }
+
+    /** The patterns know a key at any depth, but not the path to it. */
+    private void maskPaths() {
+        List<RecordField> nested =
+                patterns.fields().stream()
+                        .filter(each -> each.contains("."))
+                        .map(RecordField::new)
+                        .toList();
+        if (nested.isEmpty()) {
+            return;
+        }
+        maskPaths(nested, statement("@values[0]"));
+        for (Location each : scope.records()) {
+            maskPaths(nested, statement("@values[%d]", index(each)));
+            add("set(@json, @line) where @line != nil");
+            add("replace_pattern(@json, %s, %s)", patterns.step("longNumber"), QUOTE_NUMBER);
+            add("set(@parsed, ParseJSON(@json)) where @json != nil");
+            maskPaths(nested, statement("@parsed"));
+            add("set(@line, String(@parsed)) where IsMatch(@parsed, %s)", patterns.step("mask"));
+        }
+    }
+
+    /** No path leads through a list, so the list is masked whole. */
+    private void maskPaths(List<RecordField> fields, String root) {
+        for (RecordField field : fields) {
+            for (Location location : field.nestedIn(root)) {
+                for (int depth = 1; depth < location.keys().size(); depth++) {
+                    String parent = new Location(root, location.keys().subList(0, depth)).path();
+                    add("set(%s, %s) where IsList(%1$s)", parent, MASK);
+                }
+                add("set(%s, %s) where %1$s != nil", location.path(), MASK);
+            }
+        }
+    }
+
+    private void maskPieces() {
+        // The pattern "split" needs a string at the end.
+        add(
+                "set(@text, Concat([@values, @line, \"\\\"\\\"\"], %s)) where @values != nil",
+                SEPARATOR);
+        for (Rule rule : patterns.jsonRules()) {
+            add("replace_pattern(@text, %s, %s)", rule.pattern(), rule.replacement());
+        }
+        if (!scope.records().isEmpty()) {
+            add("replace_pattern(@text, %s, \" \")", patterns.step("lineBreak"));
+        }
+        // Each piece follows a list, which patterns skip, of its punctuation and its number if any.
+        add(
+                "replace_pattern(@text, %s, %s)",
+                patterns.step("split"), "\"[\\\"$1\\\",\\\"$3\\\"],\\\"$2$3\\\",\"");
+        add(
+                "set(@pieces[\"x\"], ParseJSON(Concat([\"[\", @text, \"0]\"], \"\"))) where @text != nil");
+        add(
+                "flatten(@pieces, \"\", 1) where @pieces != nil and Len(@pieces[\"x\"]) <= %d",
+                2 * MAX_PIECES);
+        String replace = "replace_all_patterns(@pieces, \"value\", %s, %s) where %s@pieces != nil";
+        for (Rule rule : patterns.textRules()) {
+            add(replace, rule.pattern(), rule.replacement(), "");
+        }
+        options.own().ifPresent(own -> add(replace, own.pattern(), MASK, own.isActive() + " and "));
+        add("set(@masked, String(Values(@pieces))) where @pieces[\"x.0\"] != nil");
+        add(
+                "keep_keys(%s.cache, []) where @masked != nil and not IsMatch(@masked, %s)",
+                scope.context(), patterns.step("mask"));
+        add("replace_pattern(@masked, %s, \"$1$2$3\")", patterns.step("join"));
+    }
+
+    /** {@code marked} shows what has changed, and {@code result} has the replacement instead. */
+    private void parseResult() {
+        String mask = patterns.step("mask");
+        add("set(@parts, Split(@masked, %s)) where @masked != nil", SEPARATOR);
+        add("replace_pattern(@parts[0], %s, %s)", patterns.step("longNumber"), QUOTE_NUMBER);
+        add("set(@marked, ParseJSON(@parts[0])) where @parts != nil and Len(@parts) == 3");
+        add("replace_pattern(@parts[0], %s, %s)", mask, options.jsonReplacement());
+        add("set(@result, ParseJSON(@parts[0])) where @marked != nil");
+        if (!scope.records().isEmpty()) {
+            add("set(@marked[@lineAt], @parts[1]) where @result != nil and @line != nil");
+            add("replace_pattern(@parts[1], %s, %s)", mask, options.jsonReplacement());
+            add("set(@result[@lineAt], @parts[1]) where @result != nil and @line != nil");
+        }
+    }
+
+    /** Of the values before masking. A data point's hash includes those of resource and scope. */
+    private void hashSeries(String key) {
+        List<String> outer =
+                scope.equals(MaskScope.DATA_POINT)
+                        ? Stream.of("resource", "scope")
+                                .map(each ->
+                                        "%s.attributes[\"%s\"]".formatted(each, MaskNames.SERIES))
+                                .toList()
+                        : List.of();
+        add(
+                "set(@series, Substring(SHA256(Concat([%s, \"%s\"], \" \")), 0, 32)) where @values != nil%s",
+                String.join(", ", Stream.concat(paths.stream(), outer.stream()).toList()),
+                key,
+                outer.stream().map(" or %s != nil"::formatted).collect(Collectors.joining()));
+        // Without a key this is no valid pattern, and the collector does not start.
+        add("set(@series, \"\") where false and IsMatch(\"\", \"\\\\Q%s\\\\E+\")", key);
+    }
+
+    /** JSON has no integers or bytes, so attributes without a mask are copied from the record. */
+    private void writeAttributes(String attributes) {
+        String source = "[\"%s\"]".formatted(SourceMark.ATTRIBUTE);
+        add("set(@top, @marked[0]) where IsMatch(@marked[0], %s)", patterns.step("mask"));
+        add("replace_all_patterns(@top, \"key\", \"^\", \"\\uFDD1\") where @top != nil");
+        // The last entry only closes the map.
+        add(
+                "set(@same, Concat([TrimSuffix(String(@top), \"}\"), \",\\\"\\uFDD1\\uFDD2\\\":0}\"], \"\")) where @top != nil");
+        add("replace_pattern(@same, %s, \"\")", patterns.step("changedEntry"));
+        add("set(@same, ParseJSON(@same)) where @same != nil");
+        add("merge_maps(@same, %s, \"update\") where @same != nil", attributes);
+        add("merge_maps(@result[0], @same, \"update\") where @same != nil");
+        if (scope.equals(MaskScope.RESOURCE)) {
+            // Later steps find their source by it.
+            add(
+                    "set(@result[0]%s, %s%1$s) where @top != nil and %2$s%1$s != nil",
+                    source, attributes);
+        }
+        add("set(%s, @result[0]) where @top != nil and @result != nil", attributes);
+        add("keep_keys(%s, %s) where @values != nil and @result == nil", attributes, source);
+        add(
+                "set(%s[\"%s\"], true) where @values != nil and @result == nil",
+                attributes, MaskNames.WITHHELD);
+        if (options.hashKey().isPresent()) {
+            add("set(%s[\"%s\"], @series) where @series != nil", attributes, MaskNames.SERIES);
+        }
+    }
+
+    private void writeValues() {
+        for (int index = scope.attributes().isPresent() ? 1 : 0; index < paths.size(); index++) {
+            String path = paths.get(index);
+            add(
+                    "set(%s, @result[%d]) where @result != nil and IsMatch(@marked[%2$d], %s)",
+                    path, index, patterns.step("mask"));
+            add(
+                    "set(%s, %s) where @values != nil and @result == nil and %1$s != nil and %1$s != \"\"",
+                    path, options.replacement());
+        }
+    }
+
+    private int index(Location location) {
+        return paths.indexOf(location.path());
+    }
+
+    private void add(String format, Object... arguments) {
+        statements.add(statement(format, arguments));
+    }
+
+    /** The arguments may hold a user's text, so they go in last. */
+    @SuppressWarnings("AnnotateFormatMethod")
+    private String statement(String format, Object... arguments) {
+        return CACHE_ENTRY
+                .matcher(format)
+                .replaceAll(match ->
+                        Matcher.quoteReplacement(
+                                "%s.cache[\"%s\"]".formatted(scope.context(), match.group(1))))
+                .formatted(arguments);
+    }
+}

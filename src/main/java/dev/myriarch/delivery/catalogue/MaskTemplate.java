@@ -1,0 +1,151 @@
+package dev.myriarch.delivery.catalogue;
+
+import dev.myriarch.delivery.catalogue.MaskStatements.Options;
+import dev.myriarch.delivery.catalogue.MaskStatements.OwnPattern;
+import dev.myriarch.lib.base.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Replaces the placeholders of the masking entries, which the header of {@code masking.yaml} lists.
+ * The result depends only on the name and the values. Immutable.
+ */
+final class MaskTemplate {
+    private static final String STARS = "\"****\"";
+
+    /** Whether the pattern of mask-field is meant for the whole text of a value. */
+    private static final String AS_TEXT =
+            "[[ if or (eq .params.pattern \"(?s).+\") (replace \"[^\\\"\" \"\" .params.pattern | contains \"\\\"\") ]]true[[ else ]]false[[ end ]]";
+
+    private final CatalogueEntry entry;
+    private final InstanceName name;
+    private final Map<String, Value> values;
+
+    MaskTemplate(CatalogueEntry entry, InstanceName name, Map<String, Value> values) {
+        this.entry = entry;
+        this.name = name;
+        this.values = Map.copyOf(values);
+    }
+
+    /** Metrics need a key on each host, so {@code mask} joins their pipelines only on request. */
+    static List<String> signals(CatalogueEntry entry, Map<String, Value> values) {
+        return entry.signals().stream()
+                .filter(each -> !Value.of(false).equals(values.get(each)))
+                .toList();
+    }
+
+    /** What the hosts need beyond the entry's usual needs. */
+    Optional<String> note() {
+        return Optional.of(
+                        name.expand(
+                                "set the variable <NAME>_HASH_KEY to the same random letters and digits on each host, or its collector will not start"))
+                .filter(_ -> Value.of(true).equals(values.get("metrics")))
+                .filter(_ -> entry.configuration().main().contains("<mask signals>"));
+    }
+
+    /**
+     * @param config after {@link InstanceName#expand}
+     */
+    String expand(String config) {
+        if (!config.contains("<mask ")) {
+            return config;
+        }
+        return config.replace("<id>", StepOrder.idName(entry, name))
+                .replace("<as text and>", keepsStructure() ? name.expand(AS_TEXT) + " and " : "")
+                .lines()
+                .map(line -> {
+                    int indent = line.length() - line.stripLeading().length();
+                    return switch (line.strip()) {
+                        case "<mask signals>" -> chosenSignals().indent(indent);
+                        case "<mask secrets>" -> secrets().indent(indent);
+                        case "<mask field>" -> keepsStructure() ? field().indent(indent) : "";
+                        default -> line + "\n";
+                    };
+                })
+                .collect(Collectors.joining());
+    }
+
+    private String chosenSignals() {
+        var patterns = new MaskPatterns(list("find"), list("fields"));
+        OwnPattern own = anyOf("patterns");
+        String config = logsAndTraces(patterns, own);
+        if (signals(entry, values).contains("metrics")) {
+            Optional<String> key = Optional.of(name.expand("${env:<NAME>_HASH_KEY}"));
+            var options = new Options(Optional.of(own), STARS, STARS, key);
+            config += signal("metric", patterns, options, MaskScope.DATA_POINT);
+        }
+        return config;
+    }
+
+    private String secrets() {
+        return logsAndTraces(
+                new MaskPatterns(List.of(MaskPatterns.SECRETS), List.of()), anyOf("textPatterns"));
+    }
+
+    private OwnPattern anyOf(String parameter) {
+        String list = ".params." + name.parameter(parameter);
+        return new OwnPattern(
+                "[[ join \")|(?:\" %s | printf \"(?:%%s)\" | ottlQuote ]]".formatted(list),
+                "[[ if %s ]]true[[ else ]]false[[ end ]]".formatted(list));
+    }
+
+    private static String logsAndTraces(MaskPatterns patterns, OwnPattern own) {
+        var options = new Options(Optional.of(own), STARS, STARS, Optional.empty());
+        return signal("log", patterns, options, MaskScope.LOG)
+                + signal("trace", patterns, options, MaskScope.SPAN, MaskScope.SPAN_EVENT);
+    }
+
+    private static String signal(
+            String signal, MaskPatterns patterns, Options options, MaskScope... records) {
+        return Stream.concat(Stream.of(MaskScope.RESOURCE, MaskScope.SCOPE), Stream.of(records))
+                .map(scope -> group(scope, patterns, options, "").indent(2))
+                .collect(Collectors.joining("", signal + "_statements:\n", ""));
+    }
+
+    /** A field that is masked whole needs none of the statements. */
+    private boolean keepsStructure() {
+        return ParameterValues.text(values, "field").equals(RecordField.BODY)
+                || entry.parameters().stream()
+                        .anyMatch(each ->
+                                each.name().equals("pattern")
+                                        && !each.value().equals(values.get("pattern")));
+    }
+
+    private String field() {
+        var own =
+                new OwnPattern(
+                        name.expand("[[ ottlQuote .params.pattern ]]"),
+                        "not " + name.expand(AS_TEXT));
+        var options =
+                new Options(
+                        Optional.of(own),
+                        name.expand("[[ ottlQuote .params.replacement ]]"),
+                        name.expand(
+                                "[[ toJson .params.replacement | trimPrefix \"\\\"\" | trimSuffix \"\\\"\" | replace \"$\" \"$$\" | ottlQuote ]]"),
+                        Optional.empty());
+        return group(
+                MaskScope.of(new RecordField(ParameterValues.text(values, "field"))),
+                new MaskPatterns(List.of(), List.of()),
+                options,
+                "  conditions: ['<limit>']\n");
+    }
+
+    private static String group(
+            MaskScope scope, MaskPatterns patterns, Options options, String conditions) {
+        return MaskStatements.of(scope, patterns, options).stream()
+                .map(each -> "    - '%s'\n".formatted(each.replace("'", "''")))
+                .collect(
+                        Collectors.joining(
+                                "",
+                                "- context: %s\n%s  statements:\n"
+                                        .formatted(scope.context(), conditions),
+                                ""));
+    }
+
+    private List<String> list(String parameter) {
+        return values.getOrDefault(parameter, Value.emptySequence()).textsOrEmpty();
+    }
+}

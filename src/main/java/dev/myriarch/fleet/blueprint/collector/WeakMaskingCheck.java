@@ -1,0 +1,93 @@
+package dev.myriarch.fleet.blueprint.collector;
+
+import dev.myriarch.fleet.blueprint.ConfigNode;
+import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
+import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.MaskNames;
+import dev.myriarch.platform.domain.IssueCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds masking from the catalogue that lets values through. It reads the rendered settings, so it
+ * also finds edited and copied fragments. Pure.
+ */
+final class WeakMaskingCheck {
+    private WeakMaskingCheck() {}
+
+    static List<Finding> check(MapNode tree) {
+        MapNode processors = SignalCheck.map(tree, "processors");
+        MapNode pipelines = SignalCheck.map(SignalCheck.map(tree, "service"), "pipelines");
+        List<Finding> findings = new ArrayList<>();
+        for (ConfigNode.Entry pipeline : pipelines.entries().values()) {
+            List<String> ids = pipeline.value().toValue().at("processors").textsOrEmpty();
+            for (String id : ids) {
+                ConfigNode.Entry entry = processors.entries().get(id);
+                if (entry != null) {
+                    problem(id, ids, processors)
+                            .map(text ->
+                                    Finding.info(
+                                                    IssueCode.WEAK_MASKING,
+                                                    entry.keyOrigin(),
+                                                    Quote.of(id) + " " + text)
+                                            .advisory())
+                            .ifPresent(findings::add);
+                }
+            }
+        }
+        return findings.stream().distinct().toList();
+    }
+
+    private static Optional<String> problem(String id, List<String> pipeline, MapNode processors) {
+        if (id.startsWith("transform/mask-field")
+                && statements(processors, id).anyMatch(WeakMaskingCheck::turnsFieldsIntoText)) {
+            return Optional.of(
+                    "turns a map or list that it masks into text, so later steps miss its fields; run \"myrctl fix\"");
+        }
+        if (!FieldCheck.type(id).equals("redaction")) {
+            return Optional.empty();
+        }
+        Value settings = SignalCheck.map(processors, id).toValue();
+        boolean breaksJson =
+                settings.at("blocked_values").textsOrEmpty().contains(MaskNames.BREAKS_JSON);
+        boolean isFromCatalogue =
+                breaksJson
+                        || id.equals("redaction/remove-secrets")
+                        || settings.at("blocked_key_patterns")
+                                .textsOrEmpty()
+                                .contains(MaskNames.SECRET_KEYS);
+        if (!isFromCatalogue) {
+            return Optional.empty();
+        }
+        if (pipeline.stream()
+                .flatMap(each -> statements(processors, each))
+                .noneMatch(each -> each.contains(MaskNames.WITHHELD))) {
+            return Optional.of(
+                    "alone lets secrets through in nested attributes, span names, URLs and Basic credentials; run \"myrctl fix\", and list the entry's transform processor before it in each pipeline");
+        }
+        return breaksJson
+                ? Optional.of(
+                        "has an earlier default pattern that makes lines of JSON invalid, so later steps miss their fields; delete the pattern that starts with (?i)(password from textPatterns, the entry covers it")
+                : Optional.empty();
+    }
+
+    /** The default pattern replaces the whole text, which leaves nothing to miss. */
+    private static boolean turnsFieldsIntoText(String statement) {
+        return statement.startsWith("set(")
+                && statement.contains(", String(log.")
+                && statement.contains("IsMatch(")
+                && !statement.contains("log.cache")
+                && !statement.contains("not IsMap(")
+                && !statement.endsWith("\"(?s).+\")");
+    }
+
+    private static Stream<String> statements(MapNode processors, String id) {
+        return SignalCheck.map(processors, id).find(List.of("log_statements")).stream()
+                .flatMap(groups -> groups.toValue().elementsOrEmpty().stream())
+                .flatMap(group -> group.at("statements").textsOrEmpty().stream());
+    }
+}

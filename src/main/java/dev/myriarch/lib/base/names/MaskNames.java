@@ -1,0 +1,29 @@
+package dev.myriarch.lib.base.names;
+
+import java.util.List;
+
+/** What the catalogue's masking writes, and by which validation and {@code fix} recognize it. */
+public final class MaskNames {
+    /** The attribute of a record whose values were withheld. Only masking statements name it. */
+    public static final String WITHHELD = "myriarch.withheld";
+
+    /** The label that keeps masked series apart. */
+    public static final String SERIES = "myriarch.series";
+
+    /** The redaction processor of remove-secrets has it in all releases. */
+    public static final String SECRET_KEYS =
+            "(?i)(password|passwd|secret|api[_.-]?key|authorization|cookie|token$)";
+
+    /** Matches a key of JSON with its closing quote, so a masked line is no JSON any more. */
+    public static final String BREAKS_JSON =
+            "(?i)(password|passwd|secret|token|api[_-]?key)[\"']?\\s*[=:]\\s*(\"[^\"]*\"|[^\\s&,;]+)";
+
+    /** The default of textPatterns in remove-secrets up to release 03ced3f2. */
+    public static final List<String> RELEASED_TEXT_PATTERNS =
+            List.of(
+                    BREAKS_JSON,
+                    "(?i)\\bbearer\\s+[\\w.~+/=-]{8,}",
+                    "\\b(AKIA|ASIA)[0-9A-Z]{16}\\b");
+
+    private MaskNames() {}
+}

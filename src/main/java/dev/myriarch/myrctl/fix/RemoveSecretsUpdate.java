@@ -1,0 +1,200 @@
+package dev.myriarch.myrctl.fix;
+
+import dev.myriarch.delivery.catalogue.InstanceName;
+import dev.myriarch.delivery.catalogue.ParameterValues;
+import dev.myriarch.fleet.gitops.model.BlueprintObject;
+import dev.myriarch.fleet.gitops.model.Boundary;
+import dev.myriarch.fleet.gitops.model.ObjectKind;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.schema.ObjectOrder;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.MaskNames;
+import dev.myriarch.lib.yaml.format.FormatException;
+import dev.myriarch.lib.yaml.format.YamlListAppender;
+import dev.myriarch.myrctl.fix.Documents.Document;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What has to change around a fragment of remove-secrets once {@link CatalogueUpdate} has given it
+ * its transform processor. Immutable.
+ */
+public final class RemoveSecretsUpdate {
+    public static final String ENTRY = "remove-secrets";
+
+    private final BlueprintTree tree;
+    private final Snapshot snapshot;
+    private final String blueprint;
+    private final InstanceName name;
+    private final String redaction;
+    private final String transform;
+
+    /**
+     * An edit of one object.
+     *
+     * @param change what it does, as the object of the verb "update"
+     * @param edit from the current files; empty if the YAML cannot be edited line by line
+     */
+    public record Step(
+            String change, Function<Collection<RepositoryFile>, Optional<RepositoryFile>> edit) {}
+
+    public RemoveSecretsUpdate(Snapshot snapshot, CatalogueUpdate.Candidate candidate) {
+        this.tree = new BlueprintTree(snapshot);
+        this.snapshot = snapshot;
+        this.blueprint = candidate.blueprint();
+        this.name = candidate.name();
+        this.redaction = "redaction/" + name.text();
+        this.transform =
+                "transform/" + ENTRY + (name.text().equals(ENTRY) ? "" : "." + name.text());
+    }
+
+    public List<Step> steps(Collection<RepositoryFile> files) {
+        List<Step> steps = new ArrayList<>();
+        for (BlueprintObject each : tree.objects()) {
+            Function<Collection<RepositoryFile>, Document> document =
+                    current -> new Documents(current).of(each.meta());
+            if (each.name().equals(blueprint)
+                    && oldDefaults(document.apply(files)).findAny().isPresent()) {
+                steps.add(
+                        new Step(
+                                "parameter %s to a list without the earlier default patterns, which the entry now covers"
+                                        .formatted(name.parameter("textPatterns")),
+                                document.andThen(this::removeOldDefaults)));
+            }
+            if (tree.areRelated(blueprint, each.name())
+                    && anchors(document.apply(files)).findAny().isPresent()) {
+                steps.add(
+                        new Step(
+                                "blueprint %s so that what runs before %s also runs before %s"
+                                        .formatted(each.name(), redaction, transform),
+                                document.andThen(this::extendAnchors)));
+            }
+        }
+        for (Boundary boundary : snapshot.boundaries()) {
+            if (requirement(boundary).isPresent()) {
+                steps.add(
+                        new Step(
+                                "boundary %s to require %s too"
+                                        .formatted(boundary.name(), transform),
+                                current -> extend(boundary, current)));
+            }
+        }
+        return steps;
+    }
+
+    private Stream<YamlLocation> oldDefaults(Document document) {
+        return YamlLocation.of(document)
+                .below("spec", "parameters")
+                .flatMap(YamlLocation::children)
+                .filter(each ->
+                        Documents.text(each.node(), "name").equals(name.parameter("textPatterns")))
+                .flatMap(each -> each.below("default"))
+                .filter(each ->
+                        each.node().toValue().textsOrEmpty().stream()
+                                .anyMatch(MaskNames.RELEASED_TEXT_PATTERNS::contains));
+    }
+
+    private Optional<RepositoryFile> removeOldDefaults(Document document) {
+        return edit(
+                document,
+                editor ->
+                        oldDefaults(document)
+                                .forEach(list -> {
+                                    List<String> own =
+                                            new ArrayList<>(list.node().toValue().textsOrEmpty());
+                                    own.removeAll(MaskNames.RELEASED_TEXT_PATTERNS);
+                                    editor.replace(list, ParameterValues.yaml(Value.ofTexts(own)));
+                                }));
+    }
+
+    /** A parser that names only the redaction would get masked lines, which it may not match. */
+    private Stream<YamlLocation> anchors(Document document) {
+        return YamlLocation.of(document)
+                .below("spec")
+                .flatMap(spec ->
+                        Stream.concat(
+                                Stream.of(spec),
+                                spec.below("fragments").flatMap(YamlLocation::children)))
+                .flatMap(layer -> layer.below("lists"))
+                .flatMap(YamlLocation::children)
+                .filter(edit -> edit.below("add").noneMatch(ids -> texts(ids).contains(transform)))
+                .flatMap(edit -> edit.below("before"))
+                .filter(ids -> texts(ids).contains(redaction) && !texts(ids).contains(transform));
+    }
+
+    private Optional<RepositoryFile> extendAnchors(Document document) {
+        return edit(
+                document,
+                editor ->
+                        anchors(document)
+                                .forEach(anchor -> {
+                                    List<String> ids = new ArrayList<>(texts(anchor));
+                                    ids.add(ids.indexOf(redaction), transform);
+                                    editor.replace(
+                                            anchor, ParameterValues.yaml(Value.ofTexts(ids)));
+                                }));
+    }
+
+    private static List<String> texts(YamlLocation location) {
+        return location.elements().map(YamlLocation::text).toList();
+    }
+
+    private Optional<Value> requirement(Boundary boundary) {
+        List<Value> required =
+                boundary
+                        .meta()
+                        .content()
+                        .at("spec")
+                        .at("requiredProcessors")
+                        .elementsOrEmpty()
+                        .stream()
+                        .filter(each ->
+                                tree.areRelated(blueprint, Documents.text(each.at("blueprint"))))
+                        .toList();
+        return required.stream()
+                .filter(each -> each.at("id").equals(Value.of(redaction)))
+                .findFirst()
+                .filter(_ ->
+                        required.stream()
+                                .noneMatch(each -> each.at("id").equals(Value.of(transform))));
+    }
+
+    private Optional<RepositoryFile> extend(Boundary boundary, Collection<RepositoryFile> files) {
+        Document document = new Documents(files).of(boundary.meta());
+        String added =
+                requirement(boundary).orElseThrow().entriesOrEmpty().entrySet().stream()
+                        .map(each ->
+                                each.getKey()
+                                        + ": "
+                                        + (each.getKey().equals("id")
+                                                ? transform
+                                                : ParameterValues.yaml(each.getValue())))
+                        .collect(Collectors.joining(", ", "- {", "}\n"));
+        var target =
+                new YamlListAppender.Target(
+                        document.index(),
+                        "spec",
+                        "requiredProcessors",
+                        ObjectOrder.of(ObjectKind.BOUNDARY, List.of("spec")));
+        try {
+            return Optional.of(
+                    document.file()
+                            .with(YamlListAppender.append(document.file().text(), target, added)));
+        } catch (FormatException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<RepositoryFile> edit(Document document, Consumer<YamlEditor> edits) {
+        var editor = new YamlEditor(document.file());
+        edits.accept(editor);
+        return editor.result();
+    }
+}

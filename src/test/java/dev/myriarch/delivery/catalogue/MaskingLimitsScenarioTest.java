@@ -1,0 +1,106 @@
+package dev.myriarch.delivery.catalogue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.testing.Skip;
+import dev.myriarch.testing.Supervisor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What mask does on a real collector when it cannot search a record, or has no key. */
+final class MaskingLimitsScenarioTest {
+    private static final String NAN = "{\"key\":\"ratio\",\"value\":{\"doubleValue\":\"NaN\"}}";
+
+    @TempDir private Path folder;
+
+    static Stream<String> collectors() {
+        return MaskingPropertyScenarioTest.collectors();
+    }
+
+    @BeforeEach
+    void requireCollector() {
+        Skip.unless(
+                Supervisor.folder().isPresent(),
+                MaskingLimitsScenarioTest.class,
+                "MYRIARCH_TEST_PEERS names no folder with the real collector; scripts/tools/peers builds it");
+    }
+
+    @ParameterizedTest
+    @MethodSource("collectors")
+    void withholdsWhatItCannotSearchAndDeliversTheNeighbours(String binary) throws Exception {
+        List<String> withheld =
+                List.of(
+                        log("password=hunter2", NAN),
+                        log("{\"secret\":[[[[[\"hunter2\"]]]]],\"n\":1}", ""),
+                        log("[\"password=hunter2\"%s]".formatted(",1".repeat(10_000)), ""));
+        List<String> others =
+                List.of(
+                        log("plain", NAN),
+                        log("{\"msg\":\"token=hunter2\",\"msg\":\"ok\",\"id\":1.10}", ""),
+                        log("{\"next_page_token\":null, \"secret\":false, \"password\":\"\"}", ""));
+
+        try (MaskingCollector collector = start(binary, "k3y")) {
+            assertThat(collector.awaitStart()).contains("Everything is ready");
+            List<Value> records =
+                    collector
+                            .send(
+                                    0,
+                                    "logs",
+                                    Stream.concat(withheld.stream(), others.stream()).toList())
+                            .masked()
+                            .stream()
+                            .map(each -> each.at("scopeLogs").elementsOrEmpty().getFirst())
+                            .map(each -> each.at("logRecords").elementsOrEmpty().getFirst())
+                            .toList();
+
+            assertThat(records)
+                    .map(each -> ParameterValues.text(each.at("body").at("stringValue")))
+                    .containsExactly(
+                            "****",
+                            "****",
+                            "****",
+                            "plain",
+                            "{\"msg\":\"token=****\",\"msg\":\"ok\",\"id\":1.10}",
+                            "{\"next_page_token\":null, \"secret\":false, \"password\":\"\"}");
+            assertThat(records.subList(0, withheld.size()))
+                    .map(each -> each.at("attributes"))
+                    .containsOnly(
+                            Json.read(
+                                    "[{\"key\":\"myriarch.withheld\",\"value\":{\"boolValue\":true}}]"));
+            assertThat(records.get(withheld.size()).at("attributes"))
+                    .isEqualTo(Json.read("[" + NAN + "]"));
+            assertThat(collector.log()).doesNotContain("hunter2");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("collectors")
+    void doesNotStartWithoutTheKeyForMetrics(String binary) throws IOException {
+        try (MaskingCollector collector = start(binary, "")) {
+            assertThat(collector.awaitStart())
+                    .contains("Error: ", "missing argument to repetition operator");
+        }
+    }
+
+    private MaskingCollector start(String binary, String key) throws IOException {
+        List<String> mask = List.of("mask", "--name=" + MaskingPipeline.NAME, "metrics=true");
+        Value rendered =
+                new MaskingPipeline(mask, List.of(), List.of(mask), false)
+                        .render(folder.resolve("repository"));
+        return new MaskingCollector(
+                Supervisor.folder().orElseThrow().resolve(binary), folder, List.of(rendered), key);
+    }
+
+    private static String log(String line, String attribute) {
+        return "{\"scopeLogs\":[{\"logRecords\":[{\"body\":{\"stringValue\":%s},\"attributes\":[%s]}]}]}"
+                .formatted(Json.write(Value.of(line)), attribute);
+    }
+}
