@@ -83,13 +83,19 @@ record MaskPatterns(List<String> find, List<String> fields) {
                 .toList();
     }
 
-    /** JSON may escape any other character. */
+    /** All names of the path: the last alone, such as in log.file.name, can be in every record. */
     private static String hint(String field) {
-        String lastName = field.substring(field.lastIndexOf('.') + 1);
-        return Stream.of(lastName.split("\\W", -1))
-                .max(Comparator.comparingInt(String::length))
-                .orElseThrow()
+        return Stream.of(field.split("\\.", -1))
+                .map(MaskPatterns::longestWord)
+                .collect(Collectors.joining("(?s:.*)"))
                 .toLowerCase(Locale.ROOT);
+    }
+
+    /** JSON may escape any other character. */
+    private static String longestWord(String name) {
+        return Stream.of(name.split("\\W", -1))
+                .max(Comparator.comparingInt(String::length))
+                .orElseThrow();
     }
 
     private boolean hasKeys() {

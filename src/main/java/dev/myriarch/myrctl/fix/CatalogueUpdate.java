@@ -303,7 +303,11 @@ public final class CatalogueUpdate {
                         !parameter.required() && !old.equals(now) && !now.equals(Value.of("")))
                 .map(_ ->
                         "%s keeps its value; the catalogue's default is now %s"
-                                .formatted(name, ParameterValues.text(now)))
+                                .formatted(
+                                        name,
+                                        now.equals(Value.emptySequence())
+                                                ? "an empty list"
+                                                : ParameterValues.text(now)))
                 .findFirst();
     }
 

@@ -8,7 +8,9 @@ import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,19 +52,10 @@ final class MaskingLimitsScenarioTest {
         try (MaskingCollector collector = start(binary, "k3y")) {
             assertThat(collector.awaitStart()).contains("Everything is ready");
             List<Value> records =
-                    collector
-                            .send(
-                                    0,
-                                    "logs",
-                                    Stream.concat(withheld.stream(), others.stream()).toList())
-                            .masked()
-                            .stream()
-                            .map(each -> each.at("scopeLogs").elementsOrEmpty().getFirst())
-                            .map(each -> each.at("logRecords").elementsOrEmpty().getFirst())
-                            .toList();
+                    send(collector, Stream.concat(withheld.stream(), others.stream()).toList());
 
             assertThat(records)
-                    .map(each -> ParameterValues.text(each.at("body").at("stringValue")))
+                    .map(MaskingLimitsScenarioTest::body)
                     .containsExactly(
                             "****",
                             "****",
@@ -81,6 +74,49 @@ final class MaskingLimitsScenarioTest {
         }
     }
 
+    /** The manual's table cannot hold line breaks and colors, or say what stays beside a mask. */
+    @ParameterizedTest
+    @MethodSource("collectors")
+    void masksTheWholeValueAndKeepsItsNeighbours(String binary) throws Exception {
+        Map<String, String> expected = new LinkedHashMap<>();
+        expected.put("password: |\n  one\n  two\nuser: ada", "password: ****\nuser: ada");
+        expected.put("\033[32mpassword\033[0m=one n=1", "\033[32mpassword\033[0m=**** n=1");
+        expected.put("authorization=one user=ada", "authorization=**** user=ada");
+        expected.put("{Authorization=[Basic one], n=[1]}", "{Authorization=**** n=[1]}");
+        expected.put("open /etc/passwd: not permitted", "open /etc/passwd: not permitted");
+        expected.put("token=one at (Secrets.java:42)", "token=**** at (Secrets.java:42)");
+
+        try (MaskingCollector collector = start(binary, "k3y")) {
+            assertThat(collector.awaitStart()).contains("Everything is ready");
+
+            assertThat(
+                            send(
+                                    collector,
+                                    expected.keySet().stream().map(line -> log(line, "")).toList()))
+                    .map(MaskingLimitsScenarioTest::body)
+                    .containsExactlyElementsOf(expected.values());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("collectors")
+    void doesNotSearchARecordThatHasOnlyTheLastNameOfAField(String binary) throws Exception {
+        String fileName = "{\"key\":\"log.file.name\",\"value\":{\"stringValue\":\"a.log\"}}";
+
+        try (MaskingCollector collector = start(binary, "k3y")) {
+            assertThat(collector.awaitStart()).contains("Everything is ready");
+
+            assertThat(
+                            send(
+                                    collector,
+                                    List.of(
+                                            log("plain", fileName + "," + NAN),
+                                            log("user.name=ada", NAN))))
+                    .map(MaskingLimitsScenarioTest::body)
+                    .containsExactly("plain", "****");
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("collectors")
     void doesNotStartWithoutTheKeyForMetrics(String binary) throws IOException {
@@ -91,12 +127,29 @@ final class MaskingLimitsScenarioTest {
     }
 
     private MaskingCollector start(String binary, String key) throws IOException {
-        List<String> mask = List.of("mask", "--name=" + MaskingPipeline.NAME, "metrics=true");
+        List<String> mask =
+                List.of(
+                        "mask",
+                        "--name=" + MaskingPipeline.NAME,
+                        "metrics=true",
+                        "fields=user.name");
         Value rendered =
                 new MaskingPipeline(mask, List.of(), List.of(mask), false)
                         .render(folder.resolve("repository"));
         return new MaskingCollector(
                 Supervisor.folder().orElseThrow().resolve(binary), folder, List.of(rendered), key);
+    }
+
+    private static List<Value> send(MaskingCollector collector, List<String> logs)
+            throws Exception {
+        return collector.send(0, "logs", logs).masked().stream()
+                .map(each -> each.at("scopeLogs").elementsOrEmpty().getFirst())
+                .map(each -> each.at("logRecords").elementsOrEmpty().getFirst())
+                .toList();
+    }
+
+    private static String body(Value record) {
+        return ParameterValues.text(record.at("body").at("stringValue"));
     }
 
     private static String log(String line, String attribute) {

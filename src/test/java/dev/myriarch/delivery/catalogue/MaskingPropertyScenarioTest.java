@@ -41,6 +41,9 @@ final class MaskingPropertyScenarioTest {
     private static final List<String> HARMLESS =
             List.of(
                     "the password was changed",
+                    "at PasswordEncoder.matches(PasswordEncoder.java:42) credentials.go:123 +0x1d",
+                    "BadCredentialsException: Bad credentials",
+                    "sudo: ada : PWD=/home/ada ; GET http://shop:8080/users/@ada",
                     "tokens=5 max_tokens: 7",
                     "GET https://shop.example.com:8443/a?b=c",
                     "@timestamp 2026-01-01T12:30:45.123Z",
