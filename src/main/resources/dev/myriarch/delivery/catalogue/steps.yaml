@@ -65,7 +65,8 @@ parameters:
 config: |
   - set(log.cache["json"], log.cache["line"]) where IsMatch(log.cache["line"], "^\\s*\\{")
   # Numbers of 16 digits or more become strings, because the parser would round them.
-  - replace_pattern(log.cache["json"], "\"((?:[^\"\\\\]|\\\\.)*)\"|([:,\\[]\\s*)(-?\\d{16}[\\d.eE+-]*)", "$2\"$1$3\"") where IsMatch(log.cache["json"], "[:,\\[]\\s*-?\\d{16}")
+  # A pattern that starts with a literal character is much faster, so there are three.
+  - replace_pattern(log.cache["json"], "\"((?:[^\"\\\\]|\\\\.)*)\"|([:,\\[]\\s*)(-?\\d{16}[\\d.eE+-]*)", "$2\"$1$3\"") where IsMatch(log.cache["json"], ":\\s*-?\\d{16}") or IsMatch(log.cache["json"], ",\\s*-?\\d{16}") or IsMatch(log.cache["json"], "\\[\\s*-?\\d{16}")
   - set(log.cache["fields"], ParseJSON(log.cache["json"])) where log.cache["json"] != nil
 ---
 name: parse-logfmt
