@@ -44,6 +44,17 @@ record RolloutApiClient(ApiClient api) {
                 each -> targets(each).containsValue(status));
     }
 
+    /**
+     * The same as soon as a host is in its bake time, or more than {@code succeededBefore} are past
+     * it. A busy leader may first see a host after that time, and never show it as verifying.
+     */
+    Value awaitApplied(String fleet, int succeededBefore) {
+        return await(
+                fleet,
+                "another host of %s has applied the change".formatted(fleet),
+                each -> count(each, "verifying") + count(each, "succeeded") > succeededBefore);
+    }
+
     private Value await(String fleet, String what, Predicate<Value> condition) {
         return Await.present(
                 () ->

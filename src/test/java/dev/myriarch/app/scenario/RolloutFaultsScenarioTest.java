@@ -50,7 +50,7 @@ class RolloutFaultsScenarioTest {
         requireTime();
         postgres = opened(PostgresUnderTest.start(folder));
         cluster = opened(new ClusterUnderTest(folder, postgres.url(), "10s"));
-        // A target never has the status verifying if a busy leader first sees it after healthWait.
+        // The bake time is long, so that the faults hit it also on a busy machine.
         cluster.policy(
                 """
                 healthWait: 20s, waves: [{name: few, percent: 40},
@@ -101,7 +101,7 @@ class RolloutFaultsScenarioTest {
     @Test
     void aRollingRestartInTheMiddleOfAWaveFailsNobody() {
         cluster.change("1234ms");
-        Value _ = rollouts().awaitTarget(FLEET, "verifying");
+        Value _ = rollouts().awaitApplied(FLEET, 0);
 
         replace(replicas.getFirst(), "TERM");
         replace(replicas.getFirst(), "TERM");
@@ -113,12 +113,12 @@ class RolloutFaultsScenarioTest {
     @Test
     void leadersThatAreKilledInEachPhaseFailNobody() {
         cluster.change("1234ms");
-        Value _ = rollouts().awaitTarget(FLEET, "verifying");
+        Value _ = rollouts().awaitApplied(FLEET, 0);
         killLeader();
-        Value _ = rollouts().await(FLEET, "waiting_approval");
+        Value waiting = rollouts().await(FLEET, "waiting_approval");
         killLeader();
         approve();
-        Value _ = rollouts().awaitTarget(FLEET, "verifying");
+        Value _ = rollouts().awaitApplied(FLEET, RolloutApiClient.count(waiting, "succeeded"));
         killLeader();
         assertNobodyFailed();
 
@@ -134,7 +134,7 @@ class RolloutFaultsScenarioTest {
     @Test
     void aDatabaseThatIsAwayForAMinuteFailsNobody() throws InterruptedException {
         cluster.change("1234ms");
-        Value _ = rollouts().awaitTarget(FLEET, "verifying");
+        Value _ = rollouts().awaitApplied(FLEET, 0);
 
         postgres.stop();
         boolean _ = new CountDownLatch(1).await(MINUTE.toMillis(), TimeUnit.MILLISECONDS);

@@ -93,7 +93,7 @@ class UpgradeScenarioTest {
     void aRolloutGoesOnThroughAnUpgradeAndItsRollback() {
         start(PREVIOUS);
         cluster.change("1234ms");
-        Value begun = awaitApplied(0);
+        Value begun = rollouts().awaitApplied(FLEET, 0);
         List<String> before = records();
 
         replaceOldest(CURRENT);
@@ -179,21 +179,7 @@ class UpgradeScenarioTest {
         Value waiting = rollouts().await(FLEET, "waiting_approval");
         assertThat(rollouts().act(waiting, "approve", "{\"wave\": %d}".formatted(wave)))
                 .isEqualTo(200);
-        Value _ = awaitApplied(RolloutApiClient.count(waiting, "succeeded"));
-    }
-
-    /** A busy leader may first see a host after its bake time, and never show it as verifying. */
-    private Value awaitApplied(int succeededBefore) {
-        return Await.present(
-                "another host has applied the change",
-                SOON,
-                () ->
-                        rollouts()
-                                .latest(FLEET)
-                                .filter(each ->
-                                        RolloutApiClient.count(each, "verifying")
-                                                        + RolloutApiClient.count(each, "succeeded")
-                                                > succeededBefore));
+        Value _ = rollouts().awaitApplied(FLEET, RolloutApiClient.count(waiting, "succeeded"));
     }
 
     private void assertCompleted(Value begun) {
