@@ -100,7 +100,7 @@ class HostedDatabaseScenarioTest {
         RolloutApiClient rollouts = new RolloutApiClient(api);
         awaitInSync(api);
         cluster.fleets(FLEET.formatted("2s"));
-        Value _ = rollouts.awaitTarget("hosted", "verifying");
+        Value _ = rollouts.awaitApplied("hosted", 0);
 
         execute(admin, "ALTER ROLE service PASSWORD 'second-password'");
         execute(
@@ -118,7 +118,7 @@ class HostedDatabaseScenarioTest {
         replicas.forEach(cluster::awaitReady);
         Value waiting = rollouts.await("hosted", "waiting_approval");
         assertThat(rollouts.act(waiting, "approve", "{\"wave\": 1}")).isEqualTo(200);
-        Value _ = rollouts.awaitTarget("hosted", "verifying");
+        Value _ = rollouts.awaitApplied("hosted", RolloutApiClient.count(waiting, "succeeded"));
 
         List<Long> before = replicas.stream().map(HostedDatabaseScenarioTest::logEvents).toList();
         long start = System.nanoTime();
