@@ -61,10 +61,21 @@ final class SettingRules {
                     name
                             + " is not a host package; use connection, secrets, supervisor or updater");
         }
-        checkFolder(host.connectionDir(), "host.connectionDir", problems);
-        checkFolder(host.secretsDir(), "host.secretsDir", problems);
-        checkFolder(host.supervisorDir(), "host.supervisorDir", problems);
-        checkFolder(host.updaterDir(), "host.updaterDir", problems);
+        checkPackageDirectory(host, host.connectionDir(), "host.connectionDir", problems);
+        checkPackageDirectory(host, host.secretsDir(), "host.secretsDir", problems);
+        checkPackageDirectory(host, host.supervisorDir(), "host.supervisorDir", problems);
+        checkPackageDirectory(host, host.updaterDir(), "host.updaterDir", problems);
+    }
+
+    /**
+     * On Windows the defaults have a root but no drive. The updater writes there only if a host
+     * package is allowed, so until then they must not keep it from starting.
+     */
+    private static void checkPackageDirectory(
+            HostRules host, Path directory, String setting, SettingProblems problems) {
+        if (!host.allowed().isEmpty() || directory.getRoot() == null) {
+            checkFolder(directory, setting, problems);
+        }
     }
 
     private static void checkUpdate(UpdateRules update, SettingProblems problems) {

@@ -106,6 +106,13 @@ class UpdaterSettingsTest {
         assertThatThrownBy(() -> read("", variables)).hasMessageContaining("server.endpointFile");
     }
 
+    /** scripts/checks/windows shows that the defaults are accepted there. */
+    @Test
+    void aRelativeHostDirectoryIsRejectedAlsoWithoutAllowedPackages() {
+        assertThatThrownBy(() -> read("host: {secretsDir: secrets}", SERVER))
+                .hasMessageContaining("host.secretsDir: must be an absolute path");
+    }
+
     @Test
     void anUnknownHostPackageIsRejected() {
         assertThatThrownBy(() -> read("host: {allow: [secrets, shell]}", SERVER))
