@@ -54,6 +54,7 @@ record MaskPatterns(List<String> find, List<String> fields) {
     List<Rule> jsonRules() {
         return Stream.of(
                         Optional.of("keyedValue").filter(_ -> hasKeys()),
+                        Optional.of("keyedBoolean").filter(_ -> !fields.isEmpty()),
                         Optional.of("argument").filter(_ -> find.contains(SECRETS)))
                 .flatMap(Optional::stream)
                 .map(name -> new Rule(step(name), "\"$1\\\"" + MASK + "\\\"\""))
@@ -122,6 +123,7 @@ record MaskPatterns(List<String> find, List<String> fields) {
     private String part(String name) {
         return switch (name) {
             case "KEY" -> keys("<SECRET_KEY>", "\"", "\\.");
+            case "FIELD" -> new MaskPatterns(List.of(), fields).part("KEY");
             case "TEXT_KEY" ->
                     keys("<SECRET_TEXT_KEY>", "(?:^|[^\\w.-]|\\\\[nrt])", PATH_SEPARATOR);
             default ->

@@ -33,6 +33,7 @@ final class MaskStatements {
     private static final Pattern CACHE_ENTRY = Pattern.compile("@(\\w+)");
 
     private static final String MASK = '"' + MaskPatterns.MASK + '"';
+    private static final String OWN_MASK = '"' + MaskPatterns.MASK + "\\uFDD3\"";
     private static final String SEPARATOR = "\"\\uFDD2\"";
     private static final String QUOTE_NUMBER = "\"$2\\\"$1$3\\\"\"";
 
@@ -187,12 +188,22 @@ final class MaskStatements {
         for (Rule rule : patterns.textRules()) {
             add(replace, rule.pattern(), rule.replacement(), "");
         }
-        options.own().ifPresent(own -> add(replace, own.pattern(), MASK, own.isActive() + " and "));
+        options.own()
+                .ifPresent(own -> add(replace, own.pattern(), OWN_MASK, own.isActive() + " and "));
         add("set(@masked, String(Values(@pieces))) where @pieces[\"x.0\"] != nil");
         add(
                 "keep_keys(%s.cache, []) where @masked != nil and not IsMatch(@masked, %s)",
                 scope.context(), patterns.step("mask"));
         add("replace_pattern(@masked, %s, \"$1$2$3\")", patterns.step("join"));
+        options.own().ifPresent(this::maskValuesOfMatchedKeys);
+    }
+
+    /** A pattern such as {@code ssn.*} means the value too, which is a piece of its own. */
+    private void maskValuesOfMatchedKeys(OwnPattern own) {
+        String replace = "replace_pattern(@masked, %s, %s) where %s";
+        String masked = "\"$1\\\"" + MaskPatterns.MASK + "\\\"\"";
+        add(replace, patterns.step("valueOfOwnMatch"), masked, own.isActive());
+        add(replace, patterns.step("separator"), "\"\"", own.isActive());
     }
 
     /** {@code marked} shows what has changed, and {@code result} has the replacement instead. */

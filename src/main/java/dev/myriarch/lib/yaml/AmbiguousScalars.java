@@ -66,18 +66,21 @@ public final class AmbiguousScalars {
         return Optional.empty();
     }
 
+    /** For a regular expression whose word boundary YAML has read as a backspace. */
+    public static Optional<String> backspace(ScalarNode scalar) {
+        return scalar.style() == YamlNode.Style.DOUBLE_QUOTED && scalar.text().indexOf('\b') >= 0
+                ? Optional.of("\\b is a backspace here, not a word boundary: " + BACKSLASH)
+                : Optional.empty();
+    }
+
     /**
-     * For a Windows path, a pattern with a backspace, an invisible character or curly quotes; the
-     * warning never quotes the text.
+     * For a Windows path, an invisible character or curly quotes; the warning never quotes the
+     * text.
      */
     public static Optional<String> text(ScalarNode scalar) {
         String text = scalar.text();
         if (scalar.style() == YamlNode.Style.DOUBLE_QUOTED && WINDOWS_PATH.matcher(text).find()) {
             return Optional.of("this Windows path contains a control character: " + BACKSLASH);
-        }
-        if (scalar.style() == YamlNode.Style.DOUBLE_QUOTED && text.indexOf('\b') >= 0) {
-            return Optional.of(
-                    "\\b is a backspace here, so as a pattern this matches nothing: " + BACKSLASH);
         }
         if (text.chars().allMatch(c -> c <= 0x7F)) {
             return Optional.empty();

@@ -55,14 +55,19 @@ public final class RemoveSecretsUpdate {
                 "transform/" + ENTRY + (name.text().equals(ENTRY) ? "" : "." + name.text());
     }
 
+    /**
+     * Stop at the first that fails: the earlier patterns must stay until the transform has replaced
+     * them.
+     */
     public List<Step> steps(Collection<RepositoryFile> files) {
         List<Step> steps = new ArrayList<>();
+        List<Step> removals = new ArrayList<>();
         for (BlueprintObject each : tree.objects()) {
             Function<Collection<RepositoryFile>, Document> document =
                     current -> new Documents(current).of(each.meta());
             if (each.name().equals(blueprint)
                     && oldDefaults(document.apply(files)).findAny().isPresent()) {
-                steps.add(
+                removals.add(
                         new Step(
                                 "parameter %s to a list without the earlier default patterns, which the entry now covers"
                                         .formatted(name.parameter("textPatterns")),
@@ -86,6 +91,7 @@ public final class RemoveSecretsUpdate {
                                 current -> extend(boundary, current)));
             }
         }
+        steps.addAll(removals);
         return steps;
     }
 

@@ -144,22 +144,26 @@ final class RepositoryFix {
         update.notes().forEach(note -> say(Kind.NOTE, note));
         update.warning().ifPresent(text -> say(Kind.WARNING, candidate.subject() + ": " + text));
         if (update.entry().equals(RemoveSecretsUpdate.ENTRY)) {
-            new RemoveSecretsUpdate(snapshot, candidate).steps(objectFiles()).forEach(this::apply);
+            apply(new RemoveSecretsUpdate(snapshot, candidate));
         }
     }
 
-    private void apply(RemoveSecretsUpdate.Step step) {
-        step.edit()
-                .apply(objectFiles())
-                .map(file -> apply(List.of(file)).map("then "::concat))
-                .orElse(Optional.of("its YAML cannot be edited line by line"))
-                .ifPresentOrElse(
-                        problem ->
-                                say(
-                                        Kind.WARNING,
-                                        "secrets can still get through until you update %s: %s"
-                                                .formatted(step.change(), problem)),
-                        () -> say(Kind.UPDATED, step.change()));
+    private void apply(RemoveSecretsUpdate update) {
+        for (RemoveSecretsUpdate.Step step : update.steps(objectFiles())) {
+            Optional<String> problem =
+                    step.edit()
+                            .apply(objectFiles())
+                            .map(file -> apply(List.of(file)).map("with that change, "::concat))
+                            .orElse(Optional.of("its YAML cannot be edited line by line"));
+            if (problem.isPresent()) {
+                say(
+                        Kind.WARNING,
+                        "secrets can still get through until you update %s: %s"
+                                .formatted(step.change(), problem.get()));
+                return;
+            }
+            say(Kind.UPDATED, step.change());
+        }
     }
 
     /** Returns the error or new warning that the files would cause; then nothing changes. */

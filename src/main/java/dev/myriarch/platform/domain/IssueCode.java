@@ -74,8 +74,8 @@ public enum IssueCode {
               memoryLimitPercent: 025        # octal, so 21
               logFile: "D:\\temp\\app.log"     # \\t is a tab
             """,
-            "Remove a leading zero, or write 0o25 for an octal number. Put Windows paths and regular"
-                    + " expressions in single quotes. Retype text that has an invisible character or curly quotes."),
+            "Remove a leading zero, or write 0o25 for an octal number. Put Windows paths in single"
+                    + " quotes. Retype text that has an invisible character or curly quotes."),
     UNKNOWN_API_VERSION(
             Weight.ERROR,
             "The document uses an unsupported apiVersion.",
@@ -317,6 +317,13 @@ public enum IssueCode {
                 processors: [filter/noise]   # the parent has [memory_limiter, redaction]
             """,
             "Delete the list, and edit the inherited one under lists: add appends a component, and remove drops one without this remark."),
+    BACKSPACE_IN_PATTERN(
+            Weight.INFO,
+            "A value in double quotes contains a backspace, so as a regular expression it matches no ordinary text.",
+            """
+            blocked_values: ["\\b[0-9]{16}\\b"]
+            """,
+            "Put the regular expression in single quotes. If it masks data, search the backend for the values that it missed."),
     WEAK_MASKING(
             Weight.INFO,
             "A processor from remove-secrets or mask-field lets values through, as these entries did up to release 03ced3f2.",

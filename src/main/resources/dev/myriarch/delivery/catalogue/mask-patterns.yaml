@@ -1,5 +1,5 @@
 # The regular expressions of MaskStatements, in Go's syntax. <UPPER_CASE> includes a part, and
-# MaskPatterns adds the parts KEY and TEXT_KEY: the names whose value is masked.
+# MaskPatterns adds the parts KEY and TEXT_KEY, the names whose value is masked, and FIELD, those that the user gave.
 # No expression may contain two opening brackets in a row, or a dollar sign before a brace or
 # another one: a blueprint or the collector would resolve them.
 parts:
@@ -7,6 +7,8 @@ parts:
   MASK: '\x{FDD0}'
   # Starts the keys of top-level attributes.
   TOP: '\x{FDD1}'
+  # Marks a position between two statements.
+  SEPARATOR: '\x{FDD3}'
   CHARACTER: '(?:[^"\\]|\\.)'
   NUMBER: '-?\d[\d.eE+-]*'
   FLAT: '"<CHARACTER>*"|[^][{}"]'
@@ -38,6 +40,10 @@ steps:
   jsonStart: '^\s*[{[]'
   longNumber: '"(<CHARACTER>*)"|([:,\[]\s*)(-?\d{16}[\d.eE+-]*)'
   keyedValue: '((?:<KEY>)"\s*:\s*)(?:"<CHARACTER>+"|<NUMBER>|<NESTED>)'
+  keyedBoolean: '((?:<FIELD>)"\s*:\s*)(?:true|false)'
+  # The value of a key that a user's pattern has matched.
+  valueOfOwnMatch: '(<SEPARATOR><CHARACTER>*"\s*:\s*)(?:"<CHARACTER>+"|<NUMBER>|true|false|<NESTED>)'
+  separator: '<SEPARATOR>'
   # ["--password", "VALUE"]
   argument: '([,[]\s*"--?[\w-]*(?:<SECRET_TEXT_KEY>)"\s*,\s*)"<CHARACTER>+"'
   lineBreak: '[\t\r\n]'
@@ -53,10 +59,6 @@ rules:
   - find: secrets
     hints: [passw, passphrase, secret, token, pwd, _pass, api.?key, access.?key, private.?key, authorization, cookie, credential]
     pattern: '(-----BEGIN [A-Z ]*PRIVATE KEY-----)(?:[^"\\-]|\\+[^"\\]|-[^"-])+'
-    replacement: $1*
-  - find: secrets
-    hints: [bearer, 'akia\w{16}', 'asia\w{16}', eyj]
-    pattern: '((?i:bearer)(?:\s+|%20))[\w.~+/=%-]{8,}|(?:AKIA|ASIA)[\dA-Z]{16}\b|eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*'
     replacement: $1*
   # The password of a URL. Digits before a slash are a port.
   - find: secrets
@@ -88,8 +90,13 @@ rules:
     pattern: '(<TEXT_KEY>)(?:(\]?(?:\\*"|'')?<ASSIGN>)(?:(")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\.)<CHARACTER>*|(\\")<ESCAPED_CHARACTER>+|(\\{3,}")(?:[^"\\]|\\+[^"\\])+|('')(?:[^''\\]|\\.)+)|(\]?''?<ASSIGN>)(?:(?i:basic|bearer|negotiate|token) +<UNQUOTED>+|<BRACKETED>|<YAML_BLOCK>|(?:[^\s"''\\<MASK>]|\\+[^\s"\\])<UNQUOTED>*)|((\\*")\s*:\s*)<NUMBER>|((")\s*:\s*)(?:\[\]string)?(?:<NESTED>)|((\\+")\s*:\s*)(?:\[\]string)?(?:<ESCAPED_NESTED>)|((?: [\w:]+=[^<>]*)?>)[^<]+(</))'
     replacement: $1$2$3$4$5$6$7$8$9$10$11$12$13$14*$9$11$13$15
   - find: secrets
-    pattern: '\x{FDD3}'
+    pattern: '<SEPARATOR>'
     replacement: ''
+  # After the names, whose rule skips a value that starts with a mask.
+  - find: secrets
+    hints: [bearer, 'akia\w{16}', 'asia\w{16}', eyj]
+    pattern: '((?i:bearer)(?:\s+|%20))[\w.~+/=%-]{8,}|(?:AKIA|ASIA)[\dA-Z]{16}\b|eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*'
+    replacement: $1*
   - find: emails
     hints: ['@[^ "]*\.', '%40', u0040]
     pattern: '(\\u00[0-7][\da-fA-F]|\\[nrt])?(?:[\pL\pN._%+-]|\\u[\da-fA-F]{4})+(?:''[\pL\pN._+-]+)?(?:@|%40|\\+u0040)[\pL\pN.-]+\.\pL{2,}'

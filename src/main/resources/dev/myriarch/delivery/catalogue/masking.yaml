@@ -12,9 +12,9 @@ tested: end-to-end
 needs:
   - Values in the places and forms that the manual's page "Mask sensitive data" lists. Others pass unchanged.
 parameters:
-  - {name: find, type: list, syntax: mask-kinds, description: "What to find: secrets, emails, cards, ipv4, ipv6. Cards take the most CPU.", default: [secrets]}
+  - {name: find, type: list, syntax: mask-kinds, description: "What to find: secrets, emails, cards, ipv4, ipv6.", default: [secrets]}
   - {name: fields, type: list, syntax: fields, description: "Fields whose whole value is masked too, such as user.name.", default: []}
-  - {name: patterns, type: list, syntax: value-patterns, description: Regular expressions for text that is masked too. They see one key or value at a time and take much CPU., default: []}
+  - {name: patterns, type: list, syntax: value-patterns, description: Regular expressions for text that is masked too. They see one key or value at a time., default: []}
   - {name: metrics, type: bool, syntax: signal, description: "Also mask the labels of metrics. It needs a key on each host, for a hash that keeps masked series apart.", default: false}
 config: |
   processors:
@@ -54,7 +54,7 @@ config: |
 ---
 name: remove-secrets
 title: Remove secrets
-summary: Masks passwords, tokens and keys in logs and traces. The entry mask does the same with less CPU.
+summary: Masks passwords, tokens and keys in logs and traces. Prefer the entry mask.
 signals: [logs, traces]
 tested: end-to-end
 needs:

@@ -15,7 +15,7 @@ final class CatalogueReferenceTest {
                         `myrctl add ENTRY` shows an entry's parameters and what it needs; [the guide](../operate/catalogue.md)
                         explains the rest. `CatalogueReferenceTest` writes this page.
 
-                        Of the entries that mask, `remove-secrets` takes several times the CPU of `mask`. In `mask`, `find=cards` and
+                        Of the entries that mask, `remove-secrets` tries its patterns on every record. In `mask`, `find=cards` and
                         `patterns` are [the expensive choices](../operate/mask-data.md#choices).
                         """);
         for (CatalogueEntry.Category category : CatalogueEntry.Category.values()) {

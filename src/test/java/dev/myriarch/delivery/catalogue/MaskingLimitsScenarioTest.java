@@ -84,9 +84,14 @@ final class MaskingLimitsScenarioTest {
         expected.put("authorization=one user=ada", "authorization=**** user=ada");
         expected.put("{Authorization=[Basic one], n=[1]}", "{Authorization=**** n=[1]}");
         expected.put("open /etc/passwd: not permitted", "open /etc/passwd: not permitted");
+        expected.put(
+                "{\"user.name\":true,\"secret\":true}", "{\"user.name\":\"****\",\"secret\":true}");
+        expected.put(
+                "{\"ssn\":\"one\",\"a\":{\"ssn2\":[2]},\"b\":\"ssn\",\"n\":1}",
+                "{\"****\":\"****\",\"a\":{\"****\":\"****\"},\"b\":\"****\",\"n\":1}");
         expected.put("token=one at (Secrets.java:42)", "token=**** at (Secrets.java:42)");
 
-        try (MaskingCollector collector = start(binary, "k3y")) {
+        try (MaskingCollector collector = start(binary, "k3y", "patterns=ssn\\S*")) {
             assertThat(collector.awaitStart()).contains("Everything is ready");
 
             assertThat(
@@ -126,13 +131,17 @@ final class MaskingLimitsScenarioTest {
         }
     }
 
-    private MaskingCollector start(String binary, String key) throws IOException {
+    private MaskingCollector start(String binary, String key, String... parameters)
+            throws IOException {
         List<String> mask =
-                List.of(
-                        "mask",
-                        "--name=" + MaskingPipeline.NAME,
-                        "metrics=true",
-                        "fields=user.name");
+                Stream.concat(
+                                Stream.of(
+                                        "mask",
+                                        "--name=" + MaskingPipeline.NAME,
+                                        "metrics=true",
+                                        "fields=user.name"),
+                                Stream.of(parameters))
+                        .toList();
         Value rendered =
                 new MaskingPipeline(mask, List.of(), List.of(mask), false)
                         .render(folder.resolve("repository"));

@@ -49,17 +49,6 @@ class AmbiguousScalarsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\\b[0-9]{16}\\b", "(?i)\\b(pin|tan)=[0-9]+", "ORD-[0-9]+\\b"})
-    void wordBoundaryIsNamedInDoubleQuotesOnly(String pattern) {
-        assertThat(warnings('"' + pattern + '"'))
-                .singleElement()
-                .asString()
-                .contains("backspace", "single quotes");
-        assertThat(warnings("'" + pattern + "'")).isEmpty();
-        assertThat(warnings('"' + pattern.replace("\\", "\\\\") + '"')).isEmpty();
-    }
-
-    @ParameterizedTest
     @ValueSource(
             strings = {
                 "\"C:\\\\temp\\\\new\"",

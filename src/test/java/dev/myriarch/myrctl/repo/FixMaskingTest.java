@@ -56,6 +56,24 @@ final class FixMaskingTest {
     }
 
     @Test
+    void aMaskForEmailsDoesNotCountAsTheRepairOfSecrets() {
+        succeed("add", "mask", "--blueprint", "base", "--param", "find=emails");
+
+        assertThat(remarks()).anyMatch(line -> line.contains("\"redaction/remove-secrets\" alone"));
+    }
+
+    @Test
+    void remarksOnABackspaceInAPatternAndStillPasses() throws IOException {
+        Path base = folder.resolve("base.yaml");
+        assertThat(succeed("validate", "--strict")).doesNotContain("backspace");
+        Files.writeString(
+                base, Files.readString(base).replace("'ORD-\\d+'", "\"\\b[0-9]{16}\\b\""));
+
+        assertThat(succeed("validate", "--strict"))
+                .contains("backspace_in_pattern", "single quotes");
+    }
+
+    @Test
     void repairsTheFragmentsAndKeepsOrderPatternsAndBoundary() throws IOException {
         assertThat(succeed("fix")).doesNotContain("kept ", "warning");
 
@@ -110,6 +128,9 @@ final class FixMaskingTest {
                         "secrets can still get through until you update boundary team",
                         "logs/own");
         assertThat(Files.readString(folder.resolve("boundary.yaml"))).doesNotContain("transform/");
+        assertThat(Files.readString(folder.resolve("base.yaml")))
+                .as("logs/own still depends on the earlier patterns")
+                .contains("default: ['(?i)(password|passwd|secret|token|");
         assertThat(remarks())
                 .singleElement()
                 .asString()

@@ -24,11 +24,10 @@ final class WeakMaskingCheck {
         MapNode pipelines = SignalCheck.map(SignalCheck.map(tree, "service"), "pipelines");
         List<Finding> findings = new ArrayList<>();
         for (ConfigNode.Entry pipeline : pipelines.entries().values()) {
-            List<String> ids = pipeline.value().toValue().at("processors").textsOrEmpty();
-            for (String id : ids) {
+            for (String id : processorIds(pipeline)) {
                 ConfigNode.Entry entry = processors.entries().get(id);
                 if (entry != null) {
-                    problem(id, ids, processors)
+                    problem(id, pipelines, processors)
                             .map(text ->
                                     Finding.info(
                                                     IssueCode.WEAK_MASKING,
@@ -42,9 +41,10 @@ final class WeakMaskingCheck {
         return findings.stream().distinct().toList();
     }
 
-    private static Optional<String> problem(String id, List<String> pipeline, MapNode processors) {
+    private static Optional<String> problem(String id, MapNode pipelines, MapNode processors) {
         if (id.startsWith("transform/mask-field")
-                && statements(processors, id).anyMatch(WeakMaskingCheck::turnsFieldsIntoText)) {
+                && statements(processors, id, "logs")
+                        .anyMatch(WeakMaskingCheck::turnsFieldsIntoText)) {
             return Optional.of(
                     "turns a map or list that it masks into text, so later steps miss its fields; run \"myrctl fix\"");
         }
@@ -63,9 +63,9 @@ final class WeakMaskingCheck {
         if (!isFromCatalogue) {
             return Optional.empty();
         }
-        if (pipeline.stream()
-                .flatMap(each -> statements(processors, each))
-                .noneMatch(each -> each.contains(MaskNames.WITHHELD))) {
+        if (pipelines.entries().entrySet().stream()
+                .filter(each -> processorIds(each.getValue()).contains(id))
+                .anyMatch(each -> !masksSecrets(each.getKey(), each.getValue(), processors))) {
             return Optional.of(
                     "alone lets secrets through in nested attributes, span names, URLs and Basic credentials; run \"myrctl fix\", and list the entry's transform processor before it in each pipeline");
         }
@@ -73,6 +73,17 @@ final class WeakMaskingCheck {
                 ? Optional.of(
                         "has an earlier default pattern that makes lines of JSON invalid, so later steps miss their fields; delete the pattern that starts with (?i)(password from textPatterns, the entry covers it")
                 : Optional.empty();
+    }
+
+    private static boolean masksSecrets(
+            String name, ConfigNode.Entry pipeline, MapNode processors) {
+        return processorIds(pipeline).stream()
+                .flatMap(id -> statements(processors, id, FieldCheck.type(name)))
+                .anyMatch(statement -> statement.contains(MaskNames.SECRETS_RULE));
+    }
+
+    private static List<String> processorIds(ConfigNode.Entry pipeline) {
+        return pipeline.value().toValue().at("processors").textsOrEmpty();
     }
 
     /** The default pattern replaces the whole text, which leaves nothing to miss. */
@@ -85,8 +96,9 @@ final class WeakMaskingCheck {
                 && !statement.endsWith("\"(?s).+\")");
     }
 
-    private static Stream<String> statements(MapNode processors, String id) {
-        return SignalCheck.map(processors, id).find(List.of("log_statements")).stream()
+    private static Stream<String> statements(MapNode processors, String id, String signal) {
+        String key = signal.replaceFirst("s$", "") + "_statements";
+        return SignalCheck.map(processors, id).find(List.of(key)).stream()
                 .flatMap(groups -> groups.toValue().elementsOrEmpty().stream())
                 .flatMap(group -> group.at("statements").textsOrEmpty().stream());
     }

@@ -228,16 +228,24 @@ public final class RepositoryParser {
         AmbiguousScalars.forEachScalar(
                 map,
                 "",
-                (path, scalar) ->
-                        AmbiguousScalars.text(scalar)
-                                .ifPresent(message ->
-                                        issues.warning(
-                                                IssueCode.AMBIGUOUS_VALUE,
-                                                file.at(
-                                                        scalar.position().line(),
-                                                        scalar.position().column(),
-                                                        path),
-                                                message)));
+                (path, scalar) -> {
+                    Optional<String> warning = AmbiguousScalars.text(scalar);
+                    warning.or(() -> AmbiguousScalars.backspace(scalar))
+                            .ifPresent(message -> {
+                                var origin =
+                                        file.at(
+                                                scalar.position().line(),
+                                                scalar.position().column(),
+                                                path);
+                                if (warning.isPresent()) {
+                                    issues.warning(IssueCode.AMBIGUOUS_VALUE, origin, message);
+                                } else {
+                                    // A warning would fail --strict for a repository that a release
+                                    // accepts.
+                                    issues.info(IssueCode.BACKSPACE_IN_PATTERN, origin, message);
+                                }
+                            });
+                });
         if (isBareSample(map, file.file())) {
             parse(map, ObjectKind.SAMPLE_AGENT, ObjectTypes.BARE_SAMPLE, place);
             return;

@@ -4,8 +4,11 @@ import java.util.List;
 
 /** What the catalogue's masking writes, and by which validation and {@code fix} recognize it. */
 public final class MaskNames {
-    /** The attribute of a record whose values were withheld. Only masking statements name it. */
+    /** The attribute of a record whose values were withheld. */
     public static final String WITHHELD = "myriarch.withheld";
+
+    /** A part of a pattern that only the statements for secrets have. */
+    public static final String SECRETS_RULE = "[A-Z ]*PRIVATE KEY-----";
 
     /** The label that keeps masked series apart. */
     public static final String SERIES = "myriarch.series";
