@@ -51,8 +51,8 @@ final class TiersScriptTest {
 
     @Test
     void aFailureThatLeavesAFileReplacesAnEarlierPass() throws IOException {
-        repository.write("scripts/crash", "#!/bin/sh\nmkdir target/once || ! touch crash.log\n");
-        String commit = commitList("[one]\nrun scripts/crash\n");
+        repository.write("crash.sh", "mkdir target/once || ! touch crash.log\n");
+        String commit = commitList("[one]\nrun sh crash.sh\n");
 
         repository.run("scripts/tiers run one; ! scripts/tiers run one");
 
@@ -61,8 +61,8 @@ final class TiersScriptTest {
 
     @Test
     void endsAProcessThatAPartLeftRunning() throws IOException {
-        repository.write("scripts/leak", "#!/bin/sh\nsleep 600 &\n");
-        String commit = commitList("[one]\nrun scripts/leak\n");
+        repository.write("leak.sh", "sleep 600 &\n");
+        String commit = commitList("[one]\nrun sh leak.sh\n");
 
         repository.run("scripts/tiers run one");
 
@@ -71,8 +71,8 @@ final class TiersScriptTest {
 
     @Test
     void sigtermStopsThePartAndRecordsNothing() throws IOException {
-        repository.write("scripts/long", "#!/bin/sh\ntouch target/started\nsleep 600\n");
-        commitList("[one]\nrun scripts/long\n");
+        repository.write("long.sh", "touch target/started\nsleep 600\n");
+        commitList("[one]\nrun sh long.sh\n");
 
         List<String> output =
                 repository.run(

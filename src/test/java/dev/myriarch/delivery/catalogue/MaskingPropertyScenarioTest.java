@@ -54,7 +54,7 @@ final class MaskingPropertyScenarioTest {
                     "{\"name\":\"n\",\"user\":{\"id\":1},\"msg\":\"enter password:\",\"x\":\"****\"}");
 
     private final Map<Fault, List<String>> faults = new EnumMap<>(Fault.class);
-    private final Random random = new Random();
+    private final Random random = Seeds.random();
     @TempDir private Path folder;
     private MaskingTable table;
     private int judged;
