@@ -26,6 +26,15 @@ final class ServerRollback {
     static void run(HostLab lab, Machine host, Path previousJar) throws IOException {
         LabServer server = lab.server();
         String credential = host.run(CREDENTIAL);
+        // The host's rollout would wait for the analysis of a configuration rollout.
+        lab.await(
+                "earlier rollouts have ended",
+                () ->
+                        lab.api()
+                                .get("/rollouts?active=true")
+                                .at("items")
+                                .elementsOrEmpty()
+                                .isEmpty());
         lab.awaitCommit(lab.repository().commit("policy.yaml", POLICY));
         server.myrctl("connection change --all --credential --reason renewal --yes");
         String rollout = awaitWaitingRollout(lab);
