@@ -57,8 +57,13 @@ record MaskPatterns(List<String> find, List<String> fields) {
                         Optional.of("keyedBoolean").filter(_ -> !fields.isEmpty()),
                         Optional.of("argument").filter(_ -> find.contains(SECRETS)))
                 .flatMap(Optional::stream)
-                .map(name -> new Rule(step(name), "\"$1\\\"" + MASK + "\\\"\""))
+                .map(this::valueRule)
                 .toList();
+    }
+
+    /** For a step whose first group precedes a value of JSON, which becomes the mask. */
+    Rule valueRule(String name) {
+        return new Rule(step(name), "\"$1\\\"" + MASK + "\\\"\"");
     }
 
     /** For each key and value. */

@@ -201,9 +201,9 @@ final class MaskStatements {
     /** A pattern such as {@code ssn.*} means the value too, which is a piece of its own. */
     private void maskValuesOfMatchedKeys(OwnPattern own) {
         String replace = "replace_pattern(@masked, %s, %s) where %s";
-        String masked = "\"$1\\\"" + MaskPatterns.MASK + "\\\"\"";
-        add(replace, patterns.step("valueOfOwnMatch"), masked, own.isActive());
-        add(replace, patterns.step("separator"), "\"\"", own.isActive());
+        Rule rule = patterns.valueRule("valueOfOwnMatch");
+        add(replace, rule.pattern(), rule.replacement(), own.isActive());
+        add(replace, patterns.step("marker"), "\"\"", own.isActive());
     }
 
     /** {@code marked} shows what has changed, and {@code result} has the replacement instead. */

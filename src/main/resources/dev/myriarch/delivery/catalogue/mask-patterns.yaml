@@ -8,7 +8,7 @@ parts:
   # Starts the keys of top-level attributes.
   TOP: '\x{FDD1}'
   # Marks a position between two statements.
-  SEPARATOR: '\x{FDD3}'
+  MARKER: '\x{FDD3}'
   CHARACTER: '(?:[^"\\]|\\.)'
   NUMBER: '-?\d[\d.eE+-]*'
   FLAT: '"<CHARACTER>*"|[^][{}"]'
@@ -42,8 +42,8 @@ steps:
   keyedValue: '((?:<KEY>)"\s*:\s*)(?:"<CHARACTER>+"|<NUMBER>|<NESTED>)'
   keyedBoolean: '((?:<FIELD>)"\s*:\s*)(?:true|false)'
   # The value of a key that a user's pattern has matched.
-  valueOfOwnMatch: '(<SEPARATOR><CHARACTER>*"\s*:\s*)(?:"<CHARACTER>+"|<NUMBER>|true|false|<NESTED>)'
-  separator: '<SEPARATOR>'
+  valueOfOwnMatch: '(<MARKER><CHARACTER>*"\s*:\s*)(?:"<CHARACTER>+"|<NUMBER>|true|false|<NESTED>)'
+  marker: '<MARKER>'
   # ["--password", "VALUE"]
   argument: '([,[]\s*"--?[\w-]*(?:<SECRET_TEXT_KEY>)"\s*,\s*)"<CHARACTER>+"'
   lineBreak: '[\t\r\n]'
@@ -81,7 +81,7 @@ rules:
   - find: secrets
     pattern: '((?:^|\W|\\[nrt])-[\w-]*(?:<SECRET_TEXT_KEY>)(?: +|(?:\\*"|'')?\s*,\s*))(?:('')[^'']+|(\\*")[^\s",\]}](?:[^"\\]|\\+[^"\\])*|[^\s"''\\-]<UNQUOTED>*)'
     replacement: $1$2$3*
-  # Stack frames and error messages only look like a name and its value. A separator hides them from the next rule.
+  # Stack frames and error messages only look like a name and its value. A marker hides them from the next rule.
   - find: secrets
     pattern: '(\.(?:java|kt|scala|go|py|rb|rs|[jt]s|php|c|cpp))(:\d)|(Exception|/etc/passwd)(: )'
     replacement: '$1$3\uFDD3$2$4'
@@ -90,7 +90,7 @@ rules:
     pattern: '(<TEXT_KEY>)(?:(\]?(?:\\*"|'')?<ASSIGN>)(?:(")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\.)<CHARACTER>*|(\\")<ESCAPED_CHARACTER>+|(\\{3,}")(?:[^"\\]|\\+[^"\\])+|('')(?:[^''\\]|\\.)+)|(\]?''?<ASSIGN>)(?:(?i:basic|bearer|negotiate|token) +<UNQUOTED>+|<BRACKETED>|<YAML_BLOCK>|(?:[^\s"''\\<MASK>]|\\+[^\s"\\])<UNQUOTED>*)|((\\*")\s*:\s*)<NUMBER>|((")\s*:\s*)(?:\[\]string)?(?:<NESTED>)|((\\+")\s*:\s*)(?:\[\]string)?(?:<ESCAPED_NESTED>)|((?: [\w:]+=[^<>]*)?>)[^<]+(</))'
     replacement: $1$2$3$4$5$6$7$8$9$10$11$12$13$14*$9$11$13$15
   - find: secrets
-    pattern: '<SEPARATOR>'
+    pattern: '<MARKER>'
     replacement: ''
   # After the names, whose rule skips a value that starts with a mask.
   - find: secrets
