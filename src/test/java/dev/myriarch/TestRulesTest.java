@@ -53,6 +53,18 @@ final class TestRulesTest {
                 .isEmpty();
     }
 
+    /** scripts/checks/fuzz takes each class with this suffix as a target. */
+    @Test
+    void eachFuzzTestHasAnEntryPointAndACorpus() throws IOException {
+        assertThat(sources("FuzzTest.java"))
+                .allSatisfy(source ->
+                        assertThat(source)
+                                .content()
+                                .contains(
+                                        "public static void fuzzerTestOneInput(",
+                                        "FuzzCorpus.replay("));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -82,14 +94,18 @@ final class TestRulesTest {
         assertThat(source).containsPattern(SILENT_SKIP);
     }
 
-    private static List<String> matches(Pattern forbidden, Set<String> exempt) throws IOException {
+    private static List<Path> sources(String suffix) throws IOException {
         List<Path> sources;
         try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-            sources = files.filter(file -> file.toString().endsWith(".java")).toList();
+            sources = files.filter(file -> file.toString().endsWith(suffix)).toList();
         }
         assertThat(sources).isNotEmpty();
+        return sources;
+    }
+
+    private static List<String> matches(Pattern forbidden, Set<String> exempt) throws IOException {
         List<String> found = new ArrayList<>();
-        for (Path source : sources) {
+        for (Path source : sources(".java")) {
             String name = source.getFileName().toString();
             if (!exempt.contains(name) && !name.equals("TestRulesTest.java")) {
                 forbidden

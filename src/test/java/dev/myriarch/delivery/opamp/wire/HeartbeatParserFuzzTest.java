@@ -6,19 +6,40 @@ import com.google.protobuf.ByteString;
 import dev.myriarch.delivery.opamp.session.FastPathHarness;
 import dev.myriarch.delivery.opamp.wire.AgentMessage.Report;
 import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.testing.FuzzCorpus;
 import dev.myriarch.testing.Recording;
 import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.TestRedactor;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /** What the short reader takes is what the long one reads, byte by byte. */
-class HeartbeatParserFuzzTest {
+public class HeartbeatParserFuzzTest {
     private static final int ROUNDS = 200_000;
     private static final MessageMapper MAPPER = new MessageMapper(TestRedactor.create(), 1 << 20);
+
+    @TestFactory
+    Stream<DynamicTest> corpus() {
+        return FuzzCorpus.replay(HeartbeatParserFuzzTest.class, HeartbeatParserFuzzTest::accepts);
+    }
+
+    public static void fuzzerTestOneInput(byte[] input) {
+        accepts(input);
+    }
+
+    private static boolean accepts(byte[] input) {
+        Optional<AgentMessage> read = HeartbeatParser.read(input);
+        if (read.isPresent()) {
+            assertThat(read).as(() -> HexFormat.of().formatHex(input)).isEqualTo(readLong(input));
+        }
+        return read.isPresent();
+    }
 
     private static Optional<AgentMessage> readLong(byte[] bytes) {
         return MessageCodec.readFramed(bytes) instanceof MessageCodec.Decoded.Message(var message)
@@ -55,10 +76,8 @@ class HeartbeatParserFuzzTest {
             for (int flips = random.nextInt(3); flips > 0; flips--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
             }
-            Optional<AgentMessage> read = HeartbeatParser.read(bytes);
-            if (read.isPresent()) {
+            if (accepts(bytes)) {
                 taken++;
-                assertThat(read).as("seed %d, round %d", seed, round).isEqualTo(readLong(bytes));
             }
         }
         assertThat(taken).as("seed %d", seed).isGreaterThan(ROUNDS / 4);
