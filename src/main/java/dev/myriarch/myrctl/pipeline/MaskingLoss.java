@@ -32,14 +32,16 @@ final class MaskingLoss {
     private final Replay before;
     private final Replay after;
     private final SecretRedactor redactor;
+private final MaskedValues maskedValues;
     private final boolean writesMarker;
     private final Map<ReplayRecord.Id, ReplayRecord> exportedBefore = new HashMap<>();
     private final Set<String> inputWords = new HashSet<>();
 
-    MaskingLoss(Replay before, Replay after, SecretRedactor redactor) {
+    MaskingLoss(Replay before, Replay after, SecretRedactor redactor, MaskedValues maskedValues) {
         this.before = before;
         this.after = after;
         this.redactor = redactor;
+this.maskedValues = maskedValues;
         this.writesMarker =
                 after.steps().stream()
                         .anyMatch(step ->
@@ -64,7 +66,7 @@ final class MaskingLoss {
         if (!exposed.isEmpty()) {
             List<String> fields =
                     exposed.stream()
-                            .flatMap(List::stream)
+                            .flatMap(List::stream).distinct().map(maskedValues::hideAll)
                             .distinct()
                             .sorted()
                             .map(redactor::redactMessage)

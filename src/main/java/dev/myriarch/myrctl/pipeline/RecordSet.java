@@ -35,7 +35,7 @@ public final class RecordSet {
     private @Nullable Content content;
 
     /** Without the requests, which take several times the memory. */
-    private record Content(List<ReplayRecord> records, long bytes) {}
+    private record Content(List<ReplayRecord> records, List<ReplayRecord> complete, long bytes) {}
 
     private RecordSet(boolean isEmpty, Supplier<Content> parser, Supplier<Stream<Value>> requests) {
         this.isEmpty = isEmpty;
@@ -45,15 +45,11 @@ public final class RecordSet {
 
     /** Records that no collector has sent, such as raw lines. They have no requests. */
     static RecordSet of(List<Value> fields) {
-        return new RecordSet(
-                fields.isEmpty(),
-                () ->
-                        new Content(
-                                fields.stream()
-                                        .map(each -> new ReplayRecord(Optional.empty(), each))
-                                        .toList(),
-                                0),
-                Stream::empty);
+        return ofRecords(fields.stream().map(each -> new ReplayRecord(Optional.empty(), each)).toList());
+    }
+
+    static RecordSet ofRecords(List<ReplayRecord> records) {
+        return new RecordSet(records.isEmpty(), () -> new Content(records, records, 0), Stream::empty);
     }
 
     /**
@@ -90,11 +86,16 @@ public final class RecordSet {
                     records.add(
                             new ReplayRecord(
                                     hasIds ? unmarked.ids().get(index) : Optional.empty(),
-                                    PipelineRunner.without(fields.get(index), ignored)));
+                                    fields.get(index)));
                 }
             }
             records.sort(INPUT_ORDER);
-            return new Content(List.copyOf(records), bytes);
+            List<ReplayRecord> complete = List.copyOf(records);
+            return new Content(ignored.isEmpty() ? complete : complete.stream().map(this::withoutIgnored).toList(), complete, bytes);
+        }
+
+        private ReplayRecord withoutIgnored(ReplayRecord record) {
+            return new ReplayRecord(record.id(), PipelineRunner.without(record.fields(), ignored));
         }
     }
 
@@ -105,6 +106,11 @@ public final class RecordSet {
     /** In the order of the input. */
     public List<ReplayRecord> records() {
         return content().records();
+    }
+
+    /** Also with the fields that the test ignores, which a host exports all the same. */
+    List<ReplayRecord> completeRecords() {
+        return content().complete();
     }
 
     /** In OTLP JSON; each call parses them again. */

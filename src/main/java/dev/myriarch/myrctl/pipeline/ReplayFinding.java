@@ -3,10 +3,10 @@ package dev.myriarch.myrctl.pipeline;
 import java.util.Locale;
 
 /**
- * An effect of a change that a reviewer should know of, and that may be intended.
+ * An effect of a change or a fault of a mask that a reviewer should know of. It may be intended.
  *
- * @param exporter several, joined by commas, if they have one destination
- * @param message without the secrets that myrctl recognizes; it quotes untrusted text
+ * @param exporter several, joined by commas, if they have one destination; empty for a finding about a processor
+ * @param message without masked values and the secrets that myrctl recognizes; it quotes untrusted text
  */
 public record ReplayFinding(Kind kind, String exporter, int records, String message) {
     /** Dropped records are what most changes intend, so they are no warning. */
@@ -14,9 +14,17 @@ public record ReplayFinding(Kind kind, String exporter, int records, String mess
         return kind != Kind.DROPPED;
     }
 
+    /** The whole line, as it is displayed. */
+    public String text() {
+        return exporter.isEmpty() ? message : exporter + ": " + message;
+    }
+
     /** The most urgent first. */
     public enum Kind {
         UNMASKED,
+        SURVIVING,
+        GARBLED,
+        UNMATCHED,
         DUPLICATES,
         COLLISION,
         IDENTITY,

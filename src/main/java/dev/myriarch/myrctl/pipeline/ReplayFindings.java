@@ -40,23 +40,32 @@ public final class ReplayFindings {
     private final List<String> exporters;
     private final List<RecordChange> changes;
     private final SecretRedactor redactor;
+    private final MaskedValues masked;
     private final List<ReplayFinding> findings = new ArrayList<>();
 
     private ReplayFindings(
-            List<String> exporters, List<RecordChange> changes, SecretRedactor redactor) {
+            List<String> exporters, List<RecordChange> changes, SecretRedactor redactor, MaskedValues masked) {
         this.exporters = exporters;
         this.changes = changes;
         this.redactor = redactor;
+this.masked = masked;
     }
 
     /** The most urgent first. */
     public static List<ReplayFinding> of(Replay before, Replay after, SecretRedactor redactor) {
-        MaskingLoss masking = new MaskingLoss(before, after, redactor);
+        return of(before, after, redactor, MaskedValues.of(before, after));
+    }
+
+    /**
+     * @param masked of both replays, for a caller that has them already
+     */
+    public static List<ReplayFinding> of(Replay before, Replay after, SecretRedactor redactor, MaskedValues masked) {
+        MaskingLoss masking = new MaskingLoss(before, after, redactor, masked);
         List<ReplayFinding> all = new ArrayList<>();
         for (List<String> exporters : destinations(before, after)) {
             List<RecordChange> changes =
                     RecordPairing.of(before.records(exporters), after.records(exporters));
-            var destination = new ReplayFindings(exporters, changes, redactor);
+            var destination = new ReplayFindings(exporters, changes, redactor, masked);
             destination.findDuplicates(before, after);
             destination.findCollisions();
             destination.findChangedFields();
@@ -87,7 +96,7 @@ public final class ReplayFindings {
     }
 
     private String shown(String name, Value value) {
-        return DataDiffReport.shown(redactor.redactData(name, value));
+        return DataDiffReport.shown(redactor.redactData(name, masked.hideData(value)));
     }
 
     private void findDuplicates(Replay before, Replay after) {
@@ -269,8 +278,12 @@ public final class ReplayFindings {
     }
 
     static String firstOf(List<String> texts) {
-        int omitted = texts.size() - MAX_GROUPS_SHOWN;
-        return texts.stream().limit(MAX_GROUPS_SHOWN).collect(Collectors.joining(", "))
+        return firstOf(texts, MAX_GROUPS_SHOWN);
+    }
+
+    static String firstOf(List<String> texts, int max) {
+        int omitted = texts.size() - max;
+        return texts.stream().limit(max).collect(Collectors.joining(", "))
                 + (omitted > 0 ? ", and %d more".formatted(omitted) : "");
     }
 }

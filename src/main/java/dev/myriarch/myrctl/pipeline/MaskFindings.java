@@ -1,0 +1,191 @@
+package dev.myriarch.myrctl.pipeline;
+
+import dev.myriarch.lib.base.Ellipsis;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.myrctl.pipeline.MaskedValues.MaskStep;
+import dev.myriarch.myrctl.pipeline.ReplayFinding.Kind;
+import dev.myriarch.myrctl.pipeline.masking.GarbledPatterns;
+import dev.myriarch.myrctl.pipeline.masking.MaskSettings;
+import dev.myriarch.myrctl.pipeline.masking.RecordTexts;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * What one replay shows to be wrong with its masks. It keeps neither records nor values. Immutable.
+ */
+public final class MaskFindings {
+    public static final MaskFindings NONE = new MaskFindings(List.of(), List.of(), Map.of());
+
+    private static final int MAX_FIELDS_SHOWN = 20;
+    private static final int MAX_NAME_LENGTH = 100;
+
+    private final List<ReplayFinding> survivors;
+    private final List<ReplayFinding> garbled;
+
+    /** Of each mask that records reached, and of its fields if it matched anything. */
+    private final Map<Subject, Boolean> matched;
+
+    /**
+     * @param settings tell the masks of two fleets apart
+     * @param field empty for the mask as a whole
+     */
+    private record Subject(String id, Value settings, String field) {
+        Subject with(String other) {
+            return new Subject(id, settings, other);
+        }
+
+        ReplayFinding unmatched() {
+            return new ReplayFinding(
+                    Kind.UNMATCHED,
+                    "",
+                    0,
+                    field.isEmpty()
+                            ? id + " masked nothing; check its fields and patterns, or add a record that it should mask"
+                            : "%s masked no field %s; check the name, or add a record that has it".formatted(id, field));
+        }
+    }
+
+    private MaskFindings(List<ReplayFinding> survivors, List<ReplayFinding> garbled, Map<Subject, Boolean> matched) {
+        this.survivors = survivors;
+        this.garbled = garbled;
+        this.matched = matched;
+    }
+
+    /** The most urgent first. */
+    public static List<ReplayFinding> of(Replay replay, SecretRedactor redactor) {
+        MaskFindings found = check(replay, redactor);
+        return Stream.concat(found.survivors.stream(), ofProcessors(List.of(found)).stream()).toList();
+    }
+
+    /** For one of several tests; see {@link #survivors} and {@link #ofProcessors}. */
+    public static MaskFindings check(Replay replay, SecretRedactor redactor) {
+        MaskedValues values = MaskedValues.of(replay);
+        return check(replay, values, name -> redactor.redactMessage(values.hideAll(name)));
+    }
+
+    /**
+     * @param hide removes values and secrets from the name of a field
+     */
+    static MaskFindings check(Replay replay, MaskedValues values, UnaryOperator<String> hide) {
+        List<ReplayFinding> survivors = new ArrayList<>();
+        if (values.steps().stream().anyMatch(MaskStep::hasMatched)) {
+            new TreeMap<>(replay.exporters()).forEach((id, records) -> {
+                if (!IsolationRules.type(id).equals("nop")) {
+                    survivorsAt(id, records, values, hide).ifPresent(survivors::add);
+                }
+            });
+        }
+        return new MaskFindings(List.copyOf(survivors), garbled(replay.config()), matched(replay, values));
+    }
+
+    /** What the configuration shows without a replay. */
+    public static MaskFindings ofConfig(Value config) {
+        return new MaskFindings(List.of(), garbled(config), Map.of());
+    }
+
+    /** Whether a replay can show more than {@link #ofConfig}. */
+    public static boolean hasMask(Value config) {
+        return new PipelineTopology(config)
+                .used("processors").stream().anyMatch(id -> MaskSettings.of(id, config.at("processors").at(id)).isPresent());
+    }
+
+    /** One for each exporter that gets a masked value. */
+    public List<ReplayFinding> survivors() {
+        return survivors;
+    }
+
+    /** Garbled patterns, and the masks that matched in none of the tests; each once. */
+    public static List<ReplayFinding> ofProcessors(Collection<MaskFindings> tests) {
+        Map<Subject, Boolean> all = new LinkedHashMap<>();
+        tests.forEach(test -> test.matched.forEach((subject, hasMatched) -> all.merge(subject, hasMatched, Boolean::logicalOr)));
+        Stream<ReplayFinding> unmatched =
+                all.keySet().stream()
+                        .filter(each -> !all.getOrDefault(each, false))
+                        .map(Subject::unmatched);
+        return Stream.concat(tests.stream().flatMap(each -> each.garbled.stream()), unmatched).distinct().toList();
+    }
+
+    private static Optional<ReplayFinding> survivorsAt(String exporter, RecordSet exported, MaskedValues values, UnaryOperator<String> hide) {
+        Set<String> fields = new HashSet<>();
+        Set<String> masks = new TreeSet<>();
+        int records = 0;
+        for (ReplayRecord record : exported.completeRecords()) {
+            boolean hasSurvivor = false;
+            for (RecordTexts.Text text : RecordTexts.of(record.fields())) {
+                for (MaskStep mask : values.survivingIn(text, record.id()).toList()) {
+                    hasSurvivor = true;
+                    masks.add(mask.step().id());
+                    fields.add((text.isKey() ? "a key of " : "") + text.field());
+                }
+            }
+            records += hasSurvivor ? 1 : 0;
+        }
+        if (records == 0) {
+            return Optional.empty();
+        }
+        List<String> names = fields.stream().map(hide).map(each -> Ellipsis.inMiddle(each, MAX_NAME_LENGTH)).distinct().sorted().toList();
+        return Optional.of(
+                new ReplayFinding(
+                        Kind.SURVIVING,
+                        exporter,
+                        records,
+                        "a value that %s masks is still exported in %s: %s"
+                                .formatted(String.join(" or ", masks), Plural.of(records, "record"), ReplayFindings.firstOf(names, MAX_FIELDS_SHOWN))));
+    }
+
+    private static List<ReplayFinding> garbled(Value config) {
+        return new PipelineTopology(config)
+                .used("processors").stream()
+                .flatMap(id ->
+                        GarbledPatterns.in(config.at("processors").at(id)).stream()
+                                .map(fault -> new ReplayFinding(Kind.GARBLED, "", 0, "in %s, %s".formatted(id, fault))))
+                .toList();
+    }
+
+    private static Map<Subject, Boolean> matched(Replay replay, MaskedValues values) {
+        Map<Subject, Boolean> matched = new LinkedHashMap<>();
+        for (MaskStep mask : values.steps()) {
+            Replay.Step step = mask.step();
+            if (step.before().isEmpty()
+                    || step.notRun().isPresent()
+                    || replay.samples().anyMatch(each -> each.passed().containsKey(step.id()))) {
+                continue;
+            }
+            String id = mainProcessor(step, replay.config());
+            var subject = new Subject(id, replay.config().at("processors").at(id), "");
+            matched.merge(subject, mask.hasMatched(), Boolean::logicalOr);
+            if (mask.hasMatched()) {
+                Set<String> unmatched =
+                        mask.settings().unmatchedFields(step.after().completeRecords().stream().map(ReplayRecord::fields).toList());
+                for (String field : mask.settings().fields()) {
+                    matched.merge(subject.with(field), !unmatched.contains(field), Boolean::logicalOr);
+                }
+            }
+        }
+        return matched;
+    }
+
+    /**
+     * The step's own ID, except for the second processor of remove-secrets, which usually finds
+     * nothing that the first has left.
+     */
+    static String mainProcessor(Replay.Step step, Value config) {
+        String first =
+                step.id().equals("redaction/remove-secrets")
+                        ? "transform/remove-secrets"
+                        : step.id().replaceFirst("^redaction/", "transform/remove-secrets.");
+        return new PipelineTopology(config).listed(step.pipeline(), "processors").contains(first) ? first : step.id();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.myriarch.myrctl.pipeline.masking;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Which masked texts are worth a search, and in which spellings. */
+public final class ValueRules {
+    public static final int MIN_LENGTH = 4;
+
+    /** Email addresses, IPv4 addresses and card numbers. */
+    public static final List<Pattern> SHAPES =
+            Stream.of(
+                            "(?<![\\w.+-])[\\w.+-]++@[\\w-]++(?:\\.[\\w-]++)++",
+                            "(?<![\\d.])\\d{1,3}(?:\\.\\d{1,3}){3}(?!\\d)",
+                            "(?<!\\w)\\d{4}(?:[ -]?\\d){10,12}(?!\\w)")
+                    .map(Pattern::compile)
+                    .toList();
+
+    /** The shortest IPv4 address has as many. */
+    private static final int MIN_DISTINCTIVE_LENGTH = 7;
+
+    /** In each direction; it keeps the time linear. */
+    private static final int MAX_WIDENING = 64;
+
+    private static final Set<String> COMMON =
+            Set.of("true false null none unknown undefined password secret token bearer basic 0.0.0.0 127.0.0.1 localhost".split(" "));
+    private static final Pattern WORD_OR_NUMBER = Pattern.compile("\\p{Lu}?\\p{Ll}{1,11}|\\p{Lu}{1,12}|\\d{1,8}");
+
+    /** A pattern often replaces the name or the scheme together with the value. */
+    private static final Pattern NAMED =
+            Pattern.compile("(?i)(?:(?:bearer|basic) ++|[a-z_-]++[\"']?(?: ?= ?|: |(?<=\"):)[\"']?)([^\"']++)[\"']?");
+
+    private static final Pattern SAVED_SECRET = Pattern.compile("\\[?REDACTED[^\\]]*+]?");
+
+    private ValueRules() {}
+
+    /** Whether a copy in the same record is no coincidence. */
+    public static boolean isSearched(String value) {
+        return value.length() >= MIN_LENGTH
+                && !COMMON.contains(value.toLowerCase(Locale.ROOT))
+                && !value.contains("[REDACTED");
+    }
+
+    /** Whether a copy in any record is no coincidence. */
+    public static boolean isDistinctive(String value) {
+        return value.length() >= MIN_DISTINCTIVE_LENGTH && isSearched(value) && !WORD_OR_NUMBER.matcher(value).matches();
+    }
+
+    /** As itself, inside a string of JSON, and inside a URL. */
+    static List<String> spellings(String value) {
+        String json = Json.write(Value.of(value));
+        String url = URLEncoder.encode(value, StandardCharsets.UTF_8);
+        return List.of(value, json.substring(1, json.length() - 1), url, url.replace("+", "%20"));
+    }
+
+    /** Not a dash for a missing value, and not what an earlier mask has written. */
+    static boolean isValue(String text) {
+        return !text.isEmpty()
+                && !text.equals("-")
+                && !MaskSettings.USUAL.matcher(text).matches()
+                && !SAVED_SECRET.matcher(text).matches();
+    }
+
+    /** The values inside a longer one, such as each address of X-Forwarded-For. */
+    static Stream<String> parts(String value) {
+        Matcher named = NAMED.matcher(value);
+        return Stream.concat(
+                named.matches() ? Stream.of(named.group(1)) : Stream.empty(),
+                SHAPES.stream().flatMap(each -> each.matcher(value).results()).map(MatchResult::group));
+    }
+
+    /** The replaced text, and the value that it is a part of, as with the last byte of an address. */
+    static List<String> around(String text, int start, int end) {
+        int from = start;
+        while (from > Math.max(0, start - MAX_WIDENING) && continuesValue(text, from - 1, -1)) {
+            from--;
+        }
+        int to = end;
+        while (to < Math.min(text.length(), end + MAX_WIDENING) && continuesValue(text, to, 1)) {
+            to++;
+        }
+        return end - start < MIN_LENGTH
+                ? List.of(text.substring(from, to))
+                : Stream.of(text.substring(start, end), text.substring(from, to)).distinct().toList();
+    }
+
+    private static boolean continuesValue(String text, int at, int direction) {
+        return ValueIndex.isWordAt(text, at)
+                || (".-@".indexOf(text.charAt(at)) >= 0 && ValueIndex.isWordAt(text, at + direction));
+    }
+}
