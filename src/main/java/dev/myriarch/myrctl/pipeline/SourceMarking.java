@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.MaskNames;
 import dev.myriarch.lib.base.names.SourceMark;
 import dev.myriarch.lib.json.Json;
 import java.util.List;
@@ -26,10 +27,15 @@ record SourceMarking(Value config) {
         return action(processor, "delete").isPresent();
     }
 
-    /** Whether the processor is limited to a source. */
+    /**
+     * Whether the processor is limited to a source. A mask that withholds attributes names the mark
+     * only to keep it.
+     */
     boolean isReadBy(String processor) {
+        Value settings = config.at("processors").at(processor);
         return !IsolationRules.type(processor).equals("resource")
-                && appearsIn(config.at("processors").at(processor));
+                && appearsIn(settings)
+                && !Json.write(settings).contains(MaskNames.WITHHELD);
     }
 
     /** Those of a pipeline as they would be without marking. */
