@@ -163,6 +163,8 @@ class ArchitectureTest {
                         "app.cli.HealthCheck",
                         // Runs on the machine of its user.
                         "myrctl.remote.RestClient",
+                        // Only to loopback, where the collector of a pipeline test listens.
+                        "myrctl.syslog.SyslogSender",
                         // For programs that are agents: the updater and the simulator.
                         "http.client.Dialer",
                         "sim.AgentCounts",

@@ -8,6 +8,7 @@ import dev.myriarch.myrctl.collector.HostReference;
 import dev.myriarch.myrctl.collector.ScratchDirectory;
 import dev.myriarch.myrctl.collector.SettingPath;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
+import dev.myriarch.myrctl.syslog.SyslogReceiver;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,19 +102,7 @@ final class IsolatedConfig {
      */
     FileSelection addLines(Input.Lines input, ScratchDirectory scratch, String name) {
         String id = input.receiver().replaceFirst("/.*", "") + "/" + name;
-        feed(input.receiver(), OtlpSignal.LOGS, id);
-        if (!IsolationRules.type(input.receiver()).equals("filelog")) {
-            throw new PipelineException(
-                    "lines need a file_log receiver; give %s its input as otlp or otlpFile"
-                            .formatted(input.receiver()));
-        }
-        Value settings = rendered.at("receivers").at(input.receiver());
-        if (!(settings instanceof Value.Mapping)) {
-            throw new PipelineException(
-                    "a test needs the settings of receivers::%s written out in the blueprint"
-                            .formatted(input.receiver()));
-        }
-        rules.checkOperators(input.receiver(), settings);
+        Value settings = lineReceiver(input, id);
         FileSelection selection =
                 input.path()
                         .map(path -> FileSelection.of(settings, path, test.setup().references()))
@@ -126,6 +115,36 @@ final class IsolatedConfig {
                                 "receivers::" + input.receiver(),
                                 FileLogReceiver.settings(settings, input, scratch, name, isRead)));
         return selection;
+    }
+
+    SyslogReceiver addSyslog(Input.Lines input, int port) {
+        String id = "syslog/myrctl-" + port;
+        var receiver = new SyslogReceiver(lineReceiver(input, id), test.setup().references());
+        if (input.path().isPresent()) {
+            throw new PipelineException(
+                    "%s reads no file; remove path from its input".formatted(input.receiver()));
+        }
+        section("receivers")
+                .put(id, resolved("receivers::" + input.receiver(), receiver.settings(port)));
+        return receiver;
+    }
+
+    /** Puts {@code id} in the place of the input's receiver, and returns that one's settings. */
+    private Value lineReceiver(Input.Lines input, String id) {
+        feed(input.receiver(), OtlpSignal.LOGS, id);
+        if (!IsolationRules.takesLines(input.receiver())) {
+            throw new PipelineException(
+                    "lines need a file_log or syslog receiver; give %s its input as otlp or otlpFile"
+                            .formatted(input.receiver()));
+        }
+        Value settings = rendered.at("receivers").at(input.receiver());
+        if (!(settings instanceof Value.Mapping)) {
+            throw new PipelineException(
+                    "a test needs the settings of receivers::%s written out in the blueprint"
+                            .formatted(input.receiver()));
+        }
+        rules.checkOperators(input.receiver(), settings);
+        return settings;
     }
 
     private void feed(String receiver, OtlpSignal signal, String id) {
@@ -299,7 +318,9 @@ final class IsolatedConfig {
 
     /** Only the debug log shows when a file has been read. */
     private Value telemetry() {
-        boolean readsFiles = test.inputs().stream().anyMatch(Input.Lines.class::isInstance);
+        boolean readsFiles =
+                test.inputs().stream()
+                        .anyMatch(each -> each instanceof Input.Lines lines && !lines.isSyslog());
         return Json.read(
                 """
                 {"metrics": {"level": "none"},

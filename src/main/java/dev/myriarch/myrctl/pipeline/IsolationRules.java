@@ -34,6 +34,11 @@ public record IsolationRules(Set<String> allowed) {
         return id.replaceFirst("/.*", "").replace("_", "");
     }
 
+    /** Whether a test can run this receiver itself, on lines. */
+    public static boolean takesLines(String receiver) {
+        return Set.of("filelog", "syslog").contains(type(receiver));
+    }
+
     static boolean isSelfContained(String id) {
         return SELF_CONTAINED.contains(type(id));
     }
@@ -81,7 +86,7 @@ public record IsolationRules(Set<String> allowed) {
         }
     }
 
-    /** The operators of a {@code file_log} receiver include some that open files and sockets. */
+    /** The operators of a receiver include some that open files and sockets. */
     void checkOperators(String receiver, Value settings) {
         forbiddenOperator(settings)
                 .ifPresent(name -> {

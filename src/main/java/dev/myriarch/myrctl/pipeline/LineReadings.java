@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs lines through a file receiver alone, and caches the records. So two revisions with the same
+ * Runs lines through their receiver alone, and caches the records. So two revisions with the same
  * receiver get the same numbered records, and an edit of a processor reads no file. Thread-safe.
  */
 final class LineReadings {

@@ -156,11 +156,15 @@ public record PipelineCase(
         }
 
         /**
-         * The content of a log file.
+         * The content of a log file, or the messages for a syslog receiver.
          *
          * @param path on the host; decides whether the receiver reads the file, and operators see
          *     it
          */
-        record Lines(String receiver, String text, Optional<String> path) implements Input {}
+        record Lines(String receiver, String text, Optional<String> path) implements Input {
+            public boolean isSyslog() {
+                return IsolationRules.type(receiver).equals("syslog");
+            }
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Ellipsis;
+import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.LocalPlatform;
 import dev.myriarch.lib.json.Json;
@@ -16,6 +17,9 @@ import dev.myriarch.myrctl.collector.CollectorProgram;
 import dev.myriarch.myrctl.collector.ScratchDirectory;
 import dev.myriarch.myrctl.collector.SettingPath;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
+import dev.myriarch.myrctl.syslog.SyslogMessages;
+import dev.myriarch.myrctl.syslog.SyslogReceiver;
+import dev.myriarch.myrctl.syslog.SyslogSender;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,6 +27,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,6 +125,7 @@ public final class PipelineRunner {
             Duration delay)
             throws IOException, InterruptedException {
         Map<Integer, Input> byPort = new LinkedHashMap<>();
+        Map<Integer, byte[]> syslogByPort = new LinkedHashMap<>();
         List<String> unread = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         List<Integer> ports = freePorts(test.inputs().size() + 1);
@@ -131,6 +138,10 @@ public final class PipelineRunner {
                 case Input.Tapped tapped -> {
                     isolated.addTappedInput(tapped, ports.get(index));
                     byPort.put(ports.get(index), tapped);
+                }
+                case Input.Lines lines when lines.isSyslog() -> {
+                    SyslogReceiver receiver = isolated.addSyslog(lines, ports.get(index));
+                    syslogByPort.put(ports.get(index), frames(lines, receiver, test, warnings));
                 }
                 case Input.Lines lines ->
                         report(
@@ -158,7 +169,8 @@ public final class PipelineRunner {
                 refusals.addAll(
                         send(input.getValue(), input.getKey(), collector.settings().timeout()));
             }
-            running.awaitFilesRead(test.inputs().size() - byPort.size());
+            sendSyslog(syslogByPort, collector.settings().timeout());
+            running.awaitFilesRead(test.inputs().size() - byPort.size() - syslogByPort.size());
             running.keepRunning(delay);
             running.drain();
             Instant end = Instant.now();
@@ -170,6 +182,32 @@ public final class PipelineRunner {
                     new PipelineOutput.Inputs(
                             input(sinks.input(), test, isDuringRun), unread, warnings),
                     isDuringRun);
+        }
+    }
+
+    private static byte[] frames(
+            Input.Lines lines, SyslogReceiver receiver, PipelineCase test, List<String> warnings) {
+        ZonedDateTime now = ZonedDateTime.now(ZoneId.of(test.setup().timeZone()));
+        SyslogMessages sent = SyslogMessages.of(lines.text(), receiver, now);
+        Stream.concat(sent.assumptions().stream(), sent.mismatch().stream())
+                .forEach(each -> warnings.add(lines.receiver() + ": " + each));
+        return receiver.frames(sent.messages());
+    }
+
+    private static void sendSyslog(Map<Integer, byte[]> byPort, Duration timeout)
+            throws InterruptedException {
+        try {
+            for (Map.Entry<Integer, byte[]> input : byPort.entrySet()) {
+                if (!SyslogSender.send(input.getValue(), input.getKey(), timeout)) {
+                    throw new PipelineException(
+                            "the collector did not read the lines within %s; raise --collector-timeout"
+                                    .formatted(GoDuration.format(timeout)));
+                }
+            }
+        } catch (IOException e) {
+            throw new PipelineException(
+                    "the syslog receiver stopped reading (%s); check that no line is longer than its max_log_size, by default 1 MiB"
+                            .formatted(FileErrors.of(e)));
         }
     }
 

@@ -160,7 +160,7 @@ public final class Replayer {
             throw new PipelineException(
                     e.getMessage()
                             .replaceAll(
-                                    "file_?log/myrctl-\\d+",
+                                    "(?:file_?|sys)log/myrctl-\\d+",
                                     Matcher.quoteReplacement(files.getFirst().receiver())));
         }
     }

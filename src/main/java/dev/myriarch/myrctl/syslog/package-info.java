@@ -1,0 +1,5 @@
+/** Feeds the lines of a pipeline test or a preview to a collector's {@code syslog} receiver. */
+@NullMarked
+package dev.myriarch.myrctl.syslog;
+
+import org.jspecify.annotations.NullMarked;
