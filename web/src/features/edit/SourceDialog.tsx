@@ -9,9 +9,10 @@ import labelled from '../../shared/ui/labelled.module.css';
 import { Choice } from '../../shared/ui/Menu';
 import styles from './Edit.module.css';
 import { EditForm } from './EditForm';
+import { PodFields } from './PodFields';
 import { useChange } from './queries';
 import { TapSource } from './TapSource';
-import type { EditState } from './types';
+import type { EditState, PodNames } from './types';
 
 const SOURCES = [
   { value: 'tap', label: 'Live tap', hint: 'Records from a running collector. Needs the server.' },
@@ -88,6 +89,9 @@ function TextSource({ fromFile, sources, onClose }: Form & { fromFile: boolean }
   const [file, setFile] = useState<File>();
   const [receiver, setReceiver] = useState(DETECT);
   const [format, setFormat] = useState(DETECT);
+  const [pod, setPod] = useState<PodNames>({});
+  const entered = receiver === DETECT ? sources.lineReceivers[0] : receiver;
+  const isPodLog = FORMATS[format] !== 'otlp' && sources.podReceivers?.includes(entered ?? '');
   const load = useChange('records', onClose);
   const limit = sizeText(sources.maxBytes);
   const run = useMutation({
@@ -105,6 +109,7 @@ function TextSource({ fromFile, sources, onClose }: Form & { fromFile: boolean }
         name: file?.name,
         receiver: receiver === DETECT ? undefined : receiver,
         format: FORMATS[format],
+        ...(isPodLog ? pod : {}),
       });
     },
   });
@@ -145,13 +150,14 @@ function TextSource({ fromFile, sources, onClose }: Form & { fromFile: boolean }
         {sources.lineReceivers.length > 1 && (
           <FormField
             label="Receiver"
-            hint="By default, lines enter a file receiver and OTLP JSON an OTLP receiver."
+            hint="By default, lines enter a file or syslog receiver, and OTLP JSON an OTLP receiver."
             value={receiver}
             choices={[DETECT, ...sources.lineReceivers]}
             onChange={setReceiver}
           />
         )}
       </div>
+      {isPodLog && <PodFields names={pod} onChange={setPod} />}
     </EditForm>
   );
 }

@@ -13,7 +13,13 @@ export type EditState = {
   draft: Draft;
   /** What the collector rejects. */
   issues: Issue[];
-  sources: { saved: string[]; lineReceivers: string[]; maxRecords: number; maxBytes: number };
+  sources: {
+    saved: string[];
+    lineReceivers: string[];
+    podReceivers?: string[];
+    maxRecords: number;
+    maxBytes: number;
+  };
   sample?: { label: string; notes: string[] };
   tap?: { running: boolean; host: string; messages: string[]; error?: string };
   preview: { status: 'empty' } | { status: 'failed'; message: string } | ReadyPreview;
@@ -83,8 +89,16 @@ export type Operation =
   | { type: 'remove'; pipeline: string; step: string }
   | { type: 'scope'; scope: string };
 
+export type PodNames = { namespace?: string; pod?: string; container?: string };
+
 export type RecordsRequest =
-  | { kind: 'text'; text: string; name?: string; receiver?: string; format?: 'lines' | 'otlp' }
+  | ({
+      kind: 'text';
+      text: string;
+      name?: string;
+      receiver?: string;
+      format?: 'lines' | 'otlp';
+    } & PodNames)
   | { kind: 'saved'; name: string }
   | { kind: 'tap'; agent: string; seconds: number };
 

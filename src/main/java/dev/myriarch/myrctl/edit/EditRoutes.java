@@ -5,6 +5,7 @@ import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.edit.draft.Draft;
 import dev.myriarch.myrctl.edit.draft.EditForms;
+import dev.myriarch.myrctl.edit.preview.PodNames;
 import dev.myriarch.myrctl.edit.preview.PreviewSample;
 import dev.myriarch.myrctl.edit.preview.RecordRows;
 import dev.myriarch.myrctl.pipeline.FleetTraffic;
@@ -74,7 +75,11 @@ record EditRoutes(EditSession session, TapRecorder taps, FleetTraffic.Source tra
                                             request.optional("text").orElse(""),
                                             request.choice("format", "lines", "otlp")
                                                     .map("otlp"::equals),
-                                            request.optional("receiver")));
+                                            request.optional("receiver"),
+                                            new PodNames(
+                                                    request.optional("namespace"),
+                                                    request.optional("pod"),
+                                                    request.optional("container"))));
             case "saved" ->
                     session.load(target ->
                             PreviewSample.saved(

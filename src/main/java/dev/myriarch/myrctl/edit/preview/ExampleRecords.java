@@ -3,11 +3,13 @@ package dev.myriarch.myrctl.edit.preview;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.otlp.OtlpItem;
 import dev.myriarch.lib.otlp.OtlpSignal;
+import dev.myriarch.myrctl.pipeline.PipelineCase;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
 import dev.myriarch.myrctl.pipeline.RecordChange;
 import dev.myriarch.myrctl.pipeline.RecordPairing;
 import dev.myriarch.myrctl.pipeline.Replay;
 import dev.myriarch.myrctl.pipeline.ReplayRecord;
+import dev.myriarch.myrctl.syslog.SyslogReceiver;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -51,6 +53,23 @@ final class ExampleRecords {
         };
     }
 
+    /** Ignores the time if the collector adds its year, or the test would fail a year later. */
+    static PipelineCase test(PipelineCase sample, Input input, Value config) {
+        boolean lacksYear =
+                input instanceof Input.Lines lines
+                        && lines.isSyslog()
+                        && new SyslogReceiver(
+                                        config.at("receivers").at(lines.receiver()),
+                                        sample.setup().references())
+                                .lacksYear();
+        return new PipelineCase(
+                sample.setup(),
+                List.of(input),
+                List.of(),
+                lacksYear ? List.of("time") : List.of(),
+                List.of());
+    }
+
     private void note(Replay.Step step) {
         for (RecordChange change :
                 RecordPairing.of(step.before().records(), step.after().records())) {
@@ -74,7 +93,12 @@ final class ExampleRecords {
                                 each.section().equals("receivers")
                                         && each.id().equals(input.receiver()))
                         .limit(1)
-                        .flatMap(each -> each.after().records().stream())
+                        // A receiver groups its records by resource, so their order is not the
+                        // lines'.
+                        .flatMap(each ->
+                                RecordPairing.of(each.before().records(), each.after().records())
+                                        .stream())
+                        .flatMap(change -> change.after().stream())
                         .map(ExampleRecords::key)
                         .toList();
         Stream<String> kept =

@@ -33,16 +33,33 @@ public record PreviewSample(
 
     public PreviewSample {
         notes = List.copyOf(notes);
-        if (records(test) > MAX_RECORDS) {
+        requireCount(label, records(test));
+    }
+
+    static void requireCount(String label, long records) {
+        if (records > MAX_RECORDS) {
             throw new PipelineException(
                     "%s has %d records, and a preview takes at most %d; use a part of them"
-                            .formatted(label, records(test), MAX_RECORDS));
+                            .formatted(label, records, MAX_RECORDS));
         }
     }
 
     static PreviewSample of(
             String label, List<Input> inputs, List<String> notes, Optional<FleetTraffic> traffic) {
-        var setup = new PipelineCase.Setup("", Map.of(), Map.of(), Set.of(), Duration.ZERO, "UTC");
+        return of(label, inputs, Map.of(), notes, traffic);
+    }
+
+    /**
+     * @param references values of the host, by URI
+     */
+    static PreviewSample of(
+            String label,
+            List<Input> inputs,
+            Map<String, String> references,
+            List<String> notes,
+            Optional<FleetTraffic> traffic) {
+        var setup =
+                new PipelineCase.Setup("", Map.of(), references, Set.of(), Duration.ZERO, "UTC");
         return new PreviewSample(
                 label,
                 new PipelineCase(setup, inputs, List.of(), List.of(), List.of()),

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.edit.preview;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.base.TextException;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonException;
 import dev.myriarch.lib.otlp.OtlpItem;
 import dev.myriarch.lib.otlp.OtlpRequests;
@@ -14,11 +15,17 @@ import dev.myriarch.myrctl.pipeline.OtlpJson;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.PipelineTopology;
+import dev.myriarch.myrctl.syslog.SyslogMessages;
+import dev.myriarch.myrctl.syslog.SyslogReceiver;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +38,30 @@ public record TextSamples(Value config, String pipeline) {
             Pattern.compile("\\s*+\\{\\s*+\"resource(Logs|Metrics|Spans)\"");
     private static final int MAX_NOTES = 10;
 
-    /** File receivers first, because lines pass their parsers. */
+    /** The catalogue's receiver for pod logs excludes the files that this variable names. */
+    private static final String OWN_LOGS = "env:MYRIARCH_OWN_LOGS";
+
+    /** File receivers first, then those for syslog, because lines pass their parsers. */
     public List<String> lineReceivers() {
-        return receivers(OtlpSignal.LOGS, "filelog");
+        return receivers(OtlpSignal.LOGS, "filelog").stream()
+                .sorted(Comparator.comparing(id -> !IsolationRules.takesLines(id)))
+                .toList();
+    }
+
+    /** Those whose records get {@link PodNames}. */
+    public List<String> podReceivers() {
+        return lineReceivers().stream()
+                .filter(id -> readsContainers(id) && PodNames.NONE.path(settings(id)).isPresent())
+                .toList();
+    }
+
+    private boolean readsContainers(String receiver) {
+        return IsolationRules.type(receiver).equals("filelog")
+                && ContainerLines.operator(settings(receiver)).isPresent();
+    }
+
+    private Value settings(String receiver) {
+        return config.at("receivers").at(receiver);
     }
 
     private List<String> receivers(OtlpSignal signal, String preferredType) {
@@ -61,12 +89,21 @@ public record TextSamples(Value config, String pipeline) {
         }
     }
 
+    public PreviewSample parse(
+            String name, String text, Optional<Boolean> isOtlp, Optional<String> receiver) {
+        return parse(name, text, isOtlp, receiver, PodNames.NONE);
+    }
+
     /**
      * @param isOtlp if empty, the first key of the text decides
      * @throws PipelineException with what is wrong with the text
      */
     public PreviewSample parse(
-            String name, String text, Optional<Boolean> isOtlp, Optional<String> receiver) {
+            String name,
+            String text,
+            Optional<Boolean> isOtlp,
+            Optional<String> receiver,
+            PodNames pod) {
         requireSize(name, text.getBytes(StandardCharsets.UTF_8).length);
         if (text.isBlank()) {
             throw new PipelineException(name + " is empty; give log lines or OTLP JSON");
@@ -76,7 +113,7 @@ public record TextSamples(Value config, String pipeline) {
         }
         return isOtlp.orElseGet(() -> OTLP.matcher(text).lookingAt())
                 ? otlp(name, text, receiver)
-                : lines(name, text, choose(OtlpSignal.LOGS, lineReceivers(), receiver));
+                : lines(name, text, choose(OtlpSignal.LOGS, lineReceivers(), receiver), pod);
     }
 
     private static void requireSize(String name, int bytes) {
@@ -87,8 +124,15 @@ public record TextSamples(Value config, String pipeline) {
         }
     }
 
-    private static PreviewSample lines(String name, String text, String receiver) {
+    private PreviewSample lines(String name, String text, String receiver, PodNames pod) {
         String label = "%s (into %s)".formatted(name, receiver);
+        PreviewSample.requireCount(label, text.lines().filter(line -> !line.isBlank()).count());
+        if (IsolationRules.type(receiver).equals("syslog")) {
+            return syslog(label, text, receiver);
+        }
+        if (readsContainers(receiver)) {
+            return container(label, text, receiver, pod);
+        }
         if (IsolationRules.type(receiver).equals("filelog")) {
             Input input =
                     new Input.Lines(
@@ -109,6 +153,38 @@ public record TextSamples(Value config, String pipeline) {
                 List.of(
                         "each line is the body of a record; the fields that %s would set are missing"
                                 .formatted(receiver)),
+                Optional.empty());
+    }
+
+    /** Completes the messages now, so that a saved test has them as they were sent. */
+    private PreviewSample syslog(String label, String text, String receiver) {
+        SyslogMessages sent =
+                SyslogMessages.of(
+                        text,
+                        new SyslogReceiver(settings(receiver), Map.of()),
+                        ZonedDateTime.now(ZoneOffset.UTC));
+        Input input =
+                new Input.Lines(
+                        receiver, String.join("\n", sent.messages()) + "\n", Optional.empty());
+        return PreviewSample.of(label, List.of(input), sent.assumptions(), Optional.empty());
+    }
+
+    private PreviewSample container(String label, String text, String receiver, PodNames pod) {
+        Value settings = settings(receiver);
+        ContainerLines lines =
+                ContainerLines.of(
+                        text, ContainerLines.operator(settings).orElseThrow(), Instant.now());
+        Optional<String> path = pod.path(settings);
+        List<String> notes = new ArrayList<>(lines.notes());
+        path.ifPresent(each ->
+                notes.add("the namespace, pod and container come from the assumed path " + each));
+        return PreviewSample.of(
+                label,
+                List.of(new Input.Lines(receiver, lines.text(), path)),
+                Json.write(settings.at("exclude")).contains(OWN_LOGS)
+                        ? Map.of(OWN_LOGS, "/var/log/pods/*/myriarch-collector/*.log")
+                        : Map.of(),
+                notes,
                 Optional.empty());
     }
 

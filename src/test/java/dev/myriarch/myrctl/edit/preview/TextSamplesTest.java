@@ -20,7 +20,7 @@ final class TextSamplesTest {
             Json.read(
                     """
                     {"connectors": {"forward": {}}, "service": {"pipelines": {
-                      "logs/in": {"receivers": ["syslog", "otlp"], "exporters": ["forward"]},
+                      "logs/in": {"receivers": ["otlp", "syslog"], "exporters": ["forward"]},
                       "logs": {"receivers": ["forward", "file_log/app"], "exporters": ["debug"]},
                       "logs/audit": {"receivers": ["file_log/audit"], "exporters": ["debug"]},
                       "metrics": {"receivers": ["otlp"], "exporters": ["debug"]}}}}
@@ -49,7 +49,8 @@ final class TextSamplesTest {
 
     @Test
     void linesOfAnotherReceiverBecomeBodiesWithANote() {
-        PreviewSample sample = parse("logs/in", "a\r\n\r\n\"b\"");
+        PreviewSample sample =
+                logs.parse("a.log", "a\r\n\r\n\"b\"", Optional.empty(), Optional.of("otlp"));
 
         assertThat(
                         OtlpRecords.of(
@@ -57,7 +58,7 @@ final class TextSamplesTest {
                                 _ -> false))
                 .map(each -> each.at("body"))
                 .containsExactly(Value.of("a"), Value.of("\"b\""));
-        assertThat(sample.notes()).singleElement().asString().contains("that syslog would set");
+        assertThat(sample.notes()).singleElement().asString().contains("that otlp would set");
     }
 
     @Test
