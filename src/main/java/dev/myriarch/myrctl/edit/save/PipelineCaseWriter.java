@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.edit.save;
 
-import dev.myriarch.delivery.catalogue.ParameterValues;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.lib.yaml.CanonicalYaml;
@@ -137,14 +136,7 @@ record PipelineCaseWriter(FleetRendering rendering, SampleRuns runs, List<String
             case PipelineCase.Input.Lines lines ->
                     new PipelineCase.Input.Lines(
                             lines.receiver(),
-                            // Together first, because a private key has several lines.
-                            redactor.redactMessage(lines.text())
-                                    .lines()
-                                    .map(line ->
-                                            ParameterValues.text(
-                                                            redactor.redactData("", Value.of(line)))
-                                                    + "\n")
-                                    .collect(Collectors.joining()),
+                            new LogLineRedaction(redactor).redact(lines.text()),
                             lines.path());
         };
     }
