@@ -194,7 +194,7 @@ final class DataDiffScenarioTest {
         String changed = CONFIG.replace("4317", "4319").replace("\"pid\"", "\"route\"");
         String[] expected = {
             "exit code 0",
-            "! not covered: in one, the receiver otlp changes, but a replay runs only file receivers",
+            "! not covered: in one, the receiver otlp changes, but a replay runs only file and syslog receivers",
             "the processor transform/labels in metrics changes, but no record reached it"
         };
         assertThat(diff(changed)).contains(expected).contains("there are no pipeline tests");

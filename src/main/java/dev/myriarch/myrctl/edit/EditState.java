@@ -65,10 +65,12 @@ record EditState(
     private Value sources(EditWorkspace workspace) {
         List<String> receivers =
                 target.draft().after().isEmpty() ? List.of() : target.texts().lineReceivers();
+        List<String> ofPods = receivers.isEmpty() ? List.of() : target.texts().podReceivers();
         return new Value.Mapping(
                 Map.of(
                         "saved", Value.ofTexts(workspace.testNames()),
                         "lineReceivers", Value.ofTexts(receivers),
+                        "podReceivers", Value.ofTexts(ofPods),
                         "maxRecords", Value.of(PreviewSample.MAX_RECORDS),
                         "maxBytes", Value.of(PreviewSample.MAX_BYTES)));
     }

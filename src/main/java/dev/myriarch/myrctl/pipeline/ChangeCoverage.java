@@ -4,6 +4,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.SourceMark;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpSignal;
+import dev.myriarch.myrctl.syslog.SyslogReceiver;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -51,9 +52,9 @@ public final class ChangeCoverage {
                 case "blueprint", "parameter" -> "the fleet has no sample agent";
                 case "exporter" -> "a replay does not run exporters";
                 case "receiver" ->
-                        IsolationRules.type(id).equals("filelog")
+                        IsolationRules.takesLines(id)
                                 ? "no raw line reached it"
-                                : "a replay runs only file receivers";
+                                : "a replay runs only file and syslog receivers";
                 default -> "no record reached it";
             };
         }
@@ -174,7 +175,10 @@ public final class ChangeCoverage {
         Value old = before.config().at("receivers").at(part.id());
         Value now = after.config().at("receivers").at(part.id());
         List<String> keys =
-                FileLogReceiver.replacedSettings()
+                Stream.concat(
+                                FileLogReceiver.replacedSettings(),
+                                SyslogReceiver.REPLACED_SETTINGS.stream())
+                        .distinct()
                         .filter(key -> !old.at(key).equals(now.at(key)))
                         .toList();
         return part.kind().equals("receiver") && !keys.isEmpty()

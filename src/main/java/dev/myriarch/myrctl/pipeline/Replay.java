@@ -53,7 +53,7 @@ public record Replay(
         return inputs.stream()
                 .filter(Input.Lines.class::isInstance)
                 .map(Input.Lines.class::cast)
-                .filter(each -> each.path().isEmpty())
+                .filter(each -> each.path().isEmpty() && !each.isSyslog())
                 .map(Input.Lines::receiver)
                 .distinct()
                 .toList();

@@ -112,7 +112,8 @@ record DraftRuns(
                 chosen instanceof Input.Tapped sample
                         ? new SampleReplay(sample, disk, draft, Set.of()).input(draft)
                         : chosen;
-        return replays.replayer().skippingUnrunnable(draft, test).withOnly(input);
+        return ExampleRecords.test(
+                replays.replayer().skippingUnrunnable(draft, test), input, draft);
     }
 
     @Override
