@@ -4,7 +4,9 @@ import dev.myriarch.delivery.catalogue.InstanceName;
 import dev.myriarch.delivery.catalogue.ParameterValues;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Boundary;
+import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.ObjectKind;
+import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.schema.ObjectOrder;
@@ -35,6 +37,7 @@ public final class RemoveSecretsUpdate {
     private final InstanceName name;
     private final String redaction;
     private final String transform;
+    private final RedactionUses uses;
 
     /**
      * An edit of one object.
@@ -53,11 +56,78 @@ public final class RemoveSecretsUpdate {
         this.redaction = "redaction/" + name.text();
         this.transform =
                 "transform/" + ENTRY + (name.text().equals(ENTRY) ? "" : "." + name.text());
+        this.uses = new RedactionUses(redaction, transform);
+    }
+
+    /** Whether the fragment has both processors, since this run of fix or an earlier one. */
+    public boolean applies() {
+        return FragmentGroup.of(tree, blueprint, name)
+                .main()
+                .at("config")
+                .at("processors")
+                .entriesOrEmpty()
+                .keySet()
+                .containsAll(List.of(redaction, transform));
+    }
+
+    /** Add the transform to the pipelines that list only the redaction. */
+    public List<Step> pipelineSteps(Collection<RepositoryFile> files) {
+        var documents = new Documents(files);
+        return related()
+                .filter(each -> uses.repairable(documents.of(each)).findAny().isPresent())
+                .map(each ->
+                        new Step(
+                                "blueprint %s so that each pipeline with %s also has %s"
+                                        .formatted(each.name(), redaction, transform),
+                                current ->
+                                        addTransform(
+                                                new Documents(current).of(each), uses::repairable)))
+                .toList();
+    }
+
+    /** Where the redaction still runs alone, and what the user can do about it. */
+    public Optional<String> weakness(Collection<RepositoryFile> files) {
+        var documents = new Documents(files);
+        Stream<ObjectMeta> fleets =
+                snapshot.fleets().stream()
+                        .filter(each -> hasFragment(each.name()))
+                        .map(Fleet::meta);
+        return Stream.concat(related(), fleets)
+                .map(documents::of)
+                .flatMap(uses::alone)
+                .map(each -> "%s:%d".formatted(each.file().path(), each.start().position().line()))
+                .findFirst()
+                .or(this::renderedAlone)
+                .map(place ->
+                        ("%s uses %s where fix cannot add %s, and alone it masks less than the earlier entry."
+                                        + " Name it there in a plain list without comments, or use a copy with another name, as metrics need; then run fix again")
+                                .formatted(place, redaction, transform));
+    }
+
+    private Optional<String> renderedAlone() {
+        return RenderingPair.all(snapshot, snapshot).stream()
+                .filter(pair -> hasFragment(pair.fleet()))
+                .flatMap(pair ->
+                        uses.pipelineAlone(RenderingPair.value(pair.before())).stream()
+                                .map(pipeline ->
+                                        "the pipeline %s of %s"
+                                                .formatted(pipeline, pair.subject())))
+                .findFirst();
+    }
+
+    private boolean hasFragment(String fleet) {
+        return tree.chain(snapshot.fleet(fleet).orElseThrow().blueprint()).contains(blueprint);
+    }
+
+    private Stream<ObjectMeta> related() {
+        return tree.objects().stream()
+                .filter(each -> tree.areRelated(blueprint, each.name()))
+                .map(BlueprintObject::meta);
     }
 
     /**
-     * Stop at the first that fails: the earlier patterns must stay until the transform has replaced
-     * them.
+     * For a repository without a {@link #weakness}. Stop at the first that fails: the earlier
+     * patterns must stay until the transform has replaced them.
      */
     public List<Step> steps(Collection<RepositoryFile> files) {
         List<Step> steps = new ArrayList<>();
@@ -79,7 +149,7 @@ public final class RemoveSecretsUpdate {
                         new Step(
                                 "blueprint %s so that what runs before %s also runs before %s"
                                         .formatted(each.name(), redaction, transform),
-                                document.andThen(this::extendAnchors)));
+                                document.andThen(found -> addTransform(found, this::anchors))));
             }
         }
         for (Boundary boundary : snapshot.boundaries()) {
@@ -135,16 +205,16 @@ public final class RemoveSecretsUpdate {
                 .filter(ids -> texts(ids).contains(redaction) && !texts(ids).contains(transform));
     }
 
-    private Optional<RepositoryFile> extendAnchors(Document document) {
+    private Optional<RepositoryFile> addTransform(
+            Document document, Function<Document, Stream<YamlLocation>> lists) {
         return edit(
                 document,
                 editor ->
-                        anchors(document)
-                                .forEach(anchor -> {
-                                    List<String> ids = new ArrayList<>(texts(anchor));
+                        lists.apply(document)
+                                .forEach(list -> {
+                                    List<String> ids = new ArrayList<>(texts(list));
                                     ids.add(ids.indexOf(redaction), transform);
-                                    editor.replace(
-                                            anchor, ParameterValues.yaml(Value.ofTexts(ids)));
+                                    editor.replace(list, ParameterValues.yaml(Value.ofTexts(ids)));
                                 }));
     }
 

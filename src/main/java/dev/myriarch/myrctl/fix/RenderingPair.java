@@ -99,7 +99,7 @@ public record RenderingPair(String fleet, String subject, Rendered before, Rende
                 : List.of();
     }
 
-    private static Value value(Rendered rendered) {
+    static Value value(Rendered rendered) {
         return YamlReader.read(rendered.body(), YamlLimits.defaults()).getFirst().toValue();
     }
 

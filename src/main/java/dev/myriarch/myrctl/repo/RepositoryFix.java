@@ -35,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +93,7 @@ final class RepositoryFix {
     void updateCatalogueFragments() {
         for (CatalogueUpdate.Candidate candidate : CatalogueUpdate.candidates(snapshot)) {
             switch (CatalogueUpdate.plan(snapshot, objectFiles(), candidate)) {
-                case Outcome.Nothing _ -> {}
+                case Outcome.Nothing _ -> resumeRemoveSecrets(candidate);
                 case Outcome.Kept(String reason) ->
                         say(Kind.KEPT, candidate.subject() + ": " + reason);
                 case Outcome.Updated update -> tryUpdate(candidate, update);
@@ -131,8 +132,19 @@ final class RepositoryFix {
     }
 
     private void tryUpdate(CatalogueUpdate.Candidate candidate, Outcome.Updated update) {
-        Optional<String> problem = apply(List.of(update.file()));
+        List<RepositoryFile> earlierFiles = objectFiles();
+        Snapshot earlier = snapshot;
+        boolean removesSecrets = update.entry().equals(RemoveSecretsUpdate.ENTRY);
+        List<String> repairs = new ArrayList<>();
+        Optional<String> problem =
+                apply(List.of(update.file()))
+                        .or(() ->
+                                removesSecrets
+                                        ? repairPipelines(candidate, repairs::add)
+                                        : Optional.empty());
         if (problem.isPresent()) {
+            earlierFiles.forEach(files::put);
+            snapshot = earlier;
             say(
                     Kind.KEPT,
                     "%s: with the current entry, %s".formatted(candidate.subject(), problem.get()));
@@ -143,13 +155,42 @@ final class RepositoryFix {
                 "%s to the current entry %s".formatted(candidate.subject(), update.entry()));
         update.notes().forEach(note -> say(Kind.NOTE, note));
         update.warning().ifPresent(text -> say(Kind.WARNING, candidate.subject() + ": " + text));
-        if (update.entry().equals(RemoveSecretsUpdate.ENTRY)) {
-            apply(new RemoveSecretsUpdate(snapshot, candidate));
+        repairs.forEach(each -> say(Kind.UPDATED, each));
+        if (removesSecrets) {
+            finishRemoveSecrets(candidate);
         }
     }
 
-    private void apply(RemoveSecretsUpdate update) {
-        for (RemoveSecretsUpdate.Step step : update.steps(objectFiles())) {
+    /** An earlier run may have updated the fragment, and stopped at a later step. */
+    private void resumeRemoveSecrets(CatalogueUpdate.Candidate candidate) {
+        if (new RemoveSecretsUpdate(snapshot, candidate).applies()) {
+            repairPipelines(candidate, each -> say(Kind.UPDATED, each))
+                    .ifPresentOrElse(
+                            problem ->
+                                    say(Kind.WARNING, "secrets can still get through: " + problem),
+                            () -> finishRemoveSecrets(candidate));
+        }
+    }
+
+    /** Returns why a pipeline would mask less than with the released remove-secrets. */
+    private Optional<String> repairPipelines(
+            CatalogueUpdate.Candidate candidate, Consumer<String> done) {
+        for (RemoveSecretsUpdate.Step step :
+                new RemoveSecretsUpdate(snapshot, candidate).pipelineSteps(objectFiles())) {
+            Optional<RepositoryFile> edited = step.edit().apply(objectFiles());
+            Optional<String> problem = edited.flatMap(file -> apply(List.of(file)));
+            if (problem.isPresent()) {
+                return Optional.of(
+                        "fix cannot update %s: %s".formatted(step.change(), problem.get()));
+            }
+            edited.ifPresent(_ -> done.accept(step.change()));
+        }
+        return new RemoveSecretsUpdate(snapshot, candidate).weakness(objectFiles());
+    }
+
+    private void finishRemoveSecrets(CatalogueUpdate.Candidate candidate) {
+        for (RemoveSecretsUpdate.Step step :
+                new RemoveSecretsUpdate(snapshot, candidate).steps(objectFiles())) {
             Optional<String> problem =
                     step.edit()
                             .apply(objectFiles())

@@ -13,6 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Release 03ced3f2 added the steps: remove-secrets with one more pattern, and parse-regex before
@@ -109,32 +112,101 @@ final class FixMaskingTest {
         assertThat(succeed("fix")).endsWith("nothing to change\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void repairsAPipelineThatListsOnlyTheRedaction(boolean hasBoundary) throws IOException {
+        if (!hasBoundary) {
+            Files.delete(folder.resolve("boundary.yaml"));
+        }
+        addPipeline("logs/own", "[redaction/remove-secrets]");
+
+        assertThat(succeed("fix")).doesNotContain("kept fragment remove-secrets", "warning");
+
+        assertThat(
+                        render().at("service")
+                                .at("pipelines")
+                                .at("logs/own")
+                                .at("processors")
+                                .textsOrEmpty())
+                .containsExactly("transform/remove-secrets", "redaction/remove-secrets");
+        assertThat(remarks()).isEmpty();
+        assertThat(succeed("fix")).endsWith("nothing to change\n");
+    }
+
     @Test
-    void leavesTheBoundaryValidAndWarnsIfATeamListsOnlyTheRedaction() throws IOException {
-        Path team = folder.resolve("team/blueprint.yaml");
-        Files.writeString(
-                team,
-                Files.readString(team)
-                        + """
-                          config:
-                            service:
-                              pipelines:
-                                logs/own: {receivers: [otlp], processors: [redaction/remove-secrets], exporters: [nop]}
-                        """);
+    void repairsAFragmentThatAppliesToNoSampleAgent() throws IOException {
+        Files.delete(folder.resolve("boundary.yaml"));
+        addPipeline("logs/own", "[]");
+        replace(
+                "team/blueprint.yaml",
+                "  fragments:\n",
+                """
+                  fragments:
+                    - name: rare
+                      when: "[[ not .params.parseJsonEnabled ]]"
+                      lists:
+                        - {path: "service::pipelines::logs/own::processors", add: redaction/remove-secrets}
+                """);
+
+        succeed("fix");
+
+        assertThat(folder.resolve("team/blueprint.yaml"))
+                .content()
+                .contains("add: [transform/remove-secrets, redaction/remove-secrets]}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    metrics  | [redaction/remove-secrets]                       | team/blueprint.yaml:
+                    logs/own | "[[ list `redaction/remove-secrets` ]]"          | team/blueprint.yaml:
+                    logs/own | ["[[ printf `redaction/%s` `remove-secrets` ]]"] | the pipeline logs/own
+                    """)
+    void keepsTheFragmentIfAPipelineWouldMaskLess(String pipeline, String processors, String place)
+            throws IOException {
+        Files.delete(folder.resolve("boundary.yaml"));
+        addPipeline(pipeline, processors);
+        Value before = render().at("processors").at("redaction/remove-secrets");
 
         assertThat(CommandRun.in(folder, "fix").transcript())
-                .contains(
-                        "updated fragment remove-secrets",
-                        "secrets can still get through until you update boundary team",
-                        "logs/own");
-        assertThat(Files.readString(folder.resolve("boundary.yaml"))).doesNotContain("transform/");
-        assertThat(Files.readString(folder.resolve("base.yaml")))
-                .as("logs/own still depends on the earlier patterns")
-                .contains("default: ['(?i)(password|passwd|secret|token|");
-        assertThat(remarks())
-                .singleElement()
-                .asString()
-                .contains("list the entry's transform processor");
+                .contains("kept fragment remove-secrets", place, "run fix again")
+                .doesNotContain("updated fragment remove-secrets");
+
+        assertThat(render().at("processors").at("redaction/remove-secrets")).isEqualTo(before);
+    }
+
+    @Test
+    void aSecondFixFinishesTheBoundaryAndThePatterns() throws IOException {
+        String required = "{id: redaction/remove-secrets, blueprint: base, signals: [logs]}";
+        replace("boundary.yaml", "\n    - " + required, " [" + required + "]");
+        assertThat(CommandRun.in(folder, "fix").transcript())
+                .contains("until you update boundary team");
+        replace("boundary.yaml", " [" + required + "]", "\n    - " + required);
+
+        succeed("fix");
+
+        assertThat(folder.resolve("boundary.yaml"))
+                .content()
+                .contains("id: transform/remove-secrets");
+        assertThat(remarks()).isEmpty();
+    }
+
+    @Test
+    void remarksOnARenamedEntryWithBothListsReplaced() throws IOException {
+        Files.delete(folder.resolve("boundary.yaml"));
+        Path base = folder.resolve("base.yaml");
+        Files.writeString(
+                base,
+                Files.readString(base)
+                        .replaceAll("(?<!entry )remove-secrets", "scrub")
+                        .replace("removeSecrets", "scrub")
+                        .replaceAll("default: \\[.*", "default: [pin]"));
+
+        assertThat(remarks()).anyMatch(line -> line.contains("\"redaction/scrub\" alone"));
+        succeed("fix");
+        assertThat(remarks()).noneMatch(line -> line.contains("redaction/scrub"));
     }
 
     @Test
@@ -153,6 +225,26 @@ final class FixMaskingTest {
         succeed("fix");
 
         assertThat(remarks()).singleElement().asString().contains("makes lines of JSON invalid");
+    }
+
+    private void addPipeline(String name, String processors) throws IOException {
+        replace(
+                "team/blueprint.yaml",
+                "  fragments:\n",
+                """
+                  config:
+                    service:
+                      pipelines:
+                        %s: {receivers: [otlp], processors: %s, exporters: [nop]}
+                  fragments:
+                """
+                        .formatted(name, processors));
+    }
+
+    private void replace(String file, String old, String text) throws IOException {
+        Path path = folder.resolve(file);
+        assertThat(path).content().contains(old);
+        Files.writeString(path, Files.readString(path).replace(old, text));
     }
 
     private List<String> remarks() {

@@ -10,6 +10,7 @@ import dev.myriarch.platform.domain.IssueCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +58,7 @@ final class WeakMaskingCheck {
         boolean isFromCatalogue =
                 breaksJson
                         || id.equals("redaction/remove-secrets")
+                        || hasSettingsOfEntry(settings)
                         || settings.at("blocked_key_patterns")
                                 .textsOrEmpty()
                                 .contains(MaskNames.SECRET_KEYS);
@@ -67,12 +69,26 @@ final class WeakMaskingCheck {
                 .filter(each -> processorIds(each.getValue()).contains(id))
                 .anyMatch(each -> !masksSecrets(each.getKey(), each.getValue(), processors))) {
             return Optional.of(
-                    "alone lets secrets through in nested attributes, span names, URLs and Basic credentials; run \"myrctl fix\", and list the entry's transform processor before it in each pipeline");
+                    "alone lets secrets through in nested attributes, span names, URLs and Basic credentials; run \"myrctl fix\", and list the entry's transform processor before it in each pipeline, or add the entry mask");
         }
         return breaksJson
                 ? Optional.of(
                         "has an earlier default pattern that makes lines of JSON invalid, so later steps miss their fields; delete the pattern that starts with (?i)(password from textPatterns, the entry covers it")
                 : Optional.empty();
+    }
+
+    /** All that is left to recognize with another name and other patterns. */
+    private static boolean hasSettingsOfEntry(Value settings) {
+        return settings.entriesOrEmpty()
+                        .keySet()
+                        .equals(
+                                Set.of(
+                                        "allow_all_keys",
+                                        "blocked_key_patterns",
+                                        "blocked_values",
+                                        "summary"))
+                && settings.at("allow_all_keys").equals(Value.of(true))
+                && settings.at("summary").equals(Value.of("silent"));
     }
 
     private static boolean masksSecrets(
