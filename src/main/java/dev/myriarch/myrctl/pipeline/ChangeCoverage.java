@@ -88,7 +88,11 @@ public final class ChangeCoverage {
         for (Part part : changed(before.config(), after.config())) {
             // Only a part that is removed shows in the earlier replay.
             Replay side = after.steps().stream().anyMatch(part::has) ? after : before;
-            parts.put(part, gap(part, side).or(() -> replacedSettings(part, before, after)));
+            parts.put(
+                    part,
+                    gap(part, side)
+                            .or(() -> replacedSettings(part, before, after))
+                            .or(() -> noEffect(part, before, after)));
         }
         return new ChangeCoverage(parts);
     }
@@ -147,6 +151,37 @@ public final class ChangeCoverage {
             return Optional.of("it is limited to a source that the records do not name");
         }
         return notRun;
+    }
+
+    /** Either side counts: a filter that is loosened or removed shows in what it dropped before. */
+    private static Optional<String> noEffect(Part part, Replay before, Replay after) {
+        boolean onlyGroups =
+                SampleReplay.isTransparent(part.id())
+                        || IsolationRules.type(part.id()).equals("groupbytrace");
+        return !part.isProcessor()
+                        || onlyGroups
+                        || hasEffect(part, after)
+                        || hasEffect(part, before)
+                ? Optional.empty()
+                : Optional.of("it affected no record");
+    }
+
+    private static boolean hasEffect(Part part, Replay replay) {
+        Function<Replay.Step, List<String>> entry =
+                step ->
+                        List.of(
+                                step.pipeline(),
+                                step.section(),
+                                MaskFindings.mainProcessor(step, replay.config()));
+        List<List<String>> own = replay.steps().stream().filter(part::has).map(entry).toList();
+        return replay.steps().stream()
+                .filter(step -> own.contains(entry.apply(step)))
+                .anyMatch(step -> !counted(step.before()).equals(counted(step.after())));
+    }
+
+    private static Map<ReplayRecord, Long> counted(RecordSet set) {
+        return set.completeRecords().stream()
+                .collect(Collectors.groupingBy(each -> each, Collectors.counting()));
     }
 
     /** Whether the pipeline would get records that the sample has only masked or filtered. */

@@ -86,22 +86,22 @@ record DataChange(
                 .toList();
     }
 
-    /** Without secrets in the records and fields that a report shows. */
-    DataChange redacted(SecretRedactor redactor) {
+    /** Without secrets and masked values in the records and fields that a report shows. */
+    DataChange redacted(SecretRedactor redactor, MaskedValues masked) {
         return new DataChange(
                 exporter,
                 before,
                 after,
-                dropped.stream().map(each -> redactor.redactData("", each)).toList(),
-                added.stream().map(each -> redactor.redactData("", each)).toList(),
+                dropped.stream().map(each -> masked.redact("", each, redactor)).toList(),
+                added.stream().map(each -> masked.redact("", each, redactor)).toList(),
                 fields.stream()
                         .map(field ->
                                 new Field(
-                                        field.name(),
+                                        masked.redact(field.name(), redactor),
                                         field.change(),
                                         field.records(),
-                                        redactor.redactData(field.name(), field.before()),
-                                        redactor.redactData(field.name(), field.after())))
+                                        masked.redact(field.name(), field.before(), redactor),
+                                        masked.redact(field.name(), field.after(), redactor)))
                         .toList());
     }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +30,8 @@ public final class DataDiffReport {
 
     private final List<Entry> entries = new ArrayList<>();
     private final Map<String, ChangeCoverage> coverageByFleet = new TreeMap<>();
+    private final Map<String, List<ReplayFinding>> survivorsByTest = new LinkedHashMap<>();
+    private final List<MaskFindings> masks = new ArrayList<>();
     private final SecretRedactor redactor;
     private int compared;
 
@@ -42,6 +45,7 @@ public final class DataDiffReport {
      *
      * @param notes refused input, or why the test was not compared
      * @param coverage by fleet
+     * @param masks after the change; they are no difference
      */
     public record Entry(
             String test,
@@ -49,9 +53,13 @@ public final class DataDiffReport {
             List<DataChange> changes,
             List<ReplayFinding> findings,
             List<String> notes,
-            Map<String, ChangeCoverage> coverage) {}
+            Map<String, ChangeCoverage> coverage,
+            MaskFindings masks) {}
 
     public Entry compared(String test, String fleet, Replay before, Replay after) {
+        MaskedValues maskedAfter = MaskedValues.of(after);
+        MaskedValues masked = MaskedValues.of(before).plus(maskedAfter);
+        UnaryOperator<String> hide = text -> masked.redact(text, redactor);
         List<DataChange> changes =
                 Stream.concat(
                                 before.exporters().keySet().stream(),
@@ -61,20 +69,21 @@ public final class DataDiffReport {
                         .map(exporter ->
                                 DataChange.of(exporter, before.of(exporter), after.of(exporter)))
                         .filter(change -> !change.isEmpty())
-                        .map(change -> change.redacted(redactor))
+                        .map(change -> change.redacted(redactor, masked))
                         .toList();
         List<String> notes =
                 after.refusals().stream()
                         .filter(each -> !before.refusals().contains(each))
-                        .map(redactor::redactMessage)
+                        .map(hide)
                         .toList();
         return new Entry(
                 test,
                 true,
                 changes,
-                ReplayFindings.of(before, after, redactor),
+                ReplayFindings.of(before, after, redactor, masked),
                 notes,
-                Map.of(fleet, ChangeCoverage.of(before, after)));
+                Map.of(fleet, ChangeCoverage.of(before, after)),
+                MaskFindings.check(after, maskedAfter, hide));
     }
 
     public Entry notCompared(String test, String reason) {
@@ -84,15 +93,22 @@ public final class DataDiffReport {
                 List.of(),
                 List.of(),
                 List.of("not compared: " + redactor.redactMessage(reason)),
-                Map.of());
+                Map.of(),
+                MaskFindings.NONE);
     }
 
     public void add(Entry entry) {
         compared += entry.isCompared() ? 1 : 0;
         entry.coverage().forEach(this::addCoverage);
+        survivorsByTest.put(entry.test(), entry.masks().survivors());
+        addMasks(entry.masks());
         if (!entry.changes().isEmpty() || !entry.findings().isEmpty() || !entry.notes().isEmpty()) {
             entries.add(entry);
         }
+    }
+
+    public void addMasks(MaskFindings findings) {
+        masks.add(findings);
     }
 
     public void addCoverage(String fleet, ChangeCoverage coverage) {
@@ -119,17 +135,37 @@ public final class DataDiffReport {
         return entry.findings().stream()
                 .filter(each -> each.isWarning() == areWarnings)
                 .map(each ->
-                        "%s %s, %s: %s"
+                        "%s %s, %s"
                                 .formatted(
                                         areWarnings ? "! warning:" : "-",
                                         entry.test(),
-                                        each.exporter(),
-                                        each.message()))
+                                        each.text()))
                 .toList();
     }
 
     private List<String> warnings() {
-        return entries.stream().flatMap(each -> findings(each, true).stream()).toList();
+        List<String> warnings = new ArrayList<>();
+        entries.forEach(each -> warnings.addAll(findings(each, true)));
+        maskFindings()
+                .forEach(each ->
+                        warnings.add(
+                                "! warning: "
+                                        + (each.test().isEmpty() ? "" : each.test() + ", ")
+                                        + each.finding().text()));
+        return warnings;
+    }
+
+    /**
+     * @param test empty for a finding of all tests together
+     */
+    private record TestFinding(String test, ReplayFinding finding) {}
+
+    private List<TestFinding> maskFindings() {
+        List<TestFinding> all = new ArrayList<>();
+        survivorsByTest.forEach(
+                (test, findings) -> findings.forEach(each -> all.add(new TestFinding(test, each))));
+        MaskFindings.ofProcessors(masks).forEach(each -> all.add(new TestFinding("", each)));
+        return all;
     }
 
     public boolean differs() {
@@ -253,6 +289,17 @@ public final class DataDiffReport {
     /** The tests that differ, for {@code --output json}. */
     public Value toValue() {
         return new Value.Sequence(entries.stream().map(DataDiffReport::toValue).toList());
+    }
+
+    /** The findings about masks, for {@code --output json}. */
+    public Value masksToValue() {
+        return new Value.Sequence(maskFindings().stream().map(DataDiffReport::toValue).toList());
+    }
+
+    private static Value toValue(TestFinding found) {
+        Map<String, Value> fields = new TreeMap<>(toValue(found.finding()).entriesOrEmpty());
+        fields.put("test", Value.of(found.test()));
+        return object(fields);
     }
 
     private static Value toValue(Entry entry) {

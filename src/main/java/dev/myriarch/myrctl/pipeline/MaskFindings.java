@@ -52,12 +52,17 @@ public final class MaskFindings {
                     "",
                     0,
                     field.isEmpty()
-                            ? id + " masked nothing; check its fields and patterns, or add a record that it should mask"
-                            : "%s masked no field %s; check the name, or add a record that has it".formatted(id, field));
+                            ? id
+                                    + " masked nothing; check its fields and patterns, or add a record that it should mask"
+                            : "%s masked no field %s; check the name, or add a record that has it"
+                                    .formatted(id, field));
         }
     }
 
-    private MaskFindings(List<ReplayFinding> survivors, List<ReplayFinding> garbled, Map<Subject, Boolean> matched) {
+    private MaskFindings(
+            List<ReplayFinding> survivors,
+            List<ReplayFinding> garbled,
+            Map<Subject, Boolean> matched) {
         this.survivors = survivors;
         this.garbled = garbled;
         this.matched = matched;
@@ -66,13 +71,14 @@ public final class MaskFindings {
     /** The most urgent first. */
     public static List<ReplayFinding> of(Replay replay, SecretRedactor redactor) {
         MaskFindings found = check(replay, redactor);
-        return Stream.concat(found.survivors.stream(), ofProcessors(List.of(found)).stream()).toList();
+        return Stream.concat(found.survivors.stream(), ofProcessors(List.of(found)).stream())
+                .toList();
     }
 
     /** For one of several tests; see {@link #survivors} and {@link #ofProcessors}. */
     public static MaskFindings check(Replay replay, SecretRedactor redactor) {
         MaskedValues values = MaskedValues.of(replay);
-        return check(replay, values, name -> redactor.redactMessage(values.hideAll(name)));
+        return check(replay, values, name -> values.redact(name, redactor));
     }
 
     /**
@@ -81,13 +87,15 @@ public final class MaskFindings {
     static MaskFindings check(Replay replay, MaskedValues values, UnaryOperator<String> hide) {
         List<ReplayFinding> survivors = new ArrayList<>();
         if (values.steps().stream().anyMatch(MaskStep::hasMatched)) {
-            new TreeMap<>(replay.exporters()).forEach((id, records) -> {
-                if (!IsolationRules.type(id).equals("nop")) {
-                    survivorsAt(id, records, values, hide).ifPresent(survivors::add);
-                }
-            });
+            new TreeMap<>(replay.exporters())
+                    .forEach((id, records) -> {
+                        if (!IsolationRules.type(id).equals("nop")) {
+                            survivorsAt(id, records, values, hide).ifPresent(survivors::add);
+                        }
+                    });
         }
-        return new MaskFindings(List.copyOf(survivors), garbled(replay.config()), matched(replay, values));
+        return new MaskFindings(
+                List.copyOf(survivors), garbled(replay.config()), matched(replay, values));
     }
 
     /** What the configuration shows without a replay. */
@@ -98,7 +106,9 @@ public final class MaskFindings {
     /** Whether a replay can show more than {@link #ofConfig}. */
     public static boolean hasMask(Value config) {
         return new PipelineTopology(config)
-                .used("processors").stream().anyMatch(id -> MaskSettings.of(id, config.at("processors").at(id)).isPresent());
+                .used("processors").stream()
+                        .anyMatch(id ->
+                                MaskSettings.of(id, config.at("processors").at(id)).isPresent());
     }
 
     /** One for each exporter that gets a masked value. */
@@ -109,15 +119,20 @@ public final class MaskFindings {
     /** Garbled patterns, and the masks that matched in none of the tests; each once. */
     public static List<ReplayFinding> ofProcessors(Collection<MaskFindings> tests) {
         Map<Subject, Boolean> all = new LinkedHashMap<>();
-        tests.forEach(test -> test.matched.forEach((subject, hasMatched) -> all.merge(subject, hasMatched, Boolean::logicalOr)));
+        tests.forEach(test ->
+                test.matched.forEach((subject, hasMatched) ->
+                        all.merge(subject, hasMatched, Boolean::logicalOr)));
         Stream<ReplayFinding> unmatched =
                 all.keySet().stream()
                         .filter(each -> !all.getOrDefault(each, false))
                         .map(Subject::unmatched);
-        return Stream.concat(tests.stream().flatMap(each -> each.garbled.stream()), unmatched).distinct().toList();
+        return Stream.concat(tests.stream().flatMap(each -> each.garbled.stream()), unmatched)
+                .distinct()
+                .toList();
     }
 
-    private static Optional<ReplayFinding> survivorsAt(String exporter, RecordSet exported, MaskedValues values, UnaryOperator<String> hide) {
+    private static Optional<ReplayFinding> survivorsAt(
+            String exporter, RecordSet exported, MaskedValues values, UnaryOperator<String> hide) {
         Set<String> fields = new HashSet<>();
         Set<String> masks = new TreeSet<>();
         int records = 0;
@@ -135,23 +150,37 @@ public final class MaskFindings {
         if (records == 0) {
             return Optional.empty();
         }
-        List<String> names = fields.stream().map(hide).map(each -> Ellipsis.inMiddle(each, MAX_NAME_LENGTH)).distinct().sorted().toList();
+        List<String> names =
+                fields.stream()
+                        .map(hide)
+                        .map(each -> Ellipsis.inMiddle(each, MAX_NAME_LENGTH))
+                        .distinct()
+                        .sorted()
+                        .toList();
         return Optional.of(
                 new ReplayFinding(
                         Kind.SURVIVING,
                         exporter,
                         records,
                         "a value that %s masks is still exported in %s: %s"
-                                .formatted(String.join(" or ", masks), Plural.of(records, "record"), ReplayFindings.firstOf(names, MAX_FIELDS_SHOWN))));
+                                .formatted(
+                                        String.join(" or ", masks),
+                                        Plural.of(records, "record"),
+                                        ReplayFindings.firstOf(names, MAX_FIELDS_SHOWN))));
     }
 
     private static List<ReplayFinding> garbled(Value config) {
         return new PipelineTopology(config)
                 .used("processors").stream()
-                .flatMap(id ->
-                        GarbledPatterns.in(config.at("processors").at(id)).stream()
-                                .map(fault -> new ReplayFinding(Kind.GARBLED, "", 0, "in %s, %s".formatted(id, fault))))
-                .toList();
+                        .flatMap(id ->
+                                GarbledPatterns.in(config.at("processors").at(id)).stream()
+                                        .map(fault ->
+                                                new ReplayFinding(
+                                                        Kind.GARBLED,
+                                                        "",
+                                                        0,
+                                                        "in %s, %s".formatted(id, fault))))
+                        .toList();
     }
 
     private static Map<Subject, Boolean> matched(Replay replay, MaskedValues values) {
@@ -168,9 +197,14 @@ public final class MaskFindings {
             matched.merge(subject, mask.hasMatched(), Boolean::logicalOr);
             if (mask.hasMatched()) {
                 Set<String> unmatched =
-                        mask.settings().unmatchedFields(step.after().completeRecords().stream().map(ReplayRecord::fields).toList());
+                        mask.settings()
+                                .unmatchedFields(
+                                        step.after().completeRecords().stream()
+                                                .map(ReplayRecord::fields)
+                                                .toList());
                 for (String field : mask.settings().fields()) {
-                    matched.merge(subject.with(field), !unmatched.contains(field), Boolean::logicalOr);
+                    matched.merge(
+                            subject.with(field), !unmatched.contains(field), Boolean::logicalOr);
                 }
             }
         }
@@ -186,6 +220,8 @@ public final class MaskFindings {
                 step.id().equals("redaction/remove-secrets")
                         ? "transform/remove-secrets"
                         : step.id().replaceFirst("^redaction/", "transform/remove-secrets.");
-        return new PipelineTopology(config).listed(step.pipeline(), "processors").contains(first) ? first : step.id();
+        return new PipelineTopology(config).listed(step.pipeline(), "processors").contains(first)
+                ? first
+                : step.id();
     }
 }

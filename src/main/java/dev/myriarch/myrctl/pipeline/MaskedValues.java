@@ -1,13 +1,16 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.MaskNames;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.pipeline.masking.MaskDiff;
 import dev.myriarch.myrctl.pipeline.masking.MaskSettings;
 import dev.myriarch.myrctl.pipeline.masking.RecordTexts;
 import dev.myriarch.myrctl.pipeline.masking.ValueIndex;
 import dev.myriarch.myrctl.pipeline.masking.ValueRules;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,7 +27,7 @@ public final class MaskedValues {
     public static final String STAND_IN = "[MASKED]";
 
     private final List<MaskStep> steps;
-    private final ValueIndex index;
+    private final List<ValueIndex> indexes;
 
     /** A record that is dropped before the mask has other values of the same shape. */
     private final List<Pattern> shapes;
@@ -32,15 +36,31 @@ public final class MaskedValues {
      * One mask in one pipeline.
      *
      * @param values each with the records in which it was masked, as far as they have an ID
+     * @param withheld all values of the records that it could not search; most are harmless
      */
-    record MaskStep(Replay.Step step, MaskSettings settings, boolean hasMatched, Map<String, Set<ReplayRecord.Id>> values) {}
+    record MaskStep(
+            Replay.Step step,
+            MaskSettings settings,
+            boolean hasMatched,
+            Map<String, Set<ReplayRecord.Id>> values,
+            Set<String> withheld) {}
 
-    private MaskedValues(List<MaskStep> steps) {
+    private MaskedValues(List<MaskStep> steps, List<ValueIndex> indexes, List<Pattern> shapes) {
+        this.steps = steps;
+        this.indexes = indexes;
+        this.shapes = shapes;
+    }
+
+    private static MaskedValues ofSteps(List<MaskStep> steps) {
         Set<String> values = new HashSet<>();
         steps.forEach(each -> values.addAll(each.values().keySet()));
-        this.steps = steps;
-        this.index = new ValueIndex(values);
-        this.shapes = ValueRules.SHAPES.stream().filter(shape -> values.stream().anyMatch(shape.asMatchPredicate())).toList();
+        steps.forEach(each -> values.addAll(each.withheld()));
+        return new MaskedValues(
+                steps,
+                values.isEmpty() ? List.of() : List.of(new ValueIndex(values)),
+                ValueRules.SHAPES.stream()
+                        .filter(shape -> values.stream().anyMatch(shape.asMatchPredicate()))
+                        .toList());
     }
 
     public static MaskedValues of(Replay... replays) {
@@ -53,31 +73,56 @@ public final class MaskedValues {
                 }
             }
         }
-        return new MaskedValues(steps);
+        return ofSteps(steps);
     }
 
     private static MaskStep observe(Replay.Step step, MaskSettings settings) {
         Map<String, Set<ReplayRecord.Id>> values = new HashMap<>();
+        Set<String> withheld = new HashSet<>();
         boolean hasMatched = false;
         List<RecordChange> changes =
                 step.before().equals(step.after())
                         ? List.of()
-                        : RecordPairing.of(step.before().completeRecords(), step.after().completeRecords());
+                        : RecordPairing.of(
+                                step.before().completeRecords(), step.after().completeRecords());
         for (RecordChange change : changes) {
             if (change.kind() == RecordChange.Kind.CHANGED) {
                 ReplayRecord before = change.before().orElseThrow();
                 Value after = change.after().orElseThrow().fields();
-                for (String value : MaskDiff.of(settings, before.fields(), after)) {
-                    before.id().ifPresent(values.computeIfAbsent(value, _ -> new HashSet<>())::add);
+                Set<String> replaced = MaskDiff.of(settings, before.fields(), after);
+                if (RecordPatterns.isFound(Value.of(MaskNames.WITHHELD), after)) {
+                    withheld.addAll(replaced);
+                } else {
+                    replaced.forEach(value ->
+                            before.id()
+                                    .ifPresent(
+                                            values.computeIfAbsent(value, _ -> new HashSet<>(2))
+                                                    ::add));
                 }
-                hasMatched = hasMatched || !values.isEmpty() || MaskDiff.addsReplacement(settings, before.fields(), after);
+                hasMatched =
+                        hasMatched
+                                || !replaced.isEmpty()
+                                || MaskDiff.addsReplacement(settings, before.fields(), after);
             }
         }
-        return new MaskStep(step, settings, hasMatched, values);
+        return new MaskStep(step, settings, hasMatched, values, withheld);
     }
 
     MaskedValues plus(MaskedValues other) {
-        return new MaskedValues(Stream.concat(steps.stream(), other.steps.stream()).toList());
+        return new MaskedValues(
+                concat(steps, other.steps),
+                concat(indexes, other.indexes),
+                concat(shapes, other.shapes));
+    }
+
+    private static <T> List<T> concat(List<T> one, List<T> other) {
+        return Stream.concat(one.stream(), other.stream()).toList();
+    }
+
+    private List<ValueIndex.Match> find(String text) {
+        List<ValueIndex.Match> matches = new ArrayList<>();
+        indexes.forEach(each -> matches.addAll(each.find(text)));
+        return matches;
     }
 
     List<MaskStep> steps() {
@@ -86,16 +131,19 @@ public final class MaskedValues {
 
     /** The masks that replaced a value which this text of an exported record still has. */
     Stream<MaskStep> survivingIn(RecordTexts.Text text, Optional<ReplayRecord.Id> record) {
-        return index.find(text.text()).stream()
+        return find(text.text()).stream()
                 .map(ValueIndex.Match::value)
                 .filter(ValueRules::isSearched)
                 .flatMap(value ->
-                        steps.stream().filter(step -> {
-                            Set<ReplayRecord.Id> origins = step.values().get(value);
-                            return origins != null
-                                    && (ValueRules.isDistinctive(value)
-                                            || (!text.isKey() && record.filter(origins::contains).isPresent()));
-                        }));
+                        steps.stream()
+                                .filter(step -> {
+                                    Set<ReplayRecord.Id> origins = step.values().get(value);
+                                    return origins != null
+                                            && (ValueRules.isDistinctive(value)
+                                                    || (!text.isKey()
+                                                            && record.filter(origins::contains)
+                                                                    .isPresent()));
+                                }));
     }
 
     /**
@@ -103,52 +151,94 @@ public final class MaskedValues {
      * would match its counts. Call it before a text is shortened.
      */
     public String hide(String message) {
-        return hide(message, ValueRules.MIN_LENGTH);
+        return hide(message, ValueRules.MIN_LENGTH, STAND_IN);
     }
 
-    /** A text from a record, such as the name of a field, without values of any length. */
-    String hideAll(String text) {
-        return hide(text, 1);
+    /** A field without masked values and without secrets. */
+    Value redact(String name, Value data, SecretRedactor redactor) {
+        return redactWith(data, redactor, (each, value) -> each.redactData(name, value));
+    }
+
+    /** The same for a text that quotes a record, such as the name of a field. */
+    String redact(String text, SecretRedactor redactor) {
+        return RecordTexts.text(
+                redactWith(
+                        Value.of(text),
+                        redactor,
+                        (each, value) -> Value.of(each.redactMessage(RecordTexts.text(value)))));
+    }
+
+    /**
+     * Values and secrets are both found in the original, because a stand-in for one can replace the
+     * text by which the other is recognized.
+     */
+    private Value redactWith(
+            Value data,
+            SecretRedactor redactor,
+            BiFunction<SecretRedactor, Value, Value> redaction) {
+        List<String> secrets = new ArrayList<>();
+        Value redacted =
+                redaction.apply(redactor.reportingTo(each -> secrets.add(each.text())), data);
+        Value hidden = hideData(data);
+        if (hidden.equals(data)) {
+            return redacted;
+        }
+        if (redacted.equals(data)) {
+            return hidden;
+        }
+        var both =
+                new MaskedValues(steps, concat(indexes, List.of(new ValueIndex(secrets))), shapes);
+        // The redactor would take any other stand-in for a secret.
+        return redaction.apply(redactor, both.hideData(data, "[REDACTED]"));
     }
 
     /** A record or a part of it, without values of any length. */
     public Value hideData(Value data) {
+        return hideData(data, STAND_IN);
+    }
+
+    private Value hideData(Value data, String standIn) {
         return switch (data) {
-            case Value _ when steps.isEmpty() -> data;
-            case Value.Sequence(List<Value> elements) -> new Value.Sequence(elements.stream().map(this::hideData).toList());
+            case Value _ when indexes.isEmpty() -> data;
+            case Value.Sequence(List<Value> elements) ->
+                    new Value.Sequence(
+                            elements.stream().map(each -> hideData(each, standIn)).toList());
             case Value.Mapping(Map<String, Value> entries) -> {
                 Map<String, Value> hidden = new LinkedHashMap<>();
-                entries.forEach((key, entry) -> hidden.put(hideAll(key), hideData(entry)));
+                entries.forEach((key, entry) ->
+                        hidden.put(hide(key, 1, standIn), hideData(entry, standIn)));
                 yield new Value.Mapping(hidden);
             }
-            case Value scalar -> hideScalar(scalar);
+            case Value scalar -> hideScalar(scalar, standIn);
         };
     }
 
-    private Value hideScalar(Value scalar) {
+    private Value hideScalar(Value scalar, String standIn) {
         String text = RecordTexts.text(scalar);
         // JSON has many ways to escape a value.
         Value parsed = text.contains("\\") ? RecordTexts.parsed(scalar) : scalar;
-        Value inner = parsed.equals(scalar) ? parsed : hideData(parsed);
-        String hidden = hideAll(inner.equals(parsed) ? text : Json.write(inner));
+        Value inner = parsed.equals(scalar) ? parsed : hideData(parsed, standIn);
+        String hidden = hide(inner.equals(parsed) ? text : Json.write(inner), 1, standIn);
         return hidden.equals(text) ? scalar : Value.of(hidden);
     }
 
-    private String hide(String text, int minLength) {
+    private String hide(String text, int minLength, String standIn) {
+        List<ValueIndex.Match> matches = find(text);
+        shapes.stream()
+                .flatMap(shape -> shape.matcher(text).results())
+                .forEach(each ->
+                        matches.add(new ValueIndex.Match(each.start(), each.end(), each.group())));
+        matches.sort(Comparator.comparingInt(ValueIndex.Match::start));
         StringBuilder hidden = new StringBuilder();
-        int end = 0;
-        for (ValueIndex.Match match : index.find(text)) {
+        int copied = 0;
+        for (ValueIndex.Match match : matches) {
             if (match.value().length() >= minLength) {
-                if (match.start() >= end) {
-                    hidden.append(text, end, match.start()).append(STAND_IN);
+                if (match.start() >= copied) {
+                    hidden.append(text, copied, match.start()).append(standIn);
                 }
-                end = Math.max(end, match.end());
+                copied = Math.max(copied, match.end());
             }
         }
-        String result = hidden.append(text, end, text.length()).toString();
-        for (Pattern shape : shapes) {
-            result = shape.matcher(result).replaceAll(STAND_IN);
-        }
-        return result;
+        return hidden.append(text, copied, text.length()).toString();
     }
 }

@@ -32,7 +32,7 @@ final class MaskingLoss {
     private final Replay before;
     private final Replay after;
     private final SecretRedactor redactor;
-private final MaskedValues maskedValues;
+    private final MaskedValues maskedValues;
     private final boolean writesMarker;
     private final Map<ReplayRecord.Id, ReplayRecord> exportedBefore = new HashMap<>();
     private final Set<String> inputWords = new HashSet<>();
@@ -41,7 +41,7 @@ private final MaskedValues maskedValues;
         this.before = before;
         this.after = after;
         this.redactor = redactor;
-this.maskedValues = maskedValues;
+        this.maskedValues = maskedValues;
         this.writesMarker =
                 after.steps().stream()
                         .anyMatch(step ->
@@ -66,10 +66,11 @@ this.maskedValues = maskedValues;
         if (!exposed.isEmpty()) {
             List<String> fields =
                     exposed.stream()
-                            .flatMap(List::stream).distinct().map(maskedValues::hideAll)
+                            .flatMap(List::stream)
+                            .distinct()
+                            .map(each -> maskedValues.redact(each, redactor))
                             .distinct()
                             .sorted()
-                            .map(redactor::redactMessage)
                             .toList();
             findings.add(
                     new ReplayFinding(

@@ -45,11 +45,13 @@ public final class RecordSet {
 
     /** Records that no collector has sent, such as raw lines. They have no requests. */
     static RecordSet of(List<Value> fields) {
-        return ofRecords(fields.stream().map(each -> new ReplayRecord(Optional.empty(), each)).toList());
+        return ofRecords(
+                fields.stream().map(each -> new ReplayRecord(Optional.empty(), each)).toList());
     }
 
     static RecordSet ofRecords(List<ReplayRecord> records) {
-        return new RecordSet(records.isEmpty(), () -> new Content(records, records, 0), Stream::empty);
+        return new RecordSet(
+                records.isEmpty(), () -> new Content(records, records, 0), Stream::empty);
     }
 
     /**
@@ -91,7 +93,12 @@ public final class RecordSet {
             }
             records.sort(INPUT_ORDER);
             List<ReplayRecord> complete = List.copyOf(records);
-            return new Content(ignored.isEmpty() ? complete : complete.stream().map(this::withoutIgnored).toList(), complete, bytes);
+            return new Content(
+                    ignored.isEmpty()
+                            ? complete
+                            : complete.stream().map(this::withoutIgnored).toList(),
+                    complete,
+                    bytes);
         }
 
         private ReplayRecord withoutIgnored(ReplayRecord record) {

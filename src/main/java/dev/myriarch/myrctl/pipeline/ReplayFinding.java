@@ -5,8 +5,10 @@ import java.util.Locale;
 /**
  * An effect of a change or a fault of a mask that a reviewer should know of. It may be intended.
  *
- * @param exporter several, joined by commas, if they have one destination; empty for a finding about a processor
- * @param message without masked values and the secrets that myrctl recognizes; it quotes untrusted text
+ * @param exporter several, joined by commas, if they have one destination; empty for a finding
+ *     about a processor
+ * @param message without masked values and the secrets that myrctl recognizes; it quotes untrusted
+ *     text
  */
 public record ReplayFinding(Kind kind, String exporter, int records, String message) {
     /** Dropped records are what most changes intend, so they are no warning. */

@@ -44,11 +44,14 @@ public final class ReplayFindings {
     private final List<ReplayFinding> findings = new ArrayList<>();
 
     private ReplayFindings(
-            List<String> exporters, List<RecordChange> changes, SecretRedactor redactor, MaskedValues masked) {
+            List<String> exporters,
+            List<RecordChange> changes,
+            SecretRedactor redactor,
+            MaskedValues masked) {
         this.exporters = exporters;
         this.changes = changes;
         this.redactor = redactor;
-this.masked = masked;
+        this.masked = masked;
     }
 
     /** The most urgent first. */
@@ -59,7 +62,8 @@ this.masked = masked;
     /**
      * @param masked of both replays, for a caller that has them already
      */
-    public static List<ReplayFinding> of(Replay before, Replay after, SecretRedactor redactor, MaskedValues masked) {
+    public static List<ReplayFinding> of(
+            Replay before, Replay after, SecretRedactor redactor, MaskedValues masked) {
         MaskingLoss masking = new MaskingLoss(before, after, redactor, masked);
         List<ReplayFinding> all = new ArrayList<>();
         for (List<String> exporters : destinations(before, after)) {
@@ -96,7 +100,7 @@ this.masked = masked;
     }
 
     private String shown(String name, Value value) {
-        return DataDiffReport.shown(redactor.redactData(name, masked.hideData(value)));
+        return DataDiffReport.shown(masked.redact(name, value, redactor));
     }
 
     private void findDuplicates(Replay before, Replay after) {

@@ -11,6 +11,7 @@ import dev.myriarch.myrctl.collector.CollectorSource;
 import dev.myriarch.myrctl.collector.ParallelRuns;
 import dev.myriarch.myrctl.pipeline.ChangeCoverage;
 import dev.myriarch.myrctl.pipeline.DataDiffReport;
+import dev.myriarch.myrctl.pipeline.MaskFindings;
 import dev.myriarch.myrctl.pipeline.PipelineCase;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.PipelineException;
@@ -98,9 +99,11 @@ record DataComparison(List<PipelineCaseFiles> directories, PipelineRuns runs) {
                         .map(Subject::config)
                         .orElse(Value.emptyMapping());
         rendered(sample, both.after(), samples)
-                .ifPresent(after ->
-                        report.addCoverage(
-                                after.fleet().name(), ChangeCoverage.none(before, after.config())));
+                .ifPresent(after -> {
+                    report.addCoverage(
+                            after.fleet().name(), ChangeCoverage.none(before, after.config()));
+                    report.addMasks(MaskFindings.ofConfig(after.config()));
+                });
     }
 
     /** Its configurations are unknown, so it compares what they are rendered from. */

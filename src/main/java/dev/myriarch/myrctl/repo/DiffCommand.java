@@ -156,6 +156,7 @@ public final class DiffCommand implements Callable<Integer> {
                 fields.put("head", Value.of(both.after().revision()));
                 fields.put("data", report.toValue());
                 fields.put("notCovered", Value.ofTexts(report.notCovered()));
+                fields.put("masking", report.masksToValue());
                 if (!estimates.isEmpty()) {
                     fields.put("estimates", estimates.toValue());
                 }

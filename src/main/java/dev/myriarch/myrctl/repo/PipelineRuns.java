@@ -28,7 +28,9 @@ import java.util.stream.Stream;
 public record PipelineRuns(CollectorSource collectors, PipelineRunner runner) {
     /** The result of one test on one revision. */
     sealed interface Run {
-        record Done(PipelineCase test, PipelineOutput output) implements Run {}
+        record Done(
+                PipelineCase test, PipelineOutput output, CollectorProgram collector, Value config)
+                implements Run {}
 
         record NotRun(String reason) implements Run {}
     }
@@ -93,7 +95,7 @@ public record PipelineRuns(CollectorSource collectors, PipelineRunner runner) {
 
     private Run run(CollectorProgram collector, Value config, PipelineCase test) {
         try {
-            return new Run.Done(test, runner.run(collector, config, test));
+            return new Run.Done(test, runner.run(collector, config, test), collector, config);
         } catch (PipelineException e) {
             return new Run.NotRun(e.getMessage());
         }

@@ -3,12 +3,18 @@ package dev.myriarch.myrctl.repo;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.LineDiff;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.collector.ParallelRuns;
 import dev.myriarch.myrctl.pipeline.Expectation;
+import dev.myriarch.myrctl.pipeline.MaskFindings;
+import dev.myriarch.myrctl.pipeline.PipelineCase;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.PipelineOutput;
+import dev.myriarch.myrctl.pipeline.Replay;
+import dev.myriarch.myrctl.pipeline.ReplayFinding;
+import dev.myriarch.myrctl.pipeline.Replayer;
 import dev.myriarch.myrctl.report.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +23,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,7 +37,16 @@ import java.util.stream.Stream;
 record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update, boolean strict) {
     private static final String GROUP = "pipelines";
 
-    List<Report.Case> run(PipelineCaseFiles.Listing listing, Snapshot snapshot) {
+    /**
+     * @param remarks lines that fail no test, because a copy of a masked value can be intended
+     */
+    private record MaskCheck(MaskFindings findings, List<String> remarks) {}
+
+    /**
+     * @param masks gets the findings of each test, since a mask has to match in only one
+     */
+    List<Report.Case> run(
+            PipelineCaseFiles.Listing listing, Snapshot snapshot, Consumer<MaskFindings> masks) {
         Map<String, String> tests = listing.tests();
         Map<String, SampleAgent> samples = PipelineRuns.samples(snapshot);
         List<PipelineRuns.Run> results =
@@ -38,6 +55,13 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
                                 .map(file ->
                                         runs.prepare(() -> files.read(file), snapshot, samples))
                                 .toList());
+        SecretRedactor redactor = new OutputRedaction(snapshot).redactor();
+        List<MaskCheck> checks =
+                ParallelRuns.all(
+                        results.stream()
+                                .<Supplier<MaskCheck>>map(each -> () -> checkMasks(each, redactor))
+                                .toList());
+        checks.forEach(each -> masks.accept(each.findings()));
         // By directory, the golden files that no test has claimed yet.
         Map<String, Set<String>> unused = new TreeMap<>();
         Stream.concat(Stream.of(""), tests.keySet().stream())
@@ -58,7 +82,8 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
                     switch (result) {
                         case PipelineRuns.Run.NotRun(String reason) ->
                                 new Report.Outcome.Failed("was not run", printable(reason));
-                        case PipelineRuns.Run.Done done -> judge(name, done, hasGolden);
+                        case PipelineRuns.Run.Done done ->
+                                judge(name, done, hasGolden, checks.get(cases.size()));
                     };
             cases.add(new Report.Case(GROUP, name, outcome));
         }
@@ -74,6 +99,28 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
         return cases.stream()
                 .map(each -> new Report.Case(GROUP, files.qualified(each.name()), each.outcome()))
                 .toList();
+    }
+
+    /** In a run of its own, so that assertions judge the pipelines without a replay's probes. */
+    private MaskCheck checkMasks(PipelineRuns.Run result, SecretRedactor redactor) {
+        if (!(result instanceof PipelineRuns.Run.Done run)) {
+            return new MaskCheck(MaskFindings.NONE, List.of());
+        }
+        if (!MaskFindings.hasMask(run.config())) {
+            return new MaskCheck(MaskFindings.ofConfig(run.config()), List.of());
+        }
+        try {
+            Replay replay =
+                    new Replayer(runs.runner())
+                            .run(run.collector(), run.config(), run.config(), run.test());
+            MaskFindings found = MaskFindings.check(replay, redactor);
+            return new MaskCheck(
+                    found, found.survivors().stream().map(ReplayFinding::text).toList());
+        } catch (PipelineException e) {
+            return new MaskCheck(
+                    MaskFindings.ofConfig(run.config()),
+                    List.of("not checked: " + redactor.redactMessage(e.getMessage())));
+        }
     }
 
     private GoldenDirectory golden(String directory) {
@@ -103,7 +150,8 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
                                 "warning: not run: " + OutputText.plain(reason)));
     }
 
-    private Report.Outcome judge(String name, PipelineRuns.Run.Done run, boolean hasGolden) {
+    private Report.Outcome judge(
+            String name, PipelineRuns.Run.Done run, boolean hasGolden, MaskCheck masks) {
         PipelineOutput output = run.output();
         List<String> failures = new ArrayList<>(output.failures(run.test()));
         List<String> warnings =
@@ -111,6 +159,7 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
                         .map(each -> "warning: " + OutputText.plain(each) + "\n")
                         .toList();
         List<String> remarks = new ArrayList<>();
+        masks.remarks().forEach(each -> remarks.add("masking: " + OutputText.plain(each) + "\n"));
         (strict ? failures : remarks).addAll(warnings);
         Optional<String> actual = output.golden(run.test());
         if (actual.isPresent()) {
@@ -124,7 +173,10 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
             if (!expected.equals(actual) && update && failures.isEmpty()) {
                 golden(PipelineCaseFiles.goldenDirectory(name))
                         .write(PipelineCaseFiles.baseName(name), actual.get());
-                remarks.add("written\n");
+                remarks.add(
+                        recordsSurvivor(run.test(), masks.findings())
+                                ? "written, although a masked value is still exported; read the golden file before you commit it\n"
+                                : "written\n");
             } else if (!expected.equals(actual)) {
                 failures.add(difference(name, expected, actual.get()));
             }
@@ -140,6 +192,15 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
         failures.addAll(remarks);
         output.log().forEach(line -> failures.add("collector log: " + line + "\n"));
         return new Report.Outcome.Failed("failed", printable(String.join("", failures)));
+    }
+
+    private static boolean recordsSurvivor(PipelineCase test, MaskFindings masks) {
+        List<String> recorded =
+                test.expectations().stream()
+                        .filter(Expectation::golden)
+                        .map(Expectation::exporter)
+                        .toList();
+        return masks.survivors().stream().anyMatch(each -> recorded.contains(each.exporter()));
     }
 
     private static String difference(String name, Optional<String> expected, String actual) {

@@ -10,6 +10,7 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.pipeline.MaskFindings;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.SampleDirectories;
 import dev.myriarch.myrctl.report.Report;
@@ -40,6 +41,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 public final class TestCommand implements Callable<Integer> {
+    private static final String MASKING = "masking";
+
     private final CliContext cli;
 
     @Mixin private final RepositoryOptions repository = new RepositoryOptions();
@@ -90,11 +93,13 @@ public final class TestCommand implements Callable<Integer> {
                 cases.addAll(compare(served, owner, golden));
             }
         }
+        List<MaskFindings> masks = new ArrayList<>();
         runs.ifPresent(each ->
                 listings.forEach((tests, listing) ->
                         cases.addAll(
                                 new PipelineSuite(tests, each, update, strict)
-                                        .run(listing, served))));
+                                        .run(listing, served, masks::add))));
+        maskCase(masks).ifPresent(cases::add);
         if (runs.isPresent() && count == 0) {
             cli.err()
                     .println(
@@ -120,6 +125,14 @@ public final class TestCommand implements Callable<Integer> {
             print(cases);
         }
         return report.passed() ? 0 : CommandException.NEGATIVE;
+    }
+
+    /** The findings that belong to no single test. Skipped, so it neither passes nor fails. */
+    private static Optional<Report.Case> maskCase(List<MaskFindings> masks) {
+        return MaskFindings.ofProcessors(masks).stream()
+                .map(each -> OutputText.plain(each.text()))
+                .reduce((one, other) -> one + "\n" + other)
+                .map(text -> new Report.Case(MASKING, MASKING, new Report.Outcome.Skipped(text)));
     }
 
     private List<Report.Case> compare(Snapshot snapshot, String owner, GoldenDirectory golden) {
@@ -186,6 +199,10 @@ public final class TestCommand implements Callable<Integer> {
                 "\"myrctl test --update\" deletes it\n");
     }
 
+    private static String prefixed(String name, String text) {
+        return text.lines().map(line -> name + ": " + line + "\n").collect(Collectors.joining());
+    }
+
     private void print(List<Report.Case> cases) {
         long failed = 0;
         long skipped = 0;
@@ -193,22 +210,22 @@ public final class TestCommand implements Callable<Integer> {
             String name = OutputText.plain(each.name());
             String text =
                     switch (each.outcome()) {
-                        case Report.Outcome.Passed(String remarks) ->
-                                remarks.lines()
-                                        .map(line -> name + ": " + line + "\n")
-                                        .collect(Collectors.joining());
+                        case Report.Outcome.Passed(String remarks) -> prefixed(name, remarks);
                         case Report.Outcome.Failed(String summary, String details) -> {
                             failed++;
                             yield name + " " + summary + "\n" + details;
                         }
                         case Report.Outcome.Skipped(String reason) -> {
-                            skipped++;
-                            yield name + ": " + reason + "\n";
+                            skipped += each.group().equals(MASKING) ? 0 : 1;
+                            yield prefixed(name, reason);
                         }
                     };
             cli.out().print(text);
         }
-        long judged = cases.size() - skipped;
+        long judged =
+                cases.stream()
+                        .filter(each -> !(each.outcome() instanceof Report.Outcome.Skipped))
+                        .count();
         cli.out()
                 .println(
                         judged == 0 && skipped > 0

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
  */
 public final class GarbledPatterns {
     private static final Pattern OTTL_BACKSPACE = Pattern.compile("(?<!\\\\)(?:\\\\\\\\)*+\\\\b");
-    private static final Pattern OTTL_CALL = Pattern.compile("(?:replace_\\w{1,16}|IsMatch|Patterns|matching_keys)\\(");
+    private static final Pattern OTTL_CALL =
+            Pattern.compile("(?:replace_\\w{1,16}|IsMatch|Patterns|matching_keys)\\(");
 
     /** Not as the end of a range of control characters. */
     private static final Pattern BACKSPACE = Pattern.compile("(?<![\\x00-\\x07]-)\\x08");
@@ -20,14 +21,22 @@ public final class GarbledPatterns {
 
     /** Each fault with its repair. It quotes no pattern, because one can contain a value. */
     public static List<String> in(Value settings) {
-        return RecordTexts.ofSettings(settings).flatMap(each -> fault(each).stream()).distinct().toList();
+        return RecordTexts.ofSettings(settings)
+                .flatMap(each -> fault(each).stream())
+                .distinct()
+                .toList();
     }
 
     private static Optional<String> fault(String text) {
         boolean isOttl = OTTL_CALL.matcher(text).find();
-        String repair = "write it in single quotes in YAML" + (isOttl ? ", and double the backslash only inside an OTTL statement" : "");
+        String repair =
+                "write it in single quotes in YAML"
+                        + (isOttl
+                                ? ", and double the backslash only inside an OTTL statement"
+                                : "");
         if (BACKSPACE.matcher(text).find() || (isOttl && OTTL_BACKSPACE.matcher(text).find())) {
-            return Optional.of("a pattern has a backspace in place of the word boundary \\b; " + repair);
+            return Optional.of(
+                    "a pattern has a backspace in place of the word boundary \\b; " + repair);
         }
         return text.contains("\u2029{")
                 ? Optional.of("a pattern has a paragraph separator in place of \\P; " + repair)

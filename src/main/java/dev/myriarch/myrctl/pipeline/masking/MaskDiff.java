@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,15 +39,20 @@ public final class MaskDiff {
         return diff.values;
     }
 
-    /** Also true where a processor masks a field that it has just parsed, whose value is unknown. */
+    /**
+     * Also true where the value is unknown: in a field that the same processor has parsed, or in a
+     * saved sample that has a marker in its place.
+     */
     public static boolean addsReplacement(MaskSettings mask, Value before, Value after) {
-        return replacements(mask, after) > replacements(mask, before);
+        Map<String, Long> earlier = replacements(mask, before);
+        return replacements(mask, after).entrySet().stream()
+                .anyMatch(each -> each.getValue() > earlier.getOrDefault(each.getKey(), 0L));
     }
 
-    private static long replacements(MaskSettings mask, Value record) {
+    private static Map<String, Long> replacements(MaskSettings mask, Value record) {
         return RecordTexts.of(record).stream()
-                .mapToLong(each -> mask.replacement().matcher(each.text()).results().count())
-                .sum();
+                .flatMap(each -> mask.replacement().matcher(each.text()).results())
+                .collect(Collectors.groupingBy(MatchResult::group, Collectors.counting()));
     }
 
     private void compare(Value before, Value after) {
@@ -64,7 +70,8 @@ public final class MaskDiff {
             for (int index = 0; index < elements.size(); index++) {
                 compare(elements.get(index), now.elementsOrEmpty().get(index));
             }
-        } else if (mask.replacement().matcher(text).matches() || (mask.isUnmarked() && isNested(old) && !isNested(now))) {
+        } else if (mask.replacement().matcher(text).matches()
+                || (mask.isUnmarked() && isNested(old) && !isNested(now))) {
             addWhole(old);
         } else {
             compareTexts(asText(before), asText(after));
@@ -80,13 +87,16 @@ public final class MaskDiff {
     }
 
     private void addWhole(Value value) {
-        RecordTexts.visit("", value, each -> {
-            if (each.isKey()) {
-                ValueRules.parts(each.text()).forEach(this::add);
-            } else {
-                add(each.text());
-            }
-        });
+        RecordTexts.visit(
+                "",
+                value,
+                each -> {
+                    if (each.isKey()) {
+                        ValueRules.parts(each.text()).forEach(this::add);
+                    } else {
+                        add(each.text());
+                    }
+                });
     }
 
     private void compareMaps(Map<String, Value> before, Map<String, Value> after) {
@@ -105,7 +115,10 @@ public final class MaskDiff {
                 addWhole(value);
             } else if (!maskedKeys.isEmpty()) {
                 String renamed =
-                        maskedKeys.stream().filter(each -> align(key, each).isPresent()).findFirst().orElse(maskedKeys.getFirst());
+                        maskedKeys.stream()
+                                .filter(each -> align(key, each).isPresent())
+                                .findFirst()
+                                .orElse(maskedKeys.getFirst());
                 compareTexts(key, renamed);
                 compare(value, after.getOrDefault(renamed, value));
             }
@@ -128,7 +141,10 @@ public final class MaskDiff {
         int start = parts[0].length();
         for (int index = 2; index < parts.length; index += 2) {
             String kept = parts[index];
-            int end = index == parts.length - 1 ? before.length() - kept.length() : before.indexOf(kept, start + 1);
+            int end =
+                    index == parts.length - 1
+                            ? before.length() - kept.length()
+                            : before.indexOf(kept, start + 1);
             if (end < start || !before.startsWith(kept, end)) {
                 return Optional.empty();
             }
@@ -145,13 +161,17 @@ public final class MaskDiff {
         Map<String, Integer> surplus = new HashMap<>();
         List<MatchResult> tokens = TOKEN.matcher(before).results().toList();
         tokens.forEach(each -> surplus.merge(each.group(), 1, Integer::sum));
-        TOKEN.matcher(after).results().forEach(each -> surplus.merge(each.group(), -1, Integer::sum));
+        TOKEN.matcher(after)
+                .results()
+                .forEach(each -> surplus.merge(each.group(), -1, Integer::sum));
         List<String> runs = new ArrayList<>();
         int first = 0;
         for (int index = 0; index <= tokens.size(); index++) {
             if (index == tokens.size() || surplus.getOrDefault(tokens.get(index).group(), 0) <= 0) {
                 if (first < index) {
-                    runs.add(before.substring(tokens.get(first).start(), tokens.get(index - 1).end()));
+                    runs.add(
+                            before.substring(
+                                    tokens.get(first).start(), tokens.get(index - 1).end()));
                 }
                 first = index + 1;
             }

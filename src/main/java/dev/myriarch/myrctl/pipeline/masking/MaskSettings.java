@@ -24,12 +24,13 @@ public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String>
     /** The usual replacements. */
     static final Pattern USUAL =
             Pattern.compile(
-                    "(?i:[\\[<*]{0,8}(?:redacted|masked)[\\]>*]{0,8}|[*#]{3,}+(?:[-.][*#]{2,}+)*+|x{3,}+(?:[-.]x{2,}+)*+)");
+                    "(?i:[\\[<*]{0,8}(?<!un)(?:redacted|masked)[\\]>*]{0,8}|[*#]{3,}+(?:[-.][*#]{2,}+)*+|x{3,}+(?:[-.]x{2,}+)*+)");
 
     private static final String HASH = "[0-9a-f]{32,}+";
     private static final int MIN_REPLACEMENT_LENGTH = 3;
     private static final Pattern NAME =
-            Pattern.compile("(?i)(?<![a-z])(mask|redact|pii|scrub|anonymi|obfuscat|remove-secrets)");
+            Pattern.compile(
+                    "(?i)(?<![a-z])(mask|redact|pii|scrub|anonymi|obfuscat|remove-secrets)");
     private static final Pattern PLACEHOLDER = Pattern.compile("<[\\w -]++>|\\[[\\w -]++]");
     private static final String CHARACTERS = "(?:[^\"\\\\]|\\\\.)*+";
     private static final String LITERAL = '"' + CHARACTERS + '"';
@@ -47,7 +48,9 @@ public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String>
     /** The step keyedBoolean of mask-patterns.yaml, which lists only the fields. */
     private static final Pattern FIELD_LIST =
             Pattern.compile(
-                    Pattern.quote("\"((?:\\\"") + "(.*)" + Pattern.quote(")\\\"\\\\s*:\\\\s*)(?:true|false)\""));
+                    Pattern.quote("\"((?:\\\"")
+                            + "(.*)"
+                            + Pattern.quote(")\\\"\\\\s*:\\\\s*)(?:true|false)\""));
 
     private static final Pattern FIELD_CHARACTER =
             Pattern.compile("\\(\\?:\\\\+\\?\\\\+x\\{(\\p{XDigit}{1,5})}[^)]*+\\)\\)");
@@ -56,23 +59,36 @@ public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String>
     public static Optional<MaskSettings> of(String id, Value settings) {
         return switch (id.replaceFirst("/.*", "")) {
             case "redaction" ->
-                    Optional.of(of(Set.of(), !RecordTexts.text(settings.at("hash_function")).isEmpty(), List.of()));
+                    Optional.of(
+                            of(
+                                    Set.of(),
+                                    !RecordTexts.text(settings.at("hash_function")).isEmpty(),
+                                    List.of()));
             case "attributes", "resource" -> ofActions(settings);
-            case "transform" -> ofStatements(NAME.matcher(id).find(), RecordTexts.ofSettings(settings).toList());
+            case "transform" ->
+                    ofStatements(
+                            NAME.matcher(id).find(), RecordTexts.ofSettings(settings).toList());
             default -> Optional.empty();
         };
     }
 
     private static Optional<MaskSettings> ofActions(Value settings) {
         List<Value> actions =
-                Stream.of("actions", "attributes").flatMap(key -> settings.at(key).elementsOrEmpty().stream()).toList();
-        boolean hashes = actions.stream().anyMatch(each -> each.at("action").equals(Value.of("hash")));
-        return hashes || actions.stream().anyMatch(each -> USUAL.matcher(RecordTexts.text(each.at("value"))).matches())
+                Stream.of("actions", "attributes")
+                        .flatMap(key -> settings.at(key).elementsOrEmpty().stream())
+                        .toList();
+        boolean hashes =
+                actions.stream().anyMatch(each -> each.at("action").equals(Value.of("hash")));
+        return hashes
+                        || actions.stream()
+                                .anyMatch(each ->
+                                        USUAL.matcher(RecordTexts.text(each.at("value"))).matches())
                 ? Optional.of(of(Set.of(), hashes, List.of()))
                 : Optional.empty();
     }
 
-    private static Optional<MaskSettings> ofStatements(boolean isNamedMask, List<String> statements) {
+    private static Optional<MaskSettings> ofStatements(
+            boolean isNamedMask, List<String> statements) {
         Set<String> replacements = new TreeSet<>();
         boolean hashes = false;
         for (String statement : statements) {
@@ -84,11 +100,15 @@ public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String>
             boolean writesRecord = !call.group(2).contains("cache[");
             Matcher literal = REPLACEMENT.matcher(call.group(3));
             if (HASH_CALL.matcher(call.group(3)).lookingAt()) {
-                hashes |= writesRecord && (replaces || call.group(3).contains("(" + call.group(2) + ")"));
+                hashes |=
+                        writesRecord
+                                && (replaces || call.group(3).contains("(" + call.group(2) + ")"));
             } else if (literal.lookingAt()) {
                 String text = literal.group(1).replaceAll("\\\\([\"\\\\])", "$1");
                 if (USUAL.matcher(text).find()
-                        || (writesRecord && (isNamedMask || (replaces && PLACEHOLDER.matcher(text).find())))) {
+                        || (writesRecord
+                                && (isNamedMask
+                                        || (replaces && PLACEHOLDER.matcher(text).find())))) {
                     replacements.add(text);
                 }
             }
@@ -117,7 +137,8 @@ public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String>
         if (hashes) {
             patterns.add(HASH);
         }
-        return new MaskSettings(Pattern.compile("(?:" + String.join("|", patterns) + ")++"), isUnmarked, fields);
+        return new MaskSettings(
+                Pattern.compile("(?:" + String.join("|", patterns) + ")++"), isUnmarked, fields);
     }
 
     private static List<String> fields(List<String> statements) {
@@ -128,7 +149,10 @@ public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String>
                 .map(field ->
                         FIELD_CHARACTER
                                 .matcher(field.replace("\\\\.", "."))
-                                .replaceAll(each -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(each.group(1), 16)))))
+                                .replaceAll(each ->
+                                        Matcher.quoteReplacement(
+                                                Character.toString(
+                                                        Integer.parseInt(each.group(1), 16)))))
                 .toList();
     }
 
@@ -138,7 +162,8 @@ public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String>
         for (int index = 0; index < records.size() && !unmatched.isEmpty(); index++) {
             for (RecordTexts.Text each : RecordTexts.of(records.get(index))) {
                 if (replacement.matcher(each.text()).find()) {
-                    unmatched.removeIf(field -> isAtField(each, field) || namesField(each.text(), field));
+                    unmatched.removeIf(
+                            field -> isAtField(each, field) || namesField(each.text(), field));
                 }
             }
         }
@@ -149,11 +174,13 @@ public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String>
     private static boolean isAtField(RecordTexts.Text masked, String field) {
         String path = masked.field();
         return path.endsWith("." + field)
-                || (path.contains(".") && field.startsWith(path.substring(path.indexOf('.') + 1) + "."));
+                || (path.contains(".")
+                        && field.startsWith(path.substring(path.indexOf('.') + 1) + "."));
     }
 
     private static boolean namesField(String line, String field) {
         return Stream.of(field.split("\\."))
-                .allMatch(name -> line.contains(name) && !new ValueIndex(List.of(name)).find(line).isEmpty());
+                .allMatch(name ->
+                        line.contains(name) && !new ValueIndex(List.of(name)).find(line).isEmpty());
     }
 }

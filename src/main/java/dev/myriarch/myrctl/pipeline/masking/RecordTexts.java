@@ -50,7 +50,8 @@ public final class RecordTexts {
     /** The map or list that a string of JSON stands for; any other value as it is. */
     public static Value parsed(Value value) {
         String text = value instanceof Value.Text(String raw) ? raw.strip() : "";
-        if ((text.startsWith("{") && text.endsWith("}")) || (text.startsWith("[") && text.endsWith("]"))) {
+        if ((text.startsWith("{") && text.endsWith("}"))
+                || (text.startsWith("[") && text.endsWith("]"))) {
             try {
                 return Json.read(text);
             } catch (JsonException _) {
@@ -78,7 +79,9 @@ public final class RecordTexts {
     static Stream<String> ofSettings(Value settings) {
         return settings instanceof Value.Text(String text)
                 ? Stream.of(text)
-                : Stream.concat(settings.entriesOrEmpty().values().stream(), settings.elementsOrEmpty().stream())
+                : Stream.concat(
+                                settings.entriesOrEmpty().values().stream(),
+                                settings.elementsOrEmpty().stream())
                         .flatMap(RecordTexts::ofSettings);
     }
 }

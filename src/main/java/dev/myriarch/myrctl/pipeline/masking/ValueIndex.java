@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 public final class ValueIndex {
     private static final int HASH_FACTOR = 31;
     private static final Pattern ESCAPE =
-            Pattern.compile("%\\p{XDigit}{2}|\\\\(?:[nrt]|x\\p{XDigit}{2}|u\\p{XDigit}{4})|\\e\\[[\\d;]{0,16}m");
+            Pattern.compile(
+                    "%\\p{XDigit}{2}|\\\\(?:[nrt]|x\\p{XDigit}{2}|u\\p{XDigit}{4})|\\e\\[[\\d;]{0,16}m");
 
     private final Map<String, String> valuesBySpelling = new HashMap<>();
     private final Map<String, Set<Integer>> lengthsByFirstWord = new HashMap<>();
@@ -34,7 +35,9 @@ public final class ValueIndex {
                 if (!spelling.isEmpty() && valuesBySpelling.putIfAbsent(spelling, value) == null) {
                     hashes.add(spelling.hashCode());
                     lengthsByFirstWord
-                            .computeIfAbsent(spelling.substring(0, endOfWord(spelling, 0)), _ -> new TreeSet<>(Comparator.reverseOrder()))
+                            .computeIfAbsent(
+                                    spelling.substring(0, endOfWord(spelling, 0)),
+                                    _ -> new TreeSet<>(Comparator.reverseOrder()))
                             .add(spelling.length());
                 }
             }
@@ -62,7 +65,9 @@ public final class ValueIndex {
     }
 
     private void addMatches(String text, int start, int[] prefixHashes, List<Match> matches) {
-        for (int length : lengthsByFirstWord.getOrDefault(text.substring(start, endOfWord(text, start)), Set.of())) {
+        for (int length :
+                lengthsByFirstWord.getOrDefault(
+                        text.substring(start, endOfWord(text, start)), Set.of())) {
             int end = start + length;
             if (end <= text.length()
                     && isBoundary(text, end)
@@ -98,6 +103,9 @@ public final class ValueIndex {
 
     /** Only ASCII, because some scripts have no spaces around a value. */
     static boolean isWordAt(String text, int at) {
-        return at >= 0 && at < text.length() && text.charAt(at) < 128 && Character.isLetterOrDigit(text.charAt(at));
+        return at >= 0
+                && at < text.length()
+                && text.charAt(at) < 128
+                && Character.isLetterOrDigit(text.charAt(at));
     }
 }

@@ -32,12 +32,16 @@ public final class ValueRules {
     private static final int MAX_WIDENING = 64;
 
     private static final Set<String> COMMON =
-            Set.of("true false null none unknown undefined password secret token bearer basic 0.0.0.0 127.0.0.1 localhost".split(" "));
-    private static final Pattern WORD_OR_NUMBER = Pattern.compile("\\p{Lu}?\\p{Ll}{1,11}|\\p{Lu}{1,12}|\\d{1,8}");
+            Set.of(
+                    "true false null none unknown undefined password secret token bearer basic 0.0.0.0 127.0.0.1 localhost"
+                            .split(" "));
+    private static final Pattern WORD_OR_NUMBER =
+            Pattern.compile("\\p{Lu}?\\p{Ll}{1,11}|\\p{Lu}{1,12}|\\d{1,8}");
 
     /** A pattern often replaces the name or the scheme together with the value. */
     private static final Pattern NAMED =
-            Pattern.compile("(?i)(?:(?:bearer|basic) ++|[a-z_-]++[\"']?(?: ?= ?|: |(?<=\"):)[\"']?)([^\"']++)[\"']?");
+            Pattern.compile(
+                    "(?i)(?:(?:bearer|basic) ++|[a-z_-]++[\"']?(?: ?= ?|: |(?<=\"):)[\"']?)([^\"']++)[\"']?");
 
     private static final Pattern SAVED_SECRET = Pattern.compile("\\[?REDACTED[^\\]]*+]?");
 
@@ -52,7 +56,9 @@ public final class ValueRules {
 
     /** Whether a copy in any record is no coincidence. */
     public static boolean isDistinctive(String value) {
-        return value.length() >= MIN_DISTINCTIVE_LENGTH && isSearched(value) && !WORD_OR_NUMBER.matcher(value).matches();
+        return value.length() >= MIN_DISTINCTIVE_LENGTH
+                && isSearched(value)
+                && !WORD_OR_NUMBER.matcher(value).matches();
     }
 
     /** As itself, inside a string of JSON, and inside a URL. */
@@ -75,10 +81,14 @@ public final class ValueRules {
         Matcher named = NAMED.matcher(value);
         return Stream.concat(
                 named.matches() ? Stream.of(named.group(1)) : Stream.empty(),
-                SHAPES.stream().flatMap(each -> each.matcher(value).results()).map(MatchResult::group));
+                SHAPES.stream()
+                        .flatMap(each -> each.matcher(value).results())
+                        .map(MatchResult::group));
     }
 
-    /** The replaced text, and the value that it is a part of, as with the last byte of an address. */
+    /**
+     * The replaced text, and the value that it is a part of, as with the last byte of an address.
+     */
     static List<String> around(String text, int start, int end) {
         int from = start;
         while (from > Math.max(0, start - MAX_WIDENING) && continuesValue(text, from - 1, -1)) {
@@ -90,11 +100,14 @@ public final class ValueRules {
         }
         return end - start < MIN_LENGTH
                 ? List.of(text.substring(from, to))
-                : Stream.of(text.substring(start, end), text.substring(from, to)).distinct().toList();
+                : Stream.of(text.substring(start, end), text.substring(from, to))
+                        .distinct()
+                        .toList();
     }
 
     private static boolean continuesValue(String text, int at, int direction) {
         return ValueIndex.isWordAt(text, at)
-                || (".-@".indexOf(text.charAt(at)) >= 0 && ValueIndex.isWordAt(text, at + direction));
+                || (".-@".indexOf(text.charAt(at)) >= 0
+                        && ValueIndex.isWordAt(text, at + direction));
     }
 }
