@@ -391,10 +391,11 @@ final class PackageTable {
                         "release",
                         "agent, agent.api, blueprint.collector: the releases that affect one collector"),
                 core(
-                        "catalogue",
-                        "blueprint, blueprint.collector, blueprint.render: fits an entry to a blueprint",
-                        "gitops.model, gitops.parse: parses the fragments that it writes",
-                        "gen: the API and myrctl show the same entries"),
+                                "catalogue",
+                                "blueprint, blueprint.collector, blueprint.render: fits an entry to a blueprint",
+                                "gitops.model, gitops.parse: parses the fragments that it writes",
+                                "gen: the API and myrctl show the same entries")
+                        .with("com.google.re2j"),
                 api(
                         "catalogue.api",
                         "catalogue",

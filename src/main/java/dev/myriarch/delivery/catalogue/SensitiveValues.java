@@ -1,0 +1,214 @@
+package dev.myriarch.delivery.catalogue;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Finds the values in records that the entry {@code mask} would mask, with that entry's rules.
+ * Pure; an instance is confined to one search for one kind.
+ */
+public final class SensitiveValues {
+    /** For one kind, in characters of text times characters of patterns. */
+    private static final long MAX_COST = 600_000_000;
+
+    private static final int MAX_HIDDEN_LENGTH = 3_000;
+    private static final int MAX_NAME_LENGTH = 200;
+
+    /** The fields of {@link MaskScope}, as a flattened record names them. */
+    private static final List<String> SEARCHED =
+            List.of(
+                    "resource",
+                    "scopeAttributes",
+                    "attributes",
+                    "eventName",
+                    "severityText",
+                    "status",
+                    "traceState",
+                    "events");
+
+    private final MaskMatcher matcher;
+    private final Map<String, Boolean> texts = new HashMap<>();
+    private final Map<String, Boolean> keys = new HashMap<>();
+    private final Map<String, Boolean> options = new HashMap<>();
+    private final Set<String> fields = new TreeSet<>();
+    private long remainingCost = MAX_COST;
+    private boolean isFound;
+    private boolean isIncomplete;
+
+    /**
+     * @param kind as in {@code find=emails}
+     * @param fields sorted; a key with a value of this kind is written as stars
+     * @param unsearched further records, which exceeded the limit of the search
+     */
+    public record Found(String kind, List<String> fields, int records, int unsearched) {
+        /** In the plural. */
+        public String noun() {
+            return switch (kind) {
+                case "emails" -> "email addresses";
+                case "cards" -> "card numbers";
+                case "ipv4" -> "IPv4 addresses";
+                case "ipv6" -> "IPv6 addresses";
+                default -> kind;
+            };
+        }
+    }
+
+    private static final class LimitExceededException extends RuntimeException {
+        LimitExceededException() {
+            super(null, null, false, false);
+        }
+    }
+
+    private SensitiveValues(MaskMatcher matcher) {
+        this.matcher = matcher;
+    }
+
+    /**
+     * The kinds that the records have, or for which not all of them could be searched.
+     *
+     * @param records as {@code OtlpRecords} flattens them
+     */
+    public static List<Found> in(List<Value> records) {
+        List<Value> bodies = records.stream().map(each -> parsed(each.at("body"))).toList();
+        return MaskMatcher.ALL.stream()
+                .map(each -> new SensitiveValues(each).searchAll(records, bodies))
+                .filter(each -> each.records() + each.unsearched() > 0)
+                .toList();
+    }
+
+    /** A message with stars for the values of all kinds. A long one is cut between two words. */
+    public static String hide(String message) {
+        String result =
+                message.length() <= MAX_HIDDEN_LENGTH
+                        ? message
+                        : message.substring(0, message.lastIndexOf(' ', MAX_HIDDEN_LENGTH) + 1)
+                                + "…";
+        for (MaskMatcher matcher : MaskMatcher.ALL) {
+            result = matcher.mask(result);
+        }
+        return result;
+    }
+
+    /** The entry sees each key and value of a line of JSON alone. A list has no named fields. */
+    private static Value parsed(Value body) {
+        if (body instanceof Value.Text(String line)
+                && (line.stripLeading().startsWith("{") || line.stripLeading().startsWith("["))) {
+            try {
+                return new Value.Sequence(List.of(Json.read(line)));
+            } catch (JsonException e) {
+                return body;
+            }
+        }
+        return body;
+    }
+
+    private Found searchAll(List<Value> records, List<Value> bodies) {
+        int found = 0;
+        int unsearched = 0;
+        for (int index = 0; index < records.size(); index++) {
+            Value record = records.get(index);
+            isFound = false;
+            isIncomplete = false;
+            SEARCHED.forEach(name -> search(name, true, record.at(name)));
+            search("body", true, bodies.get(index));
+            if (record.at("signal").equals(Value.of("traces"))) {
+                search("name", true, record.at("name"));
+            }
+            found += isFound ? 1 : 0;
+            unsearched += !isFound && isIncomplete ? 1 : 0;
+        }
+        return new Found(matcher.kind(), List.copyOf(fields), found, unsearched);
+    }
+
+    /**
+     * @param namesKeys whether the keys inside the value are part of a field's name
+     */
+    private void search(String field, boolean namesKeys, Value value) {
+        switch (value) {
+            case Value.Mapping(Map<String, Value> entries) ->
+                    entries.forEach((key, each) -> searchEntry(field, namesKeys, key, each));
+            case Value.Sequence(List<Value> elements) -> searchList(field, elements);
+            case Value.Text(String text) -> reportIf(hasValue(text), field);
+            case Value.Int(var number) -> reportIf(hasValue(number.toString()), field);
+            case Value.Decimal(double number) ->
+                    reportIf(hasValue(Long.toString((long) number)), field);
+            case Value.Bool _, Value.Null _ -> {}
+        }
+    }
+
+    private void searchEntry(String parent, boolean namesKeys, String key, Value value) {
+        boolean isSensitive = hasValue(key);
+        boolean isNamed = namesKeys && parent.length() + key.length() < MAX_NAME_LENGTH;
+        String field = isNamed ? parent + "." + (isSensitive ? MaskMatcher.STARS : key) : parent;
+        reportIf(isSensitive, field);
+        if (test(keys, key, each -> matcher.masksValueAfter(each, true, this::spend))) {
+            reportIf(isReadable(value), field);
+        } else {
+            search(field, isNamed, value);
+        }
+    }
+
+    private void searchList(String field, List<Value> elements) {
+        String previous = "";
+        for (Value element : elements) {
+            if (element instanceof Value.Text
+                    && previous.startsWith("-")
+                    && test(
+                            options,
+                            previous,
+                            each -> matcher.masksValueAfter(each, false, this::spend))) {
+                reportIf(isReadable(element), field);
+            } else {
+                search(field, false, element);
+            }
+            previous = element instanceof Value.Text(String text) ? text : "";
+        }
+    }
+
+    private static boolean isReadable(Value value) {
+        return switch (value) {
+            case Value.Mapping(Map<String, Value> entries) ->
+                    entries.values().stream().anyMatch(SensitiveValues::isReadable);
+            case Value.Sequence(List<Value> elements) ->
+                    elements.stream().anyMatch(SensitiveValues::isReadable);
+            case Value.Text(String text) -> !text.isEmpty() && !MaskMatcher.isPlaceholder(text);
+            case Value.Int _, Value.Decimal _ -> true;
+            case Value.Bool _, Value.Null _ -> false;
+        };
+    }
+
+    private boolean hasValue(String text) {
+        return test(texts, text, each -> matcher.matches(each, this::spend));
+    }
+
+    private boolean test(Map<String, Boolean> known, String text, Predicate<String> rule) {
+        try {
+            return known.computeIfAbsent(text, rule::test);
+        } catch (LimitExceededException e) {
+            isIncomplete = true;
+            return false;
+        }
+    }
+
+    /** A long text leaves enough for the shorter ones after it. */
+    private void spend(long cost) {
+        if (cost > remainingCost / 10) {
+            throw new LimitExceededException();
+        }
+        remainingCost -= cost;
+    }
+
+    private void reportIf(boolean isSensitive, String field) {
+        if (isSensitive) {
+            isFound = true;
+            fields.add(field);
+        }
+    }
+}
