@@ -43,6 +43,16 @@ async function paste() {
   await press('Preview');
 }
 
+async function maskFromTheFinding() {
+  const finding = page.getByRole('status').filter({ hasText: 'look like email addresses' });
+  await finding.waitFor();
+  await examine(page, 'edit-finding');
+  await finding.getByRole('button', { name: 'Mask email addresses' }).press('Enter');
+  await finding.waitFor({ state: 'hidden' });
+  await press(/^Undo/);
+  await finding.waitFor();
+}
+
 async function parseDropAndMask() {
   await press('Parse JSON');
   await acceptForm();
@@ -128,8 +138,12 @@ async function save() {
     .getByRole('region', { name: /samples\/tests/ })
     .first()
     .waitFor();
-  await dialog.getByLabel('Branch', { exact: true }).fill('shop-logs');
+  await dialog
+    .getByRole('region', { name: 'Findings' })
+    .getByText('puts email addresses')
+    .waitFor();
   await examine(page, 'edit-save');
+  await dialog.getByLabel('Branch', { exact: true }).fill('shop-logs');
   await press('Save and commit');
   await dialog.getByText(/^git .*push .*shop-logs/).waitFor();
 }
@@ -137,6 +151,7 @@ async function save() {
 try {
   await page.goto(settings.baseUrl);
   await paste();
+  await maskFromTheFinding();
   await parseDropAndMask();
   await addAndRemove();
   await moveAndUndo();

@@ -41,7 +41,15 @@ const STATE: EditState = {
   preview: {
     status: 'ready',
     volume: [],
-    findings: [],
+    findings: [
+      { text: 'a mask matched nothing' },
+      {
+        text: 'secrets pass',
+        mask: { title: 'Mask secrets', pipeline: 'logs/b', find: 'secrets' },
+      },
+      { text: 'cards pass', mask: { title: 'Mask cards', pipeline: 'logs/b', find: 'cards' } },
+      { text: 'emails pass', mask: { title: 'Mask emails', pipeline: 'logs', find: 'emails' } },
+    ],
     notes: [],
     total: {
       recordsIn: 1,
@@ -71,6 +79,7 @@ const ROWS: Rows = {
 const PLAN: SavePlan = {
   id: 'first',
   fleets: [{ name: 'web', note: '' }],
+  findings: [`no longer masked: ${MARKUP}`],
   notes: [],
   uncommitted: [],
   testUnavailable: '',
@@ -126,6 +135,30 @@ test('a step that did not run shows no records, and a required one cannot be rem
   screen.getByText('A boundary requires it');
   expect(screen.queryByText(MARKUP)).toBeNull();
   expect(screen.queryByLabelText('Remove the step')).toBeNull();
+});
+
+test('a finding adds its mask to the pipeline that exports the values', async () => {
+  const { posted } = open();
+  await click('Mask secrets');
+  const mask = { type: 'add', entry: 'mask', pipeline: 'logs/b' };
+  await waitFor(() => expect(posted.operations).toEqual({ ...mask, values: { find: 'secrets' } }));
+});
+
+test('one step masks all kinds of one pipeline', async () => {
+  const { posted } = open();
+  await click(/^Mask all/);
+  await waitFor(() =>
+    expect(posted.operations).toMatchObject({
+      pipeline: 'logs/b',
+      values: { find: 'secrets,cards' },
+    }),
+  );
+});
+
+test('the review shows findings as text', async () => {
+  open();
+  await click('Review and save');
+  await screen.findByText(`No longer masked: ${MARKUP}`);
 });
 
 test('a conflict is named and can be discarded', async () => {

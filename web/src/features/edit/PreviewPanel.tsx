@@ -6,6 +6,7 @@ import { Button } from '../../shared/ui/Button';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Panel } from '../../shared/ui/Panel';
 import { changeText, previewOf } from './effect';
+import { Findings } from './Findings';
 import { Notes, Notice, Warnings } from './Notice';
 import { RecordList } from './RecordList';
 import styles from './Records.module.css';
@@ -45,9 +46,7 @@ export function PreviewPanel({
             <strong>No preview.</strong> {sentence(preview.message)}
           </Notice>
         )}
-        <Warnings
-          texts={ready?.findings.map((text) => `With the unsaved changes, at ${text}`) ?? []}
-        />
+        {ready && <Findings findings={ready.findings} />}
         <Warnings texts={sample?.notes ?? []} />
       </div>
       {!sample && <SourceButtons onChoose={setSource} />}

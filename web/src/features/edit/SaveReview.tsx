@@ -65,6 +65,18 @@ export function SaveReview({
             onChange={(text) => onFactors({ ...options.factors, [key]: text })}
           />
         ))}
+        {/* Next to the checkbox, because a test adds findings. */}
+        {plan.findings.length > 0 && (
+          <section className={styles.stack} aria-label="Findings">
+            <div>
+              <h3>Findings</h3>
+              <p className={styles.hint}>
+                The proposed commit message and the pull request's description repeat them.
+              </p>
+            </div>
+            <Warnings texts={plan.findings} />
+          </section>
+        )}
         <Checkbox
           label="Add a pipeline test"
           hint="It puts a few records into Git, from before your masking steps. They appear here first: check them for personal data."

@@ -110,9 +110,12 @@ export type ReadyPreview = {
   steps: StepPreview[];
   /** The draft against the files on disk. */
   volume: { exporter: string; text: string }[];
-  findings: string[];
+  findings: Finding[];
   notes: string[];
 };
+
+/** `mask` is the choice of the catalogue entry that resolves it. */
+export type Finding = { text: string; mask?: { title: string; pipeline: string; find: string } };
 
 export type StepPreview = { id: string; effect?: Effect; notPreviewed?: string };
 
@@ -151,6 +154,8 @@ export type SavePlan = {
     diff: string;
   }[];
   effects: { key: string; fleet: string; component: string; factor: string; basis: string }[];
+  /** As in the commit message and the pull request, without sensitive values. */
+  findings: string[];
   notes: string[];
   /** The reason; empty if a test can be added. */
   testUnavailable: string;

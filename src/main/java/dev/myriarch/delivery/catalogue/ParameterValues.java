@@ -193,7 +193,7 @@ public final class ParameterValues {
     }
 
     /** Elements separated by commas, or a YAML list for elements that contain one. */
-    private static Value list(String key, String text) {
+    public static Value list(String key, String text) {
         String problem =
                 "the value of %s must be a list of strings: a,b or [\"a\", \"b\"]".formatted(key);
         if (!text.startsWith("[")) {

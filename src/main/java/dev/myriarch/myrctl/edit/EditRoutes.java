@@ -43,9 +43,7 @@ record EditRoutes(EditSession session, TapRecorder taps, FleetTraffic.Source tra
                                 request.optional("sampleAgent"),
                                 request.optional("pipeline"))));
         routes.put("POST /api/records", thenState(this::load));
-        routes.put(
-                "POST /api/operations",
-                thenState(request -> session.edit(draft -> draft.apply(request.fields()))));
+        routes.put("POST /api/operations", thenState(request -> session.apply(request.fields())));
         routes.put("POST /api/undo", thenState(_ -> session.edit(Draft::undo)));
         routes.put(
                 "POST /api/discard",

@@ -99,6 +99,10 @@ final class EditSession implements AutoCloseable {
         isUnreadable = true;
     }
 
+    void apply(Value operation) {
+        edit(draft -> draft.apply(operation, state().shownFields()));
+    }
+
     void edit(UnaryOperator<Draft> operation) {
         change(() -> {
             EditTarget target = onDisk();

@@ -1,13 +1,17 @@
 package dev.myriarch.myrctl.edit;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.edit.draft.ShownFields;
 import dev.myriarch.myrctl.edit.preview.DraftPreview;
+import dev.myriarch.myrctl.edit.preview.PipelineEffects;
 import dev.myriarch.myrctl.edit.preview.PreviewSample;
 import dev.myriarch.myrctl.pipeline.RecordChange;
+import dev.myriarch.myrctl.pipeline.ReplayRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * All that the page shows at one time.
@@ -41,6 +45,22 @@ record EditState(
         return preview instanceof DraftPreview.Ready ready
                 ? ready.effects().changes(step)
                 : List.of();
+    }
+
+    /** Of the records before and after each step. */
+    ShownFields shownFields() {
+        Stream<PipelineEffects.Effect> effects =
+                preview instanceof DraftPreview.Ready ready
+                        ? Stream.concat(
+                                Stream.of(ready.effects().total()),
+                                ready.effects().steps().values().stream())
+                        : Stream.empty();
+        return new ShownFields(
+                effects.flatMap(each -> each.changes().stream())
+                        .flatMap(each ->
+                                Stream.concat(each.before().stream(), each.after().stream()))
+                        .map(ReplayRecord::fields)
+                        .toList());
     }
 
     /** The components that the collector rejects. */

@@ -111,6 +111,9 @@ final class EditScenarioTest {
         Value plan = editor.post("save/plan", Json.read("{\"test\": true}"), 200);
         editor.post("save", "id", text(plan, "id"));
 
+        assertThat(text(plan, "findings"))
+                .contains("the test's input puts email addresses")
+                .doesNotContain("golden");
         assertThat(text(plan, "effects.0.factor")).isEqualTo("0.25");
         assertThat(
                         list(plan, "files").stream()
@@ -122,6 +125,117 @@ final class EditScenarioTest {
         assertThat(blueprint()).startsWith("# From my editor.\n").contains("ParseJSON");
         assertThat(list(editor.get("state"), "draft.operations")).isEmpty();
         assertThat(text(editor.get("state"), "preview.total.recordsOut")).isEqualTo("50");
+    }
+
+    @Test
+    void leaksAreShownWithTheirMaskAndReachThePullRequestWithoutValues() throws IOException {
+        CommandRun.in(folder, "add", "parse-json", "--blueprint", "linux-host");
+        CommandRun.in(
+                folder, "add", "mask", "--blueprint", "linux-host", "--param", "fields=customer");
+        GitRepository.in(folder, EditScenarioTest.class).commit("Mask customers");
+        CommandRun.write(
+                folder,
+                "shop.log",
+                """
+                {"customer":"Lovelace7","seen":{"Lovelace7":"ada@example.com"},"ip":"10.1.2.3","token":"hunter2"}
+                """);
+        try (RunningEditor editor = start("--records", folder + "/shop.log")) {
+            Value state = editor.get("state");
+            assertThat(text(state, "preview.findings"))
+                    .contains(
+                            "transform/mask masks is still exported",
+                            "IPv4 addresses reach otlp_grpc unmasked, in 1 record of logs (body.ip)")
+                    .doesNotContain("secrets");
+
+            state =
+                    editor.add(
+                            "mask",
+                            object(
+                                    "find",
+                                    text(state, "preview.findings.1.mask.find"),
+                                    "fields",
+                                    "body.ip"));
+            assertThat(list(state, "preview.findings")).as("only the survivor").hasSize(1);
+
+            editor.post("undo");
+            state =
+                    editor.post(
+                            "operations",
+                            "type",
+                            "remove",
+                            "pipeline",
+                            "logs",
+                            "step",
+                            "transform/mask");
+            assertThat(text(state, "preview.findings.0.text")).contains("no longer masked");
+            Value plan = editor.post("save/plan");
+            assertThat(text(plan, "findings.0")).contains("no longer masked");
+            editor.post("save", "id", text(plan, "id"));
+
+            // The removal is on disk now, but a commit that includes it still loses the masking.
+            editor.add("mask-field", object("field", "bob@example.com"));
+            editor.add("delete-field", object("field", "resource.host.name"));
+            plan =
+                    editor.post(
+                            "save/plan",
+                            Json.read("{\"test\": true, \"includeUncommitted\": true}"),
+                            200);
+            Value saved = editor.post("save", "id", text(plan, "id"));
+            assertThat(
+                            List.of(
+                                    text(plan, "findings"),
+                                    text(plan, "message"),
+                                    text(saved, "description")))
+                    .allSatisfy(each ->
+                            assertThat(each)
+                                    .contains(
+                                            "no longer masked",
+                                            "transform/mask-field masked nothing",
+                                            "find=secrets",
+                                            "changes: resource.host.name",
+                                            "the originals of masked values (1 record) into Git",
+                                            "the golden file records email addresses")
+                                    .doesNotContain(
+                                            "Lovelace7",
+                                            "ada@",
+                                            "bob",
+                                            "test-host",
+                                            "10.1.2.3",
+                                            "hunter2"));
+        }
+    }
+
+    @Test
+    void offersNoButtonWhereAddingTheMaskIsNotEnough() throws IOException {
+        CommandRun.write(
+                folder,
+                BLUEPRINT,
+                withProcessor(
+                        withProcessor(blueprint(), "batch", "{}")
+                                .replace("[batch, resource/host]", "[batch, resource/owner]"),
+                        "resource/owner",
+                        "{attributes: [{key: owner, value: ada@example.com, action: upsert}]}"));
+        try (RunningEditor editor = start()) {
+            assertThat(
+                            text(
+                                    editor.post("records", "kind", "text", "text", OTLP),
+                                    "preview.findings"))
+                    .contains("(resource.owner)", "move it to the end")
+                    .doesNotContain("title");
+
+            editor.post("target", "pipeline", "metrics");
+            String metric =
+                    """
+                    {"resourceMetrics": [{"scopeMetrics": [{"metrics": [{"name": "up", "gauge": {"dataPoints": [
+                      {"asInt": "1", "attributes": [{"key": "peer", "value": {"stringValue": "10.1.2.3"}}]}]}}]}]}]}
+                    """;
+            assertThat(
+                            text(
+                                    editor.post("records", "kind", "text", "text", metric),
+                                    "preview.findings"))
+                    .contains("(attributes.peer)", "metrics=true")
+                    .doesNotContain("title");
+        }
     }
 
     @Test

@@ -71,11 +71,16 @@ public final class Draft {
                         List.of());
     }
 
+    /** Without loaded records. */
+    public Draft apply(Value request) {
+        return apply(request, new ShownFields(List.of()));
+    }
+
     /**
      * @throws EditRejectedException if the operation does not apply, or keeps an earlier one from
      *     applying
      */
-    public Draft apply(Value request) {
+    public Draft apply(Value request, ShownFields fields) {
         DraftFiles present = requireFiles();
         if (operations.size() >= MAX_OPERATIONS) {
             throw new EditRejectedException(
@@ -83,7 +88,8 @@ public final class Draft {
                             .formatted(MAX_OPERATIONS));
         }
         DraftOperation operation =
-                new OperationReader(this, present.rendering()).read(JsonObject.ofRequest(request));
+                new OperationReader(this, present.rendering(), fields)
+                        .read(JsonObject.ofRequest(request));
         Draft next = with(Stream.concat(operations.stream(), Stream.of(operation)).toList());
         for (int index = 0; index <= outcomes.size(); index++) {
             Optional<EditRejectedException> conflict = next.outcomes.get(index).conflict();

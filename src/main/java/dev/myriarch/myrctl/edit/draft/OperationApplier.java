@@ -57,6 +57,7 @@ record OperationApplier(EditScope scope, List<String> notes) {
                         .fittedTo(snapshot);
         Addition addition = AdditionPlanner.plan(snapshot, request);
         notes.addAll(addition.notes());
+        notes.addAll(ShownFields.notes(add.entry(), add.values()));
         if (add.entry().step().isEmpty()) {
             add.entry()
                     .description()

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Turns a request of the page into an operation on the draft that the page shows. Pure. */
-record OperationReader(Draft draft, FleetRendering shown) {
+record OperationReader(Draft draft, FleetRendering shown, ShownFields fields) {
     DraftOperation read(JsonObject request) {
         return switch (request.text("type")) {
             case "add" -> add(request);
@@ -51,7 +51,7 @@ record OperationReader(Draft draft, FleetRendering shown) {
         return new DraftOperation.Add(
                 entry,
                 new InstanceName(name),
-                request.textMap("values"),
+                fields.translate(entry, request.textMap("values")),
                 request.optionalText("pipeline"));
     }
 
@@ -61,7 +61,8 @@ record OperationReader(Draft draft, FleetRendering shown) {
                 request.optionalText("step").flatMap(draft::additionOf);
         if (added.isPresent()) {
             added.get().values().forEach(typed::putIfAbsent);
-            return new DraftOperation.Amend(added.get().name(), typed);
+            return new DraftOperation.Amend(
+                    added.get().name(), fields.translate(added.get().entry(), typed));
         }
         Map<String, String> seen = shown.parameterTexts();
         typed.entrySet().removeAll(seen.entrySet());

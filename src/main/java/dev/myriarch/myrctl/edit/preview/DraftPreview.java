@@ -16,14 +16,14 @@ public sealed interface DraftPreview {
 
     /**
      * @param volume by exporter, the draft against the files on disk
-     * @param findings effects that the user may not intend
+     * @param findings unmasked values, and effects that the user may not intend
      * @param notes what is dropped, limits of the preview, and the collector's warnings
      */
     record Ready(
             PipelineEffects effects,
             SampleRate rate,
             Map<String, String> volume,
-            List<String> findings,
+            List<PreviewFinding> findings,
             List<String> notes,
             SampleRuns runs,
             Duration took)
@@ -49,7 +49,11 @@ public sealed interface DraftPreview {
                         "total", ready.effects().total().toValue(ready.rate()),
                         "steps", ready.effects().stepsToValue(ready.rate()),
                         "volume", new Value.Sequence(volume),
-                        "findings", Value.ofTexts(ready.findings()),
+                        "findings",
+                                new Value.Sequence(
+                                        ready.findings().stream()
+                                                .map(each -> each.view().toValue())
+                                                .toList()),
                         "notes", Value.ofTexts(ready.notes()),
                         "millis", Value.of(ready.took().toMillis())));
     }

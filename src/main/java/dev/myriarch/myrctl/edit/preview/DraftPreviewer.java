@@ -7,11 +7,8 @@ import dev.myriarch.myrctl.collector.CollectorSource;
 import dev.myriarch.myrctl.collector.ParallelRuns;
 import dev.myriarch.myrctl.edit.draft.Draft;
 import dev.myriarch.myrctl.edit.draft.FleetRendering;
-import dev.myriarch.myrctl.pipeline.ChangeCoverage;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.Replay;
-import dev.myriarch.myrctl.pipeline.ReplayFinding;
-import dev.myriarch.myrctl.pipeline.ReplayFindings;
 import dev.myriarch.myrctl.repo.OutputRedaction;
 import dev.myriarch.myrctl.repo.PipelineRuns;
 import java.time.Duration;
@@ -88,25 +85,18 @@ public final class DraftPreviewer {
         }
         List<String> notes = new ArrayList<>();
         Optional<Replay> disk = onDisk(both, notes);
-        List<String> warnings = new ArrayList<>();
-        for (ReplayFinding finding : findingsWhileParsing(disk, draft, redactor)) {
-            String text = finding.exporter() + ": " + finding.message();
-            if (finding.isWarning()) {
-                warnings.add(text);
-            } else {
-                notes.add("with the unsaved changes, at " + text);
-            }
-        }
+        DraftFindings findings = findingsWhileParsing(disk, draft, redactor);
+        notes.addAll(findings.notes());
         PipelineEffects effects = PipelineEffects.of(draft, after.config(), pipeline);
         SampleRate rate = rate(sample, both);
         notes.addAll(notes(draft, effects, pipeline));
-        disk.ifPresent(each -> notes.addAll(ChangeCoverage.of(each, draft).gaps()));
+        notes.addAll(findings.gaps());
         notes.addAll(rate.notes());
         return new DraftPreview.Ready(
                 effects,
                 rate,
                 volume(disk.orElse(draft), draft, rate),
-                warnings,
+                findings.warnings(),
                 notes.stream().distinct().map(redactor::removeKnown).toList(),
                 both,
                 Duration.ofNanos(System.nanoTime() - start));
@@ -145,11 +135,10 @@ public final class DraftPreviewer {
     }
 
     /** Parsing the records of all steps is most of the work, so it uses every core. */
-    private static List<ReplayFinding> findingsWhileParsing(
+    private static DraftFindings findingsWhileParsing(
             Optional<Replay> disk, Replay draft, SecretRedactor redactor) {
-        List<Supplier<List<ReplayFinding>>> tasks = new ArrayList<>();
-        tasks.add(
-                () -> disk.map(each -> ReplayFindings.of(each, draft, redactor)).orElse(List.of()));
+        List<Supplier<Optional<DraftFindings>>> tasks = new ArrayList<>();
+        tasks.add(() -> Optional.of(DraftFindings.of(disk, draft, redactor)));
         draft.steps().stream()
                 .filter(each -> each.section().equals("processors"))
                 .map(Replay.Step::before)
@@ -157,9 +146,9 @@ public final class DraftPreviewer {
                 .forEach(records ->
                         tasks.add(() -> {
                             long _ = records.bytes();
-                            return List.of();
+                            return Optional.empty();
                         }));
-        return ParallelRuns.all(tasks).getFirst();
+        return ParallelRuns.all(tasks).getFirst().orElseThrow();
     }
 
     private static Map<String, String> volume(Replay disk, Replay draft, SampleRate rate) {

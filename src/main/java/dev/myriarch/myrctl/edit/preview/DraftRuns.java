@@ -2,8 +2,10 @@ package dev.myriarch.myrctl.edit.preview;
 
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.collector.CollectorProgram;
 import dev.myriarch.myrctl.edit.draft.FleetRendering;
+import dev.myriarch.myrctl.edit.save.ReviewFindings;
 import dev.myriarch.myrctl.edit.save.SampleRuns;
 import dev.myriarch.myrctl.pipeline.FleetTraffic;
 import dev.myriarch.myrctl.pipeline.PipelineCase;
@@ -14,6 +16,7 @@ import dev.myriarch.myrctl.pipeline.Replay;
 import dev.myriarch.myrctl.pipeline.SampleEffect;
 import dev.myriarch.myrctl.pipeline.SampleReplay;
 import dev.myriarch.myrctl.pipeline.SavingEstimator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +88,23 @@ record DraftRuns(
             return new SavingEstimator.Scale(
                     Optional.empty(), List.of("no volume of the fleet: " + e.getMessage()));
         }
+    }
+
+    @Override
+    public ReviewFindings findings(Value before, SecretRedactor redactor) {
+        Replay after = replay(draft);
+        List<String> texts = new ArrayList<>();
+        Optional<Replay> earlier = Optional.empty();
+        try {
+            earlier = Optional.of(replay(before));
+        } catch (PipelineException e) {
+            // Its message can quote a record.
+            texts.add(
+                    "the records do not run without the change, so lost masking and uncovered steps were not checked");
+        }
+        DraftFindings found = DraftFindings.of(earlier, after, redactor);
+        texts.addAll(found.forReview());
+        return new ReviewFindings(found.masked(), texts);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.myriarch.myrctl.edit.draft.PageObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +16,14 @@ import java.util.stream.Stream;
 record ChangeDescription(String fleet, List<String> titles) {
     private static final int MAX_SUBJECT = 72;
     private static final int MAX_NAME = 60;
+
+    /** In characters, which leaves room for the edits in a message that can be saved. */
+    private static final int MAX_FINDINGS_IN_MESSAGE = 5_000;
+
+    /** What Markdown or a Git host may turn into formatting, a link, a mention or an emoji. */
+    private static final Pattern MARKUP =
+            Pattern.compile(
+                    "(?i)[\\[<>@#*`~&$!\\\\]|:\\S|www\\.|gh-\\d|(?<![\\pL\\pN])_|^[^\\pL\\pN]|^\\d++[.)]");
 
     /** For a branch or a test. */
     String name(Predicate<String> isTaken) {
@@ -31,8 +40,26 @@ record ChangeDescription(String fleet, List<String> titles) {
         return name;
     }
 
+    /** A Git host proposes its body as the text of the pull request, so that is Markdown too. */
+    String message(List<String> changed, List<String> findings) {
+        StringBuilder list = new StringBuilder();
+        for (int index = 0; index < findings.size(); index++) {
+            String item = item(findings.get(index));
+            if (list.length() + item.length() > MAX_FINDINGS_IN_MESSAGE) {
+                list.append(
+                        item(
+                                "and %d more, in the description for the pull request"
+                                        .formatted(findings.size() - index)));
+                break;
+            }
+            list.append(item);
+        }
+        return summary(changed)
+                + (list.isEmpty() ? "" : "\n\nFindings:\n\n" + list.toString().strip());
+    }
+
     /** The subject becomes the title of the rollout in each of the changed fleets. */
-    String message(List<String> changed) {
+    private String summary(List<String> changed) {
         String scope =
                 switch (changed.size()) {
                     case 0 -> fleet;
@@ -46,12 +73,12 @@ record ChangeDescription(String fleet, List<String> titles) {
         String subject = scope + ": " + String.join(", ", edits);
         return subject.length() <= MAX_SUBJECT || edits.size() == 1
                 ? subject
-                : "%s: %s and %d more\n\n- %s"
+                : "%s: %s and %d more\n\n%s"
                         .formatted(
                                 scope,
                                 edits.getFirst(),
                                 edits.size() - 1,
-                                String.join("\n- ", titles));
+                                list(titles.stream()).strip());
     }
 
     /** In Markdown. */
@@ -59,8 +86,10 @@ record ChangeDescription(String fleet, List<String> titles) {
             List<ChangedFleet> fleets,
             List<PlannedFile> files,
             List<PageObject> effects,
+            List<String> findings,
             List<String> notes) {
         return (section("Changes", titles.stream())
+                        + section("Findings", findings.stream())
                         + section(
                                 "Fleets",
                                 fleets.stream()
@@ -91,17 +120,20 @@ record ChangeDescription(String fleet, List<String> titles) {
                 .strip();
     }
 
-    /** A field's name comes from a record, and must not become a link or a mention. */
     private static String section(String heading, Stream<String> items) {
-        String list =
-                items.map(OutputText::plain)
-                        .map(each ->
-                                "- "
-                                        + (each.matches(".*([\\[<@#*`]|://).*")
-                                                ? "`" + each.replace('`', '\'') + "`"
-                                                : each)
-                                        + "\n")
-                        .collect(Collectors.joining());
+        String list = list(items);
         return list.isEmpty() ? "" : "## %s\n\n%s\n".formatted(heading, list);
+    }
+
+    private static String list(Stream<String> items) {
+        return items.map(ChangeDescription::item).collect(Collectors.joining());
+    }
+
+    /** A field's name comes from a record, and must stay text. */
+    private static String item(String text) {
+        String line = OutputText.plain(text.replaceAll("\\R", " "));
+        return "- %s\n"
+                .formatted(
+                        MARKUP.matcher(line).find() ? "`" + line.replace('`', '\'') + "`" : line);
     }
 }

@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
  * Writes a pipeline test from some records of the preview. Its expectation is what a collector
  * makes of the records after their secrets are removed, because that is the test's input.
  */
-record PipelineCaseWriter(FleetRendering rendering, SampleRuns runs, List<String> notes) {
+record PipelineCaseWriter(
+        FleetRendering rendering, SampleRuns runs, List<String> notes, ReviewFindings findings) {
     static final int MAX_RECORDS = 12;
     private static final int MAX_KIB = 256;
 
@@ -78,6 +79,7 @@ record PipelineCaseWriter(FleetRendering rendering, SampleRuns runs, List<String
         }
         notes.add(
                 "the test's input has records from before any masking; myrctl removes the secrets that it recognizes, but no personal data");
+        findings.checkTest(inputs, output, rendering.config());
         return files;
     }
 

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.edit.save;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.pipeline.PipelineCase;
 import dev.myriarch.myrctl.pipeline.PipelineOutput;
 import java.util.List;
@@ -9,6 +10,9 @@ import java.util.List;
 public interface SampleRuns {
     /** The records that enter and leave a processor. */
     record Step(String pipeline, String processor, long in, long out) {}
+
+    /** Of the draft, and of its change since the configuration {@code before}. */
+    ReviewFindings findings(Value before, SecretRedactor redactor);
 
     /** For all records, without the processors that did not run. */
     List<Step> counts(Value config);

@@ -14,6 +14,7 @@ import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.edit.draft.TeamDirectory;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.PipelineException;
+import dev.myriarch.myrctl.repo.OutputRedaction;
 import dev.myriarch.myrctl.repo.SampleRendering;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -89,23 +90,26 @@ public final class SavePlanner {
             List<ChangedFleet> fleets = ChangedFleet.between(before, previewed.snapshot());
             EffectPlan effects = addEffects(before, fleets);
             addGoldenRenderings(before);
-            ChangeDescription texts = describe(included);
+            ReviewFindings findings = findings(before, fleets);
+            ChangeDescription texts = describe(included, findings);
             boolean hasTest = options.optionalFlag("test").orElse(false);
             if (hasTest) {
-                addTest(texts);
+                addTest(texts, findings);
             }
             files.forEach(each -> tree.require(each.path(), each.disk()));
             if (base.isPresent()) {
                 obstacle = base.get().obstacle(files, included, previewed, hasTest);
             }
+            List<String> warnings = findings.texts();
             var commit =
                     new SavePlan.CommitProposal(
                             base.map(each -> each.head().revision()),
                             obstacle,
                             texts.name(base.isPresent() ? git::hasBranch : _ -> false),
                             texts.message(
-                                    fleets.stream().map(each -> each.fleet().name()).toList()),
-                            texts.pullRequest(fleets, files, effects.rows(), notes));
+                                    fleets.stream().map(each -> each.fleet().name()).toList(),
+                                    warnings),
+                            texts.pullRequest(fleets, files, effects.rows(), warnings, notes));
             return new SavePlan(
                     changes.disk().revision(),
                     files,
@@ -119,6 +123,7 @@ public final class SavePlanner {
                                                             .with("name", each.fleet().name())
                                                             .with("note", each.note())))
                             .with("effects", effects.rows().stream())
+                            .with("findings", warnings)
                             .with("notes", notes)
                             .with("testUnavailable", testObstacle().orElse(""))
                             .with("uncommitted", uncommitted));
@@ -204,11 +209,30 @@ public final class SavePlanner {
             }
         }
 
-        private ChangeDescription describe(List<String> included) {
+        /** Uncommitted edits that the save includes count as part of the change. */
+        private ReviewFindings findings(Snapshot before, List<ChangedFleet> fleets) {
+            Value old = previewed.in(before).map(FleetRendering::config).orElse(Value.ofNull());
+            if (runs.isEmpty()) {
+                return ReviewFindings.withoutRecords(old, previewed.config());
+            }
+            ReviewFindings findings =
+                    runs.get()
+                            .findings(
+                                    old,
+                                    new OutputRedaction(before, previewed.snapshot()).redactor());
+            String open = previewed.fleet().name();
+            if (fleets.stream().anyMatch(each -> !each.fleet().name().equals(open))) {
+                findings.add("not covered: the records ran only through the fleet " + open);
+            }
+            return findings;
+        }
+
+        private ChangeDescription describe(List<String> included, ReviewFindings findings) {
             List<String> titles =
                     Stream.concat(
                                     changes.titles().stream(),
                                     included.stream().map(path -> "Edit " + path))
+                            .map(findings::hide)
                             .distinct()
                             .toList();
             return new ChangeDescription(
@@ -228,7 +252,7 @@ public final class SavePlanner {
                     : Optional.empty();
         }
 
-        private void addTest(ChangeDescription texts) {
+        private void addTest(ChangeDescription texts, ReviewFindings findings) {
             if (testObstacle().isPresent()) {
                 throw new EditRejectedException(testObstacle().orElseThrow());
             }
@@ -242,7 +266,7 @@ public final class SavePlanner {
                                             PipelineCaseFiles.goldenFile(each))
                                     .anyMatch(file -> tree.exists(directory + file)));
             files.addAll(
-                    new PipelineCaseWriter(previewed, runs.orElseThrow(), notes)
+                    new PipelineCaseWriter(previewed, runs.orElseThrow(), notes, findings)
                             .files(directory, name));
         }
     }

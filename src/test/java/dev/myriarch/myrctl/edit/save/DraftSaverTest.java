@@ -67,7 +67,10 @@ final class DraftSaverTest {
         assertThat(git.git("log", "--format=%an %s", "main..less-debug"))
                 .isEqualTo("Ada linux-hosts: drop debug logs");
         assertThat(git.git("show"))
-                .contains("{processor: filter/drop-debug-logs, signal: logs, factor: 0.4}");
+                .contains(
+                        "{processor: filter/drop-debug-logs, signal: logs, factor: 0.4}",
+                        "- no records were run",
+                        "- not covered: the processor filter/drop-debug-logs in logs");
         assertThat(edit.printed.toString())
                 .contains(
                         "git push -u origin less-debug",

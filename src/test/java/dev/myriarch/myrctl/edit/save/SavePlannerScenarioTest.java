@@ -3,10 +3,12 @@ package dev.myriarch.myrctl.edit.save;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.myrctl.collector.CollectorProgram;
 import dev.myriarch.myrctl.edit.draft.DraftFixture;
 import dev.myriarch.myrctl.pipeline.IsolationRules;
+import dev.myriarch.myrctl.pipeline.MaskedValues;
 import dev.myriarch.myrctl.pipeline.PipelineCase;
 import dev.myriarch.myrctl.pipeline.PipelineOutput;
 import dev.myriarch.myrctl.pipeline.PipelineRunner;
@@ -49,6 +51,11 @@ final class SavePlannerScenarioTest {
             implements SampleRuns {
         private static final PipelineRunner RUNNER =
                 new PipelineRunner(new IsolationRules(Set.of()));
+
+        @Override
+        public ReviewFindings findings(Value before, SecretRedactor redactor) {
+            return new ReviewFindings(MaskedValues.of(), List.of());
+        }
 
         @Override
         public List<Step> counts(Value config) {
@@ -151,6 +158,8 @@ final class SavePlannerScenarioTest {
                 .doesNotContain(SECRET);
         assertThat(CommandRun.in(edit.root, "validate", "--strict", ".").exitCode()).isZero();
 
+        assertThat(edit.printed.toString()).contains("ran only through the fleet web-production");
+
         edit.open("web-production");
         edit.remove("transform/mask-field");
         edit.flush();
@@ -176,6 +185,9 @@ final class SavePlannerScenarioTest {
         assertThat(saveAndTest(edit, runs, ""))
                 .contains("effect: new", "count: 12", "skipProcessors")
                 .doesNotContain(SECRET, "factor:");
-        assertThat(edit.printed.toString()).contains("a factor needs 20 that pass");
+        assertThat(edit.printed.toString())
+                .contains(
+                        "a factor needs 20 that pass",
+                        "the golden file records email addresses (12 records), redacted secrets that no step masks (12 records)");
     }
 }

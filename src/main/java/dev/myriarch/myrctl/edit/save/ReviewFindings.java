@@ -1,0 +1,133 @@
+package dev.myriarch.myrctl.edit.save;
+
+import dev.myriarch.delivery.catalogue.SensitiveValues;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.otlp.OtlpRecords;
+import dev.myriarch.myrctl.pipeline.ChangeCoverage;
+import dev.myriarch.myrctl.pipeline.MaskFindings;
+import dev.myriarch.myrctl.pipeline.MaskedValues;
+import dev.myriarch.myrctl.pipeline.PipelineCase;
+import dev.myriarch.myrctl.pipeline.PipelineOutput;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The warnings that the review, the commit message and the pull request repeat. Each passes {@link
+ * #hide}. Confined to one plan.
+ */
+public final class ReviewFindings {
+    /** What a saved test has in place of a secret. */
+    private static final String REMOVED_SECRET = "[REDACTED";
+
+    private final MaskedValues masked;
+    private final List<String> texts = new ArrayList<>();
+
+    /**
+     * @param masked before or after the change
+     */
+    public ReviewFindings(MaskedValues masked, List<String> texts) {
+        this.masked = masked;
+        this.texts.addAll(texts);
+    }
+
+    /** What two configurations show alone. */
+    static ReviewFindings withoutRecords(Value before, Value after) {
+        var findings =
+                new ReviewFindings(
+                        MaskedValues.of(),
+                        List.of(
+                                "no records were run, so nothing was checked for unmasked values or other effects"));
+        MaskFindings.ofProcessors(List.of(MaskFindings.ofConfig(after)))
+                .forEach(each -> findings.add(each.text()));
+        ChangeCoverage.none(before, after)
+                .gaps()
+                .forEach(each -> findings.add("not covered: " + each));
+        return findings;
+    }
+
+    void add(String text) {
+        texts.add(text);
+    }
+
+    List<String> texts() {
+        return texts.stream().map(this::hide).distinct().toList();
+    }
+
+    /** Without masked and sensitive values, which can be part of the name of a field. */
+    String hide(String text) {
+        return SensitiveValues.hide(masked.hide(text));
+    }
+
+    /** Reports what a new test puts into Git. */
+    void checkTest(List<PipelineCase.Input> inputs, PipelineOutput output, Value config) {
+        List<String> inInput =
+                contents(
+                        inputs.stream().flatMap(ReviewFindings::records).toList(),
+                        value -> !masked.hideData(value).equals(value));
+        if (!inInput.isEmpty()) {
+            add(
+                    "the test's input puts %s into Git; if they are real, load invented records or save without a test"
+                            .formatted(String.join(", ", inInput)));
+        }
+        List<Value> exported =
+                output.exporters().values().stream()
+                        .flatMap(each -> each.records().stream())
+                        .toList();
+        // A short masked value, such as 1, also occurs by chance.
+        List<String> inGolden =
+                contents(
+                        exported,
+                        value -> !masked.hide(Json.write(value)).equals(Json.write(value)));
+        if (!Json.write(config).contains(REMOVED_SECRET)) {
+            count(
+                            "redacted secrets that no step masks",
+                            exported,
+                            value -> Json.write(value).contains(REMOVED_SECRET))
+                    .forEach(inGolden::add);
+        }
+        if (!inGolden.isEmpty()) {
+            add(
+                    "the golden file records %s as expected output, so the test passes while they are exported"
+                            .formatted(String.join(", ", inGolden)));
+        }
+    }
+
+    private static List<String> contents(List<Value> records, Predicate<Value> hasMaskedValue) {
+        List<String> contents = new ArrayList<>();
+        for (SensitiveValues.Found found : SensitiveValues.in(records)) {
+            contents.add(
+                    found.records() > 0
+                            ? counted(found.noun(), found.records())
+                            : counted(
+                                    "text too long to search for " + found.noun(),
+                                    found.unsearched()));
+        }
+        count("the originals of masked values", records, hasMaskedValue).forEach(contents::add);
+        return contents;
+    }
+
+    /** Empty if no record has such a value. */
+    private static Stream<String> count(String noun, List<Value> records, Predicate<Value> test) {
+        long count =
+                records.stream()
+                        .filter(each -> each.entriesOrEmpty().values().stream().anyMatch(test))
+                        .count();
+        return count == 0 ? Stream.empty() : Stream.of(counted(noun, count));
+    }
+
+    private static String counted(String noun, long records) {
+        return "%s (%s)".formatted(noun, Plural.of(records, "record"));
+    }
+
+    private static Stream<Value> records(PipelineCase.Input input) {
+        return input instanceof PipelineCase.Input.Lines lines
+                ? lines.text().lines().map(line -> Value.ofTexts(Map.of("body", line)))
+                : input.requests().stream()
+                        .flatMap(each -> OtlpRecords.of(each, _ -> false).stream());
+    }
+}
