@@ -62,6 +62,8 @@ public final class Myrctl {
     }
 
     private static int parseAndRun(CliContext cli, String... args) {
+        // picocli accepts KEY=VALUE with an unpaired quote, but prints warnings with the value.
+        CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         CommandLine commandLine = forArguments(List.of(args), cli);
         // Settings reach only those subcommands that are there already.
         commandLine
