@@ -2,6 +2,7 @@ package dev.myriarch.fleet.blueprint;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /**
  * A pattern from the repository, in RE2 syntax, so that matching takes time in proportion to the
@@ -35,8 +36,15 @@ public final class TextPattern {
         try {
             return new TextPattern(Pattern.compile(text), steps);
         } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException("invalid RE2 pattern: " + e.getDescription(), e);
+            throw new IllegalArgumentException("invalid RE2 pattern: " + problem(e), e);
         }
+    }
+
+    /** RE2 reads a lookbehind as a named group. */
+    private static String problem(PatternSyntaxException e) {
+        return Stream.of("(?<=", "(?<!", "(?=", "(?!").anyMatch(e.getPattern()::startsWith)
+                ? "lookahead and lookbehind are not supported"
+                : e.getDescription();
     }
 
     /** As it is written. */

@@ -218,6 +218,9 @@ final class StepPlannerTest {
                     parse-timestamp format=yyyy-MM-dd        | must be a strptime format
                     parse-timestamp format=%s                | must be a strptime format
                     delete-field field=.                     | must name a field
+                    mask patterns=(?<=pin:)[0-9]+            | lookbehind are not supported
+                    mask patterns=a(?<!b)c>                  | lookbehind are not supported
+                    mask patterns=a(?!b)                     | lookbehind are not supported
                     rename-field field=a to=a                | must differ from field
                     """)
     void refusesAValueThatCannotWork(String command, String message) {
