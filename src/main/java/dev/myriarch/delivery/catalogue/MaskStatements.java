@@ -5,8 +5,10 @@ import dev.myriarch.delivery.catalogue.RecordField.Location;
 import dev.myriarch.lib.base.names.MaskNames;
 import dev.myriarch.lib.base.names.SourceMark;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -153,11 +155,14 @@ final class MaskStatements {
 
     /** No path leads through a list, so the list is masked whole. */
     private void maskPaths(List<RecordField> fields, String root) {
+        Set<String> parents = new HashSet<>();
         for (RecordField field : fields) {
             for (Location location : field.nestedIn(root)) {
                 for (int depth = 1; depth < location.keys().size(); depth++) {
                     String parent = new Location(root, location.keys().subList(0, depth)).path();
-                    add("set(%s, %s) where IsList(%1$s)", parent, MASK);
+                    if (parents.add(parent)) {
+                        add("set(%s, %s) where IsList(%1$s)", parent, MASK);
+                    }
                 }
                 add("set(%s, %s) where %1$s != nil", location.path(), MASK);
             }

@@ -14,6 +14,9 @@ record RecordField(String name) {
 
     private static final String BODY_PATH = "log.body";
 
+    /** Each name doubles the locations, so in a longer path only the first key can have dots. */
+    private static final int MAX_FREELY_GROUPED = 4;
+
     /** One place where a record can have the field. */
     record Location(String root, List<String> keys) {
         String path() {
@@ -59,16 +62,29 @@ record RecordField(String name) {
         return locations;
     }
 
-    /** Each way to read the name as a key of {@code root}, dots included, and keys below that. */
+    /** Each way to read the name as two or more keys below {@code root}, which may have dots. */
     List<Location> nestedIn(String root) {
         List<String> names = List.of(name.split("\\.", -1));
-        List<Location> locations = new ArrayList<>();
+        return groupings(names).stream()
+                .filter(keys -> keys.size() > 1)
+                .filter(keys ->
+                        names.size() <= MAX_FREELY_GROUPED
+                                || keys.stream().skip(1).noneMatch(key -> key.contains(".")))
+                .map(keys -> new Location(root, keys))
+                .toList();
+    }
+
+    private static List<List<String>> groupings(List<String> names) {
+        List<List<String>> groupings = new ArrayList<>();
         for (int first = 1; first < names.size(); first++) {
-            List<String> keys = new ArrayList<>(names.subList(first, names.size()));
-            keys.addFirst(String.join(".", names.subList(0, first)));
-            locations.add(new Location(root, keys));
+            for (List<String> rest : groupings(names.subList(first, names.size()))) {
+                List<String> keys = new ArrayList<>(rest);
+                keys.addFirst(String.join(".", names.subList(0, first)));
+                groupings.add(keys);
+            }
         }
-        return locations;
+        groupings.add(List.of(String.join(".", names)));
+        return groupings;
     }
 
     List<Location> inResource() {

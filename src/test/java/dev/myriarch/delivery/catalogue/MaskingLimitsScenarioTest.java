@@ -124,6 +124,35 @@ final class MaskingLimitsScenarioTest {
 
     @ParameterizedTest
     @MethodSource("collectors")
+    void masksAHeaderWithSpacesAfterParseLogfmt(String binary) throws Exception {
+        List<String> mask = List.of("mask", "--name=" + MaskingPipeline.NAME);
+        List<String> logs =
+                Stream.of(
+                                "http.Cookie=a=hunter2; b=hunter2; c=hunter2 user=ada",
+                                "user=ada cookie=a=hunter2; b=hunter2",
+                                "cookie=a=hunter2; user=\"ada\"",
+                                "authorization=Basic hunter2== user=ada",
+                                "authorization=hunter2 user=ada",
+                                "note=a; user=ada")
+                        .map(line -> log(line, ""))
+                        .toList();
+
+        try (MaskingCollector collector =
+                start(binary, "", List.of(mask, List.of("parse-logfmt")))) {
+            assertThat(collector.awaitStart()).contains("Everything is ready");
+
+            assertThat(send(collector, logs))
+                    .hasSameSizeAs(logs)
+                    .allSatisfy(each ->
+                            assertThat(Json.write(each))
+                                    .contains(
+                                            "{\"key\":\"user\",\"value\":{\"stringValue\":\"ada\"}}")
+                                    .doesNotContain("hunter2"));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("collectors")
     void doesNotStartWithoutTheKeyForMetrics(String binary) throws IOException {
         try (MaskingCollector collector = start(binary, "")) {
             assertThat(collector.awaitStart())
@@ -142,8 +171,13 @@ final class MaskingLimitsScenarioTest {
                                         "fields=user.name"),
                                 Stream.of(parameters))
                         .toList();
+        return start(binary, key, List.of(mask));
+    }
+
+    private MaskingCollector start(String binary, String key, List<List<String>> steps)
+            throws IOException {
         Value rendered =
-                new MaskingPipeline(mask, List.of(), List.of(mask), false)
+                new MaskingPipeline(steps.getFirst(), List.of(), steps, false)
                         .render(folder.resolve("repository"));
         return new MaskingCollector(
                 Supervisor.folder().orElseThrow().resolve(binary), folder, List.of(rendered), key);

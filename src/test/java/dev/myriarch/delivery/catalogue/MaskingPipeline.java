@@ -48,7 +48,8 @@ record MaskingPipeline(
                 List<String> find = new ArrayList<>(kinds);
                 find.removeAll(List.of("fields", "patterns"));
                 mask.add("find=" + String.join(",", find));
-                mask.add("fields=" + (kinds.contains("fields") ? "user.name,pin" : ""));
+                mask.add(
+                        "fields=" + (kinds.contains("fields") ? "user.name,pin,geo.home.zip" : ""));
                 mask.add("patterns=" + (kinds.contains("patterns") ? "ORD-\\S+" : ""));
                 mask.add("metrics=true");
             }
