@@ -20,15 +20,18 @@ final class CommonSections {
             List.of("receivers:", "processors:", "exporters:", "connectors:");
     private static final List<String> OWN = List.of("extensions:", "service:");
 
-    /** An anchor reaches into other sections, and the rest end a line too. */
-    private static final String UNDIVIDABLE = "&\r\u0085\u2028\u2029";
+    private static final String OTHER_LINE_ENDS = "\r\u0085\u2028\u2029";
 
-    /** Far below the limits for a whole configuration, which its sections do not share. */
-    private static final int LONGEST_TEXT = 32 << 10;
+    /**
+     * Below the limits for a whole configuration, which its sections do not share. The statements
+     * of one mask take about 80 KiB.
+     */
+    private static final int LONGEST_TEXT = 256 << 10;
 
-    private static final int LONGEST_SECTION = 8 << 10;
-
-    /** Of all cached sections: enough for two revisions of some hundred fleets. */
+    /**
+     * Of all cached sections: enough for two revisions of some hundred fleets, or a dozen different
+     * sections with a mask.
+     */
     private static final int MAX_CHARACTERS = 1 << 20;
 
     /** Counts the overhead of an entry. */
@@ -41,7 +44,8 @@ final class CommonSections {
     Optional<Value> read(String text, UnaryOperator<Value> redact) {
         if (text.isEmpty()
                 || text.length() > LONGEST_TEXT
-                || UNDIVIDABLE.chars().anyMatch(c -> text.indexOf(c) >= 0)) {
+                || mayHaveAnchor(text)
+                || OTHER_LINE_ENDS.chars().anyMatch(c -> text.indexOf(c) >= 0)) {
             return Optional.empty();
         }
         List<String> sections = divide(text);
@@ -59,6 +63,19 @@ final class CommonSections {
         return entries.size() == sections.size()
                 ? Optional.of(new Value.Mapping(entries))
                 : Optional.empty();
+    }
+
+    /**
+     * An anchor reaches into other sections. The ampersands of most URLs and patterns start none.
+     */
+    private static boolean mayHaveAnchor(String text) {
+        for (int at = text.indexOf('&'); at >= 0; at = text.indexOf('&', at + 1)) {
+            char before = at == 0 ? ' ' : text.charAt(at - 1);
+            if (!Character.isLetterOrDigit(before) && before != '|' && !text.startsWith("&]", at)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -92,9 +109,8 @@ final class CommonSections {
         return ConfigText.parse(text)
                 .map(tree -> {
                     Value redacted = redact.apply(tree);
-                    if (isAmong(SHARED, text)
-                            && text.length() <= LONGEST_SECTION
-                            && redacted.equals(tree)) {
+                    if (isAmong(SHARED, text) && redacted.equals(tree)) {
+
                         cache(text, redacted);
                     }
                     return redacted;

@@ -1,25 +1,37 @@
 package dev.myriarch.lib.redaction;
 
+import java.lang.ref.SoftReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Short texts in which a check found nothing. Every agent of a fleet reports the same few hundred
- * names, and looking at them took longer than all the rest of a report. A text takes the place of
- * another one, so this has a fixed size and no lock. Thread-safe.
+ * Texts in which a check found nothing. Every agent of a fleet reports the same few hundred names,
+ * and looking at them took longer than all the rest of a report. A text takes the place of another
+ * one, so this has a fixed size and no lock. Thread-safe.
  */
 final class HarmlessTexts {
     private static final int PLACES = 1 << 13;
-    private static final int LONGEST = 64;
+    private static final int LONGEST_NAME = 64;
+    private static final int LONGEST = 4096;
 
-    private final AtomicReferenceArray<String> texts = new AtomicReferenceArray<>(PLACES);
+    private final AtomicReferenceArray<String> names = new AtomicReferenceArray<>(PLACES);
+
+    /** Such as the statements of a mask. They give way when memory is short. */
+    private final AtomicReferenceArray<SoftReference<String>> longTexts =
+            new AtomicReferenceArray<>(PLACES);
 
     boolean contain(String text) {
-        return text.length() <= LONGEST && text.equals(texts.get(place(text)));
+        if (text.length() <= LONGEST_NAME) {
+            return text.equals(names.get(place(text)));
+        }
+        SoftReference<String> known = text.length() <= LONGEST ? longTexts.get(place(text)) : null;
+        return known != null && text.equals(known.get());
     }
 
     void add(String text) {
-        if (text.length() <= LONGEST) {
-            texts.set(place(text), text);
+        if (text.length() <= LONGEST_NAME) {
+            names.set(place(text), text);
+        } else if (text.length() <= LONGEST) {
+            longTexts.set(place(text), new SoftReference<>(text));
         }
     }
 

@@ -5,6 +5,7 @@ import com.google.re2j.Pattern;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -16,12 +17,12 @@ final class SecretPatterns {
     private static final int MAX_ROUNDS = 4;
 
     /**
-     * @param hint a text that stands wherever the pattern matches
+     * @param hint a quick test that holds wherever the pattern matches
      * @param secret whether what the first group holds is one
      * @param secrecy of what the first group holds
      */
     private record Form(
-            String hint,
+            Predicate<String> hint,
             Pattern pattern,
             Predicate<String> secret,
             Function<String, Secrecy> secrecy) {
@@ -30,7 +31,8 @@ final class SecretPatterns {
         }
 
         static Form of(String hint, String pattern, Function<String, Secrecy> secrecy) {
-            return new Form(hint, Pattern.compile(pattern), _ -> true, secrecy);
+            return new Form(
+                    text -> text.contains(hint), Pattern.compile(pattern), _ -> true, secrecy);
         }
     }
 
@@ -71,7 +73,7 @@ final class SecretPatterns {
             List.of(
                     // A password as a bearer token, with characters that RFC 6750 does not allow.
                     new Form(
-                            "earer",
+                            text -> text.contains("earer"),
                             Pattern.compile(
                                     "\\b[Bb]earer[ \\t]+([\\w.~+/-]+[!#$%*@^][\\w.~+/!#$%*@^={-]*)"),
                             token ->
@@ -80,14 +82,14 @@ final class SecretPatterns {
                                             && token.chars().anyMatch(Character::isDigit),
                             FoundSecret::ofFreeText),
                     new Form(
-                            " ",
+                            text -> hasInAnyCase(text, "BEARER"),
                             Pattern.compile("(?i)\\bbearer[ \\t]+([A-Za-z0-9._~+/-]{8,}=*)"),
                             token ->
                                     !token.equalsIgnoreCase("authentication")
                                             && !token.equalsIgnoreCase("authorization"),
                             FoundSecret::ofFreeText),
                     new Form(
-                            " ",
+                            text -> hasInAnyCase(text, "BASIC"),
                             Pattern.compile("(?i)\\bbasic[ \\t]+([A-Za-z0-9+/]{4,}={0,2})"),
                             SecretPatterns::isBasic,
                             _ -> Secrecy.CERTAIN),
@@ -139,9 +141,13 @@ final class SecretPatterns {
     }
 
     private static String replace(Form form, String text, SecretRedactor redactor) {
-        return text.contains(form.hint())
+        return form.hint().test(text)
                 ? betweenMarkers(text, part -> replacePart(form, part, redactor))
                 : text;
+    }
+
+    private static boolean hasInAnyCase(String text, String upperCase) {
+        return text.toUpperCase(Locale.ROOT).contains(upperCase);
     }
 
     private static String replacePart(Form form, String text, SecretRedactor redactor) {

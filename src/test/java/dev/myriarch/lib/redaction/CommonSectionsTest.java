@@ -3,11 +3,14 @@ package dev.myriarch.lib.redaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.CommandRun;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CommonSectionsTest {
     private static final String CONFIG =
@@ -38,6 +41,8 @@ class CommonSectionsTest {
                     "\t",
                     "# ",
                     "&a ",
+                    "|&a ",
+                    "&]",
                     "*a",
                     "|",
                     ": ",
@@ -72,6 +77,30 @@ class CommonSectionsTest {
 
         assertThat(read).containsExactly("exporters", "service");
         assertThat(next.orElseThrow().toString()).contains("two", "4317").doesNotContain("hunter2");
+    }
+
+    @Test
+    void theStatementsOfAMaskAreReadOnceForAFleet(@TempDir Path folder) {
+        CommandRun.in(folder, "init");
+        CommandRun.in(folder, "add", "mask", "--blueprint=linux-host");
+        String config =
+                CommandRun.in(folder, "render", "--sample=linux")
+                        .out()
+                        .replaceAll("(?m)^#.*\n", "");
+        assertThat(config).contains("transform/mask");
+        assertThat(sections.read(config, redactor::redactTree)).isPresent();
+        List<String> read = new ArrayList<>();
+
+        Optional<Value> next =
+                sections.read(
+                        config,
+                        tree -> {
+                            read.addAll(tree.entriesOrEmpty().keySet());
+                            return redactor.redactTree(tree);
+                        });
+
+        assertThat(next).isEqualTo(ConfigText.parse(config).map(redactor::redactTree));
+        assertThat(read).contains("service").doesNotContain("processors");
     }
 
     @Test
