@@ -54,13 +54,10 @@ public final class ReplayFindings {
         this.masked = masked;
     }
 
-    /** The most urgent first. */
-    public static List<ReplayFinding> of(Replay before, Replay after, SecretRedactor redactor) {
-        return of(before, after, redactor, MaskedValues.of(before, after));
-    }
-
     /**
-     * @param masked of both replays, for a caller that has them already
+     * The most urgent first.
+     *
+     * @param masked of both replays
      */
     public static List<ReplayFinding> of(
             Replay before, Replay after, SecretRedactor redactor, MaskedValues masked) {

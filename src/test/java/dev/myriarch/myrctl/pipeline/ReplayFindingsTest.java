@@ -77,7 +77,11 @@ final class ReplayFindingsTest {
     }
 
     private static List<String> kinds(List<Value> before, List<Value> after) {
-        return ReplayFindings.of(replay(before), replay(after), SecretRedactor.withoutHashes())
+        return ReplayFindings.of(
+                        replay(before),
+                        replay(after),
+                        SecretRedactor.withoutHashes(),
+                        MaskedValues.of())
                 .stream()
                 .map(each -> each.kind().text())
                 .toList();
