@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.pipeline;
 
-import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.SecretRedactor;
@@ -151,12 +150,7 @@ public final class MaskFindings {
             return Optional.empty();
         }
         List<String> names =
-                fields.stream()
-                        .map(hide)
-                        .map(each -> Ellipsis.inMiddle(each, MAX_NAME_LENGTH))
-                        .distinct()
-                        .sorted()
-                        .toList();
+                fields.stream().map(hide).map(MaskFindings::shortened).distinct().sorted().toList();
         return Optional.of(
                 new ReplayFinding(
                         Kind.SURVIVING,
@@ -167,6 +161,13 @@ public final class MaskFindings {
                                         String.join(" or ", masks),
                                         Plural.of(records, "record"),
                                         ReplayFindings.firstOf(names, MAX_FIELDS_SHOWN))));
+    }
+
+    /** Only its first part, because a cut inside a key can leave a value unrecognizable. */
+    private static String shortened(String field) {
+        return field.length() <= MAX_NAME_LENGTH
+                ? field
+                : field.replaceFirst("(?s)^([a-zA-Z ]++\\.)?.*", "$1…");
     }
 
     private static List<ReplayFinding> garbled(Value config) {

@@ -139,6 +139,51 @@ final class MaskFindingsTest {
     }
 
     @Test
+    void aMaskedNumberIsFoundHoweverALineWritesIt() {
+        for (String number :
+                List.of("5200.50", "-48.137150", "5.2005E3", "0.52005000000000000001")) {
+            Value line = log("{\"pay\":%s}".formatted(number), "paid " + number);
+            Replay masked = masking(line, log("{\"pay\":\"****\"}", "paid " + number));
+
+            assertThat(report(replay("batch", "", List.of(line), List.of(line)), masked))
+                    .doesNotContain(number)
+                    .contains(surviving("1 record: attributes.copy"));
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void aValueInsideALongWordIsHidden() {
+        String fixedWidth = ("A".repeat(100) + "4111111111111111").repeat(5_000) + "B";
+        Value masked = log("got " + fixedWidth.replace("4111111111111111", "****"), "");
+
+        assertThat(
+                        MaskedValues.of(masking(log("got " + fixedWidth, ""), masked))
+                                .hide("got " + fixedWidth))
+                .isEqualTo("got [MASKED]");
+    }
+
+    @Test
+    void anotherAddressIsHiddenInTheNameOfAField() {
+        MaskedValues values = MaskedValues.of(masking(log("10.0.0.1", ""), log("****", "")));
+
+        assertThat(values.redact("body.hits.10.9.8.7", REDACTOR)).isEqualTo("body.hits.[MASKED]");
+    }
+
+    @Test
+    void aLongNameIsNotCutInsideAValueThatTheReviewHasYetToHide() {
+        String record = "{'body':'%s','attributes':{'%s':'hunter2'}}";
+        String key = "a/".repeat(4) + "ada.lovelace@example.com" + "/b".repeat(40);
+
+        assertThat(
+                        findings(
+                                masking(
+                                        json(record.formatted("hunter2", key)),
+                                        json(record.formatted("****", key)))))
+                .containsExactly(surviving("1 record: attributes.…"));
+    }
+
+    @Test
     void aStandInAndARedactionDoNotDisableEachOther() {
         MaskedValues values =
                 MaskedValues.of(

@@ -127,7 +127,9 @@ public final class MaskDiff {
 
     private void compareTexts(String before, String after) {
         if (mask.isUnmarked() || mask.replacement().matcher(after).find()) {
-            align(before, after).orElseGet(() -> removedTokens(before, after)).forEach(this::add);
+            align(before, after).orElseGet(() -> removedTokens(before, after)).stream()
+                    .distinct()
+                    .forEach(this::add);
         }
     }
 
@@ -139,6 +141,7 @@ public final class MaskDiff {
         }
         List<String> replaced = new ArrayList<>();
         int start = parts[0].length();
+        int endOfValue = 0;
         for (int index = 2; index < parts.length; index += 2) {
             String kept = parts[index];
             int end =
@@ -149,7 +152,15 @@ public final class MaskDiff {
                 return Optional.empty();
             }
             if (end > start && !before.substring(start, end).equals(parts[index - 1])) {
-                replaced.addAll(ValueRules.around(before, start, end));
+                if (end - start >= ValueRules.MIN_LENGTH) {
+                    replaced.add(before.substring(start, end));
+                }
+                // Once for all replacements in one value, which keeps the time linear.
+                if (end > endOfValue) {
+                    endOfValue = ValueRules.endOfValue(before, end);
+                    replaced.add(
+                            before.substring(ValueRules.startOfValue(before, start), endOfValue));
+                }
             }
             start = end + kept.length();
         }

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.pipeline.masking;
 
+import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,6 +22,8 @@ public final class ValueIndex {
     private static final Pattern ESCAPE =
             Pattern.compile(
                     "%\\p{XDigit}{2}|\\\\(?:[nrt]|x\\p{XDigit}{2}|u\\p{XDigit}{4})|\\e\\[[\\d;]{0,16}m");
+    private static final Pattern DECIMAL =
+            Pattern.compile("(?<![\\w.])-?\\d++\\.\\d++(?:[eE][+-]?\\d++)?+(?!\\w|\\.\\d)");
 
     private final Map<String, String> valuesBySpelling = new HashMap<>();
     private final Map<String, Set<Integer>> lengthsByFirstWord = new HashMap<>();
@@ -44,7 +47,7 @@ public final class ValueIndex {
         }
     }
 
-    /** By their start, and then the longest first. They can overlap. */
+    /** In any order. They can overlap. */
     public List<Match> find(String text) {
         List<Match> matches = new ArrayList<>();
         int[] prefixHashes = new int[text.length() + 1];
@@ -61,7 +64,20 @@ public final class ValueIndex {
                 endOfEscape = escape.lookingAt() ? escape.end() : 0;
             }
         }
+        addDecimals(text, matches);
         return matches;
+    }
+
+    /** A line has 5200.50 where the parsed field that a mask replaced has 5200.5. */
+    private void addDecimals(String text, List<Match> matches) {
+        Matcher number = DECIMAL.matcher(text);
+        while (number.find()) {
+            String parsed = RecordTexts.text(new Value.Decimal(Double.parseDouble(number.group())));
+            String value = valuesBySpelling.get(parsed);
+            if (value != null) {
+                matches.add(new Match(number.start(), number.end(), value));
+            }
+        }
     }
 
     private void addMatches(String text, int start, int[] prefixHashes, List<Match> matches) {

@@ -20,16 +20,13 @@ public final class ValueRules {
     public static final List<Pattern> SHAPES =
             Stream.of(
                             "(?<![\\w.+-])[\\w.+-]++@[\\w-]++(?:\\.[\\w-]++)++",
-                            "(?<![\\d.])\\d{1,3}(?:\\.\\d{1,3}){3}(?!\\d)",
+                            "(?<!\\d\\.?)\\d{1,3}(?:\\.\\d{1,3}){3}(?!\\d)",
                             "(?<!\\w)\\d{4}(?:[ -]?\\d){10,12}(?!\\w)")
                     .map(Pattern::compile)
                     .toList();
 
     /** The shortest IPv4 address has as many. */
     private static final int MIN_DISTINCTIVE_LENGTH = 7;
-
-    /** In each direction; it keeps the time linear. */
-    private static final int MAX_WIDENING = 64;
 
     private static final Set<String> COMMON =
             Set.of(
@@ -86,23 +83,21 @@ public final class ValueRules {
                         .map(MatchResult::group));
     }
 
-    /**
-     * The replaced text, and the value that it is a part of, as with the last byte of an address.
-     */
-    static List<String> around(String text, int start, int end) {
+    /** A replaced text can be a part of a value, such as the last byte of an address. */
+    static int startOfValue(String text, int start) {
         int from = start;
-        while (from > Math.max(0, start - MAX_WIDENING) && continuesValue(text, from - 1, -1)) {
+        while (from > 0 && continuesValue(text, from - 1, -1)) {
             from--;
         }
+        return from;
+    }
+
+    static int endOfValue(String text, int end) {
         int to = end;
-        while (to < Math.min(text.length(), end + MAX_WIDENING) && continuesValue(text, to, 1)) {
+        while (to < text.length() && continuesValue(text, to, 1)) {
             to++;
         }
-        return end - start < MIN_LENGTH
-                ? List.of(text.substring(from, to))
-                : Stream.of(text.substring(start, end), text.substring(from, to))
-                        .distinct()
-                        .toList();
+        return to;
     }
 
     private static boolean continuesValue(String text, int at, int direction) {
