@@ -39,11 +39,21 @@ final class MaskStatements {
     private static final String SEPARATOR = "\"\\uFDD2\"";
     private static final String QUOTE_NUMBER = "\"$2\\\"$1$3\\\"\"";
 
+    /** The attribute that selects a record for the second group. Groups share no cache. */
+    private static final String SELECTED = "\"myriarch.search\"";
+
+    /** A string literal whose pattern matches only itself. */
+    private static final Pattern PLAIN_TEXT = Pattern.compile("\"[\\w%:]++\"");
+
     private final MaskScope scope;
     private final MaskPatterns patterns;
     private final Options options;
     private final List<String> paths;
     private final List<String> statements = new ArrayList<>();
+    private final List<Group> groups = new ArrayList<>();
+    private Optional<String> condition = Optional.empty();
+
+    record Group(Optional<String> condition, List<String> statements) {}
 
     /**
      * Expressions of OTTL, which may contain templates.
@@ -70,7 +80,7 @@ final class MaskStatements {
         this.paths = scope.paths();
     }
 
-    static List<String> of(MaskScope scope, MaskPatterns patterns, Options options) {
+    static List<Group> of(MaskScope scope, MaskPatterns patterns, Options options) {
         var writer = new MaskStatements(scope, patterns, options);
         writer.collectValues();
         writer.takeOutLine();
@@ -80,7 +90,13 @@ final class MaskStatements {
         options.hashKey().ifPresent(writer::hashSeries);
         scope.attributes().ifPresent(writer::writeAttributes);
         writer.writeValues();
-        return List.copyOf(writer.statements);
+        writer.endGroup();
+        return List.copyOf(writer.groups);
+    }
+
+    private void endGroup() {
+        groups.add(new Group(condition, List.copyOf(statements)));
+        statements.clear();
     }
 
     private void collectValues() {
@@ -95,13 +111,33 @@ final class MaskStatements {
         add("set(@flat[\"x\"], [%s]) where @lower == nil", all);
         add("flatten(@flat) where @lower == nil");
         add("set(@lower, ToLowerCase(ToKeyValueString(@flat))) where @lower == nil");
-        String hints =
-                patterns.hints().stream()
-                        .map(hint -> " or " + statement("IsMatch(@lower, %s)", hint))
-                        .collect(Collectors.joining());
-        add(
-                "set(@values, [%s]) where %s@lower == nil%s",
-                all, own.map(each -> each + " or ").collect(Collectors.joining()), hints);
+        String mayMatch =
+                Stream.concat(own, Stream.of(mayHave(patterns.hints())))
+                        .collect(Collectors.joining(" or "));
+        // Resources and scopes are few, and a data point may need the hash of its resource.
+        if (List.of(MaskScope.RESOURCE, MaskScope.SCOPE, MaskScope.DATA_POINT).contains(scope)) {
+            add("set(@values, [%s]) where %s", all, mayMatch);
+            return;
+        }
+        // Even a statement that does nothing costs CPU, so most records skip a whole group.
+        String attributes = scope.attributes().orElseThrow();
+        add("set(%s[%s], true) where %s", attributes, SELECTED, mayMatch);
+        endGroup();
+        condition = Optional.of("%s[%s] != nil".formatted(attributes, SELECTED));
+        add("delete_key(%s, %s)", attributes, SELECTED);
+        add("set(@values, [%s])", all);
+    }
+
+    /** Whether {@code lower} is unknown or matches one of the patterns. */
+    private String mayHave(List<String> hints) {
+        return hints.stream()
+                .map(hint ->
+                        statement(
+                                PLAIN_TEXT.matcher(hint).matches()
+                                        ? " or Index(@lower, %s) >= 0"
+                                        : " or IsMatch(@lower, %s)",
+                                hint))
+                .collect(Collectors.joining("", statement("@lower == nil"), ""));
     }
 
     private void collectField(String isActive) {

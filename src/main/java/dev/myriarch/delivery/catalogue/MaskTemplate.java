@@ -101,7 +101,7 @@ final class MaskTemplate {
     private static String signal(
             String signal, MaskPatterns patterns, Options options, MaskScope... records) {
         return Stream.concat(Stream.of(MaskScope.RESOURCE, MaskScope.SCOPE), Stream.of(records))
-                .map(scope -> group(scope, patterns, options, "").indent(2))
+                .map(scope -> groups(scope, patterns, options, Optional.empty()).indent(2))
                 .collect(Collectors.joining("", signal + "_statements:\n", ""));
     }
 
@@ -126,23 +126,30 @@ final class MaskTemplate {
                         name.expand(
                                 "[[ toJson .params.replacement | trimPrefix \"\\\"\" | trimSuffix \"\\\"\" | replace \"$\" \"$$\" | ottlQuote ]]"),
                         Optional.empty());
-        return group(
+        return groups(
                 MaskScope.of(new RecordField(ParameterValues.text(values, "field"))),
                 new MaskPatterns(List.of(), List.of()),
                 options,
-                "  conditions: ['<limit>']\n");
+                Optional.of("<limit>"));
     }
 
-    private static String group(
-            MaskScope scope, MaskPatterns patterns, Options options, String conditions) {
-        return MaskStatements.of(scope, patterns, options).stream()
-                .map(each -> "    - '%s'\n".formatted(each.replace("'", "''")))
-                .collect(
-                        Collectors.joining(
-                                "",
-                                "- context: %s\n%s  statements:\n"
-                                        .formatted(scope.context(), conditions),
-                                ""));
+    /**
+     * @param limit only for the scope of a field, which has one group without a condition
+     */
+    private static String groups(
+            MaskScope scope, MaskPatterns patterns, Options options, Optional<String> limit) {
+        StringBuilder yaml = new StringBuilder();
+        for (MaskStatements.Group group : MaskStatements.of(scope, patterns, options)) {
+            yaml.append("- context: %s\n".formatted(scope.context()));
+            group.condition()
+                    .or(() -> limit)
+                    .ifPresent(each -> yaml.append("  conditions: ['%s']\n".formatted(each)));
+            yaml.append("  statements:\n");
+            group.statements()
+                    .forEach(
+                            each -> yaml.append("    - '%s'\n".formatted(each.replace("'", "''"))));
+        }
+        return yaml.toString();
     }
 
     private List<String> list(String parameter) {

@@ -24,7 +24,7 @@ final class CommonSections {
 
     /**
      * Below the limits for a whole configuration, which its sections do not share. The statements
-     * of one mask take about 80 KiB.
+     * of one mask take about 75 kB.
      */
     private static final int LONGEST_TEXT = 256 << 10;
 

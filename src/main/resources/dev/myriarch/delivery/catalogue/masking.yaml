@@ -45,9 +45,9 @@ config: |
           conditions: ['<limit>']
           statements:
             # Numbers are masked as text, and lists and maps whole.
-            - <in record>set(<field>, String(<field>)) where <as text and><guard and>not IsMap(<field>) and not IsList(<field>) and IsMatch(<field>, [[ ottlQuote .params.pattern ]])
+            - <in record>set(<field>, String(<field>)) where <as text and><guard and><field> != nil and not IsString(<field>) and not IsMap(<field>) and not IsList(<field>) and IsMatch(<field>, [[ ottlQuote .params.pattern ]])
             - <in record>replace_pattern(<field>, [[ ottlQuote .params.pattern ]], [[ replace "$" "$$" .params.replacement | ottlQuote ]]) where <as text and><guard and><field> != nil
-            - <in record>set(<field>, [[ ottlQuote .params.replacement ]]) where <as text and><guard and>(IsMap(<field>) or IsList(<field>))[[ if ne .params.pattern "(?s).+" ]] and IsMatch(<field>, [[ ottlQuote .params.pattern ]])[[ end ]]
+            - <in record>set(<field>, [[ ottlQuote .params.replacement ]]) where <as text and><guard and><field> != nil and not IsString(<field>) and (IsMap(<field>) or IsList(<field>))[[ if ne .params.pattern "(?s).+" ]] and IsMatch(<field>, [[ ottlQuote .params.pattern ]])[[ end ]]
             # Records share their resource, so its attribute is replaced whole: that can be repeated.
             - <in resource>set(<field>, [[ ottlQuote .params.replacement ]]) where IsMatch(<field>, [[ ottlQuote .params.pattern ]])
         <mask field>
@@ -81,5 +81,6 @@ config: |
       # Without this, the processor deletes every attribute that is not listed as allowed.
       allow_all_keys: true
       blocked_key_patterns: '[[ concat (list `(?i)(password|passwd|secret|api[_.-]?key|authorization|cookie|token$)`) .params.attributePatterns ]]'
-      blocked_values: '[[ concat (list `(?i)(password|passwd|secret|token|api[_-]?key)("\s*[=:]\s*("[^"*][^"]*"|-?\d+)|''?\s*[=:]\s*("[^"*\s,:\]}][^"]*"|''?[^\s&,;>"''*\\][^\s&,;]*))` `(?i)\bbearer\s+[\w.~+/=-]{8,}` `\b(AKIA|ASIA)[0-9A-Z]{16}\b`) .params.textPatterns ]]'
+      # A pattern that starts with a literal character is much faster.
+      blocked_values: '[[ concat (list `(?i)(password|passwd|secret|token|api[_-]?key)("\s*[=:]\s*("[^"*][^"]*"|-?\d+)|''?\s*[=:]\s*("[^"*\s,:\]}][^"]*"|''?[^\s&,;>"''*\\][^\s&,;]*))` `B(?i)earer\s+[\w.~+/=-]{8,}` `b(?i)earer\s+[\w.~+/=-]{8,}` `A[KS]IA[0-9A-Z]{16}\b`) .params.textPatterns ]]'
       summary: silent

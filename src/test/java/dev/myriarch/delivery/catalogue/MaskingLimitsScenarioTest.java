@@ -81,6 +81,9 @@ final class MaskingLimitsScenarioTest {
         Map<String, String> expected = new LinkedHashMap<>();
         expected.put("password: |\n  one\n  two\nuser: ada", "password: ****\nuser: ada");
         expected.put("\033[32mpassword\033[0m=one n=1", "\033[32mpassword\033[0m=**** n=1");
+        expected.put(
+                "a=\"[\\\"password:\\\",\\\"x\\\"]\" token=one",
+                "a=\"[\\\"password:\\\",\\\"x\\\"]\" token=****");
         expected.put("authorization=one user=ada", "authorization=**** user=ada");
         expected.put("{Authorization=[Basic one], n=[1]}", "{Authorization=**** n=[1]}");
         expected.put("open /etc/passwd: not permitted", "open /etc/passwd: not permitted");

@@ -94,7 +94,7 @@ final class FixMaskingTest {
                                 .at("redaction/remove-secrets")
                                 .at("blocked_values")
                                 .textsOrEmpty())
-                .hasSize(4)
+                .hasSize(5)
                 .endsWith("ORD-\\d+");
         assertThat(
                         config.at("processors")
