@@ -15,8 +15,8 @@ final class CatalogueReferenceTest {
                         `myrctl add ENTRY` shows an entry's parameters and what it needs; [the guide](../operate/catalogue.md)
                         explains the rest. `CatalogueReferenceTest` writes this page.
 
-                        Of the entries that mask, `remove-secrets` tries its patterns on every record. In `mask`, `find=cards` and
-                        `patterns` are [the expensive choices](../operate/mask-data.md#choices).
+                        The expensive ways to mask are `remove-secrets`, the `patterns` of `mask`, and any [choice](../operate/mask-data.md#choices)
+                        that most records match, such as `find=ipv4` on an access log. See [the measurements](../develop/benchmarks.md#cpu-of-processing-steps).
                         """);
         for (CatalogueEntry.Category category : CatalogueEntry.Category.values()) {
             page.append(
