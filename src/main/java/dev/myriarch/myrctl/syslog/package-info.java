@@ -1,4 +1,7 @@
-/** Feeds the lines of a pipeline test or a preview to a collector's {@code syslog} receiver. */
+/**
+ * Feeds the lines of a pipeline test or a preview to a collector's {@code syslog} receiver. Start
+ * with {@link SyslogReceiver}.
+ */
 @NullMarked
 package dev.myriarch.myrctl.syslog;
 
