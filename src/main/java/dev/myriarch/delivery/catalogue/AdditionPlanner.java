@@ -120,7 +120,7 @@ public final class AdditionPlanner {
         entry.configuration().state().map(this::condition).ifPresent(this::addStateDirectory);
         notes.addAll(SideEffects.of(entry, outline, pipelines.keySet()));
         entry.configuration().chart().preset().ifPresent(this::noteOtherWorkloads);
-        masking.note().ifPresent(notes::add);
+        notes.addAll(masking.notes());
         step.ifPresent(each -> completeStep(each, config));
         String fragments = writer.fragments(config, values);
         Blueprint parsed = parse(Addition.yaml(parameters, fragments));

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.catalogue;
 import dev.myriarch.delivery.catalogue.MaskStatements.Options;
 import dev.myriarch.delivery.catalogue.MaskStatements.OwnPattern;
 import dev.myriarch.lib.base.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,13 +38,22 @@ final class MaskTemplate {
                 .toList();
     }
 
-    /** What the hosts need beyond the entry's usual needs. */
-    Optional<String> note() {
-        return Optional.of(
-                        name.expand(
-                                "set the variable <NAME>_HASH_KEY to the same random letters and digits on each host, or its collector will not start"))
-                .filter(_ -> Value.of(true).equals(values.get("metrics")))
-                .filter(_ -> entry.configuration().main().contains("<mask signals>"));
+    /** What the chosen values leave unmasked, and what they need on the hosts. */
+    List<String> notes() {
+        if (!entry.configuration().main().contains("<mask signals>")) {
+            return List.of();
+        }
+        List<String> notes = new ArrayList<>();
+        if (!list("find").contains("secrets")) {
+            notes.add(
+                    "this mask does not search for passwords, tokens and keys; unless another step does, add secrets to find");
+        }
+        if (Value.of(true).equals(values.get("metrics"))) {
+            notes.add(
+                    name.expand(
+                            "set the variable <NAME>_HASH_KEY to the same random letters and digits on each host, or its collector will not start"));
+        }
+        return notes;
     }
 
     /**

@@ -87,7 +87,7 @@ rules:
     replacement: '$1$3\uFDD3$2$4'
   # A name and its value: in quotes of four kinds, without quotes, as a number, list or map of JSON, and in XML.
   - find: keys
-    pattern: '(<TEXT_KEY>)(?:(\]?(?:\\*"|'')?<ASSIGN>)(?:(")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\.)<CHARACTER>*|(\\")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\\\<CHARACTER>|\\[^"\\])<ESCAPED_CHARACTER>*|(\\{3,}")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\+[^"\\])(?:[^"\\]|\\+[^"\\])*|('')(?:[^''\\]|\\.)+)|(\]?''?<ASSIGN>)(?:(?i:basic|bearer|negotiate|token) +<UNQUOTED>+|<BRACKETED>|<YAML_BLOCK>|(?:[^\s"''\\<MASK>]|\\+[^\s"\\])<UNQUOTED>*)|((\\*")\s*:\s*)<NUMBER>|((")\s*:\s*)(?:\[\]string)?(?:<NESTED>)|((\\+")\s*:\s*)(?:\[\]string)?(?:<ESCAPED_NESTED>)|((?: [\w:]+=[^<>]*)?>)[^<]+(</))'
+    pattern: '(<TEXT_KEY>)(?:(\]?(?:\\*"|'')?<ASSIGN>)(?:(")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\.)<CHARACTER>*|(\\")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\\\<CHARACTER>|\\[^"\\])<ESCAPED_CHARACTER>*|(\\{3,}")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\+[^"\\])(?:[^"\\]|\\+[^"\\])*|('')(?:[^''\\]|\\.)+)|(\]?''?<ASSIGN>)(?:(?i:basic|bearer|negotiate|token) +<UNQUOTED>+|<BRACKETED>|<YAML_BLOCK>|(?:[^\s"''\\<MASK>]|\\+[^\s"\\])<UNQUOTED>*)|((\\*")\s*:\s*)-?\d[^\s"\\,\]}]*|((")\s*:\s*)(?:\[\]string)?(?:<NESTED>)|((\\+")\s*:\s*)(?:\[\]string)?(?:<ESCAPED_NESTED>)|((?: [\w:]+=[^<>]*)?>)[^<]+(</))'
     replacement: $1$2$3$4$5$6$7$8$9$10$11$12$13$14*$9$11$13$15
   - find: secrets
     pattern: '<MARKER>'

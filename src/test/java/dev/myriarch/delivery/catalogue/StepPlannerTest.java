@@ -138,6 +138,13 @@ final class StepPlannerTest {
     }
 
     @Test
+    void aMaskSaysWhenItsChoicesLeaveOutSecrets() {
+        assertThat(repository.add("mask", "find=emails")).contains("add secrets to find");
+        assertThat(repository.add("mask", "--name=b", "fields=pin"))
+                .doesNotContain("add secrets to find");
+    }
+
+    @Test
     void aMaskJoinsMetricsOnlyOnRequestAndNamesItsKey() {
         assertThat(repository.add("mask"))
                 .contains("pipelines: traces, logs\n")
