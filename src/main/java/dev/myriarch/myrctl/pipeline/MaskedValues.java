@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The values that the masks of replays have replaced, to keep them out of reports. Immutable. */
 public final class MaskedValues {
     public static final String STAND_IN = "[MASKED]";
+    private static final String REDACTED = "[REDACTED]";
 
     private final List<MaskStep> steps;
     private final List<ValueIndex> indexes;
@@ -74,6 +76,13 @@ public final class MaskedValues {
             }
         }
         return ofSteps(steps);
+    }
+
+    /** Replaces each copy of the secrets, except of those that can occur by chance. */
+    public static UnaryOperator<Value> redactingCopies(List<String> secrets) {
+        var index = new ValueIndex(secrets.stream().filter(ValueRules::isDistinctive).toList());
+        var values = new MaskedValues(List.of(), List.of(index), List.of());
+        return data -> values.hideData(data, REDACTED);
     }
 
     private static MaskStep observe(Replay.Step step, MaskSettings settings) {
@@ -160,7 +169,7 @@ public final class MaskedValues {
     }
 
     /** The same for a text that quotes a record, such as the name of a field. */
-    String redact(String text, SecretRedactor redactor) {
+    public String redact(String text, SecretRedactor redactor) {
         return RecordTexts.text(
                 redactWith(
                         Value.of(text),
@@ -189,7 +198,7 @@ public final class MaskedValues {
         var both =
                 new MaskedValues(steps, concat(indexes, List.of(new ValueIndex(secrets))), shapes);
         // The redactor would take any other stand-in for a secret.
-        return redaction.apply(redactor, both.hideData(data, "[REDACTED]"));
+        return redaction.apply(redactor, both.hideData(data, REDACTED));
     }
 
     /** A record or a part of it, without values of any length. */

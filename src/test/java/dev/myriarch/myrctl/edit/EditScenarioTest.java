@@ -206,6 +206,36 @@ final class EditScenarioTest {
     }
 
     @Test
+    void aSavedTestHasNoCopyOfASecretAndTheReviewNoShortValue() throws IOException {
+        CommandRun.in(folder, "add", "parse-json", "--blueprint", "linux-host");
+        GitRepository.in(folder, EditScenarioTest.class).commit("Parse JSON");
+        CommandRun.write(
+                folder,
+                "shop.log",
+                """
+                {"password":"Hunter2xyz","note":"retry with Hunter2xyz","card":"4111111111111111"}
+                {"user":"bob","by":{"bob":{"mail":"x@example.org"}}}
+                request 00000000-0000-0000-0000-000000000000 used Hunter2xyz
+                """);
+        try (RunningEditor editor = start("--records", folder + "/shop.log")) {
+            editor.add("mask", object("find", "secrets,cards", "fields", "user"));
+
+            Value plan = editor.post("save/plan", Json.read("{\"test\": true}"), 200);
+
+            assertThat(text(plan, "files"))
+                    .contains("retry with [REDACTED]")
+                    .doesNotContain("Hunter2xyz");
+            assertThat(text(plan, "findings"))
+                    .contains(
+                            "body.note",
+                            "(body.by.[MASKED].mail)",
+                            "the originals of masked values (2 records) into Git",
+                            "redacted secrets that no step masks (2 records)")
+                    .doesNotContain("bob");
+        }
+    }
+
+    @Test
     void offersNoButtonWhereAddingTheMaskIsNotEnough() throws IOException {
         CommandRun.write(
                 folder,

@@ -37,7 +37,7 @@ record DraftFindings(
                 before.map(each -> ReplayFindings.of(each, draft, redactor, masked))
                         .orElse(List.of()),
                 MaskFindings.of(draft, redactor),
-                UnmaskedValues.of(draft, name -> redactor.redactMessage(masked.hide(name))),
+                UnmaskedValues.of(draft, name -> masked.redact(name, redactor)),
                 before.map(each -> ChangeCoverage.of(each, draft).gaps()).orElse(List.of()),
                 masked);
     }

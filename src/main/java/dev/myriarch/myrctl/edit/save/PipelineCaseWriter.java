@@ -7,11 +7,13 @@ import dev.myriarch.myrctl.edit.draft.EditRejectedException;
 import dev.myriarch.myrctl.edit.draft.FleetRendering;
 import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.pipeline.Expectation;
+import dev.myriarch.myrctl.pipeline.MaskedValues;
 import dev.myriarch.myrctl.pipeline.OtlpRedaction;
 import dev.myriarch.myrctl.pipeline.PipelineCase;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.PipelineOutput;
 import dev.myriarch.myrctl.pipeline.SampleFiles;
+import dev.myriarch.myrctl.pipeline.masking.RecordTexts;
 import dev.myriarch.myrctl.repo.OutputRedaction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -38,8 +41,7 @@ record PipelineCaseWriter(
     List<PlannedFile> files(String directory, String name) {
         PipelineCase examples = runs.examples(MAX_RECORDS);
         SecretRedactor redactor = new OutputRedaction(rendering.snapshot()).redactor();
-        List<PipelineCase.Input> inputs =
-                examples.inputs().stream().map(each -> redacted(each, redactor)).toList();
+        List<PipelineCase.Input> inputs = redacted(examples.inputs(), redactor);
         var input =
                 new PipelineCase(
                         setup(examples.setup()), inputs, List.of(), examples.ignored(), List.of());
@@ -118,10 +120,34 @@ record PipelineCaseWriter(
                         .toList();
     }
 
+    /** A secret that one field names can also be in another, where no rule recognizes it. */
+    private static List<PipelineCase.Input> redacted(
+            List<PipelineCase.Input> inputs, SecretRedactor redactor) {
+        List<String> secrets = new ArrayList<>();
+        SecretRedactor reporting = redactor.reportingTo(each -> secrets.add(each.text()));
+        List<PipelineCase.Input> redacted =
+                inputs.stream()
+                        .map(each ->
+                                rewritten(
+                                        each,
+                                        new OtlpRedaction(reporting)::redact,
+                                        new LogLineRedaction(reporting)::redact))
+                        .toList();
+        UnaryOperator<Value> inValue = MaskedValues.redactingCopies(secrets);
+        UnaryOperator<String> inLines =
+                text ->
+                        text.lines()
+                                .map(line -> RecordTexts.text(inValue.apply(Value.of(line))) + "\n")
+                                .collect(Collectors.joining());
+        return redacted.stream().map(each -> rewritten(each, inValue, inLines)).toList();
+    }
+
     /** Chosen records do not stand for a host's traffic, so they get no rate. */
-    private static PipelineCase.Input redacted(PipelineCase.Input input, SecretRedactor redactor) {
-        List<Value> requests =
-                input.requests().stream().map(new OtlpRedaction(redactor)::redact).toList();
+    private static PipelineCase.Input rewritten(
+            PipelineCase.Input input,
+            UnaryOperator<Value> ofRequest,
+            UnaryOperator<String> ofLines) {
+        List<Value> requests = input.requests().stream().map(ofRequest).toList();
         return switch (input) {
             case PipelineCase.Input.Otlp otlp ->
                     new PipelineCase.Input.Otlp(otlp.receiver(), requests);
@@ -137,9 +163,7 @@ record PipelineCaseWriter(
                             requests);
             case PipelineCase.Input.Lines lines ->
                     new PipelineCase.Input.Lines(
-                            lines.receiver(),
-                            new LogLineRedaction(redactor).redact(lines.text()),
-                            lines.path());
+                            lines.receiver(), ofLines.apply(lines.text()), lines.path());
         };
     }
 
