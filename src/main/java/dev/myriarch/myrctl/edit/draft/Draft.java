@@ -71,11 +71,6 @@ public final class Draft {
                         List.of());
     }
 
-    /** Without loaded records. */
-    public Draft apply(Value request) {
-        return apply(request, new ShownFields(List.of()));
-    }
-
     /**
      * @throws EditRejectedException if the operation does not apply, or keeps an earlier one from
      *     applying

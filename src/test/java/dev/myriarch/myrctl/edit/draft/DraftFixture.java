@@ -76,7 +76,7 @@ public final class DraftFixture {
     }
 
     public void apply(String operation) {
-        draft = draft.apply(yaml("{" + operation + "}"));
+        draft = draft.apply(yaml("{" + operation + "}"), new ShownFields(List.of()));
     }
 
     public void add(String entry, String values) {
@@ -104,7 +104,8 @@ public final class DraftFixture {
                                         "before",
                                         text,
                                         "text",
-                                        text.replace(old, replacement))));
+                                        text.replace(old, replacement))),
+                        new ShownFields(List.of()));
     }
 
     /** As the user's own editor does. */

@@ -61,7 +61,8 @@ final class RecordActionsTest {
                                                                 .with("type", "add")
                                                                 .with("entry", action.at("entry"))
                                                                 .with("values", action.at("values"))
-                                                                .toValue())
+                                                                .toValue(),
+                                                        new ShownFields(List.of()))
                                                 .changes()
                                                 .files())
                                 .hasSize(1));
