@@ -36,6 +36,7 @@ public final class SensitiveValues {
     private final MaskMatcher matcher;
     private final Map<String, Boolean> texts = new HashMap<>();
     private final Map<String, Boolean> keys = new HashMap<>();
+    private final Map<String, Boolean> hiddenKeys = new HashMap<>();
     private final Map<String, Boolean> options = new HashMap<>();
     private final Set<String> fields = new TreeSet<>();
     private long remainingCost = MAX_COST;
@@ -44,10 +45,12 @@ public final class SensitiveValues {
 
     /**
      * @param kind as in {@code find=emails}
-     * @param fields sorted; a key with a value of this kind is written as stars
+     * @param fields sorted; a key with a value of any kind is written as stars
      * @param unsearched further records, which exceeded the limit of the search
+     * @param firstIndex of the first record that has such a value; -1 if none has
      */
-    public record Found(String kind, List<String> fields, int records, int unsearched) {
+    public record Found(
+            String kind, List<String> fields, int records, int unsearched, int firstIndex) {
         /** In the plural. */
         public String noun() {
             return switch (kind) {
@@ -112,6 +115,7 @@ public final class SensitiveValues {
     private Found searchAll(List<Value> records, List<Value> bodies) {
         int found = 0;
         int unsearched = 0;
+        int firstIndex = -1;
         for (int index = 0; index < records.size(); index++) {
             Value record = records.get(index);
             isFound = false;
@@ -121,10 +125,13 @@ public final class SensitiveValues {
             if (record.at("signal").equals(Value.of("traces"))) {
                 search("name", true, record.at("name"));
             }
+            if (isFound && found == 0) {
+                firstIndex = index;
+            }
             found += isFound ? 1 : 0;
             unsearched += !isFound && isIncomplete ? 1 : 0;
         }
-        return new Found(matcher.kind(), List.copyOf(fields), found, unsearched);
+        return new Found(matcher.kind(), List.copyOf(fields), found, unsearched, firstIndex);
     }
 
     /**
@@ -144,15 +151,21 @@ public final class SensitiveValues {
     }
 
     private void searchEntry(String parent, boolean namesKeys, String key, Value value) {
-        boolean isSensitive = hasValue(key);
         boolean isNamed = namesKeys && parent.length() + key.length() < MAX_NAME_LENGTH;
-        String field = isNamed ? parent + "." + (isSensitive ? MaskMatcher.STARS : key) : parent;
-        reportIf(isSensitive, field);
+        String field = isNamed ? parent + "." + shownKey(key) : parent;
+        reportIf(hasValue(key), field);
         if (test(keys, key, each -> matcher.masksValueAfter(each, true, this::spend))) {
             reportIf(isReadable(value), field);
         } else {
             search(field, isNamed, value);
         }
+    }
+
+    /** In a joined name, the rule for email addresses would also take the neighbouring keys. */
+    private String shownKey(String key) {
+        Predicate<String> hasAnyKind =
+                text -> MaskMatcher.ALL.stream().anyMatch(each -> each.matches(text, this::spend));
+        return test(hiddenKeys, key, hasAnyKind) ? MaskMatcher.STARS : key;
     }
 
     private void searchList(String field, List<Value> elements) {

@@ -42,15 +42,16 @@ final class SensitiveValuesTest {
                 Json.read(
                         """
                         {"spanId": "4111111111111111", "resource": {"args": ["--token", "a"]},
-                         "attributes": {"seen": {"ada@example.com": true}, "hasPassword": true},
+                         "attributes": {"seen": {"ada@example.com": {"ip": "10.1.2.3"}}, "hasPassword": true},
                          "body": {"card": 4.111111111111111e15, "db": {"secret": {"a": 1}}}}
                         """);
 
         assertThat(SensitiveValues.in(List.of(record, Value.emptyMapping(), record)))
                 .containsExactly(
-                        new Found("secrets", List.of("body.db.secret", "resource.args"), 2, 0),
-                        new Found("emails", List.of("attributes.seen.****"), 2, 0),
-                        new Found("cards", List.of("body.card"), 2, 0));
+                        new Found("secrets", List.of("body.db.secret", "resource.args"), 2, 0, 0),
+                        new Found("emails", List.of("attributes.seen.****"), 2, 0, 0),
+                        new Found("cards", List.of("body.card"), 2, 0, 0),
+                        new Found("ipv4", List.of("attributes.seen.****.ip"), 2, 0, 0));
     }
 
     @Test
@@ -69,6 +70,6 @@ final class SensitiveValuesTest {
     @Test
     void reportsALineBeyondTheLimitAndSearchesTheNext() {
         assertThat(inLines("token ".repeat(200_000), "token=a"))
-                .containsExactly(new Found("secrets", List.of("body"), 1, 1));
+                .containsExactly(new Found("secrets", List.of("body"), 1, 1, 1));
     }
 }

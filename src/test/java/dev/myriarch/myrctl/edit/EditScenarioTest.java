@@ -236,6 +236,18 @@ final class EditScenarioTest {
     }
 
     @Test
+    void aSavedTestHasARecordForEachKindThatAMaskFound() throws IOException {
+        CommandRun.write(folder, "shop.log", "from 10.1.2.3\n".repeat(30) + "from 2001:db8::1:2\n");
+        try (RunningEditor editor = start("--records", folder + "/shop.log")) {
+            editor.add("mask", object("find", "ipv4,ipv6"));
+
+            Value plan = editor.post("save/plan", Json.read("{\"test\": true}"), 200);
+
+            assertThat(text(plan, "files")).contains("from 10.1.2.3", "from 2001:db8::1:2");
+        }
+    }
+
+    @Test
     void offersNoButtonWhereAddingTheMaskIsNotEnough() throws IOException {
         CommandRun.write(
                 folder,

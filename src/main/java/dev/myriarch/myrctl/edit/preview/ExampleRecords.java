@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.edit.preview;
 
+import dev.myriarch.delivery.catalogue.SensitiveValues;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.otlp.OtlpItem;
 import dev.myriarch.lib.otlp.OtlpSignal;
@@ -9,6 +10,7 @@ import dev.myriarch.myrctl.pipeline.RecordChange;
 import dev.myriarch.myrctl.pipeline.RecordPairing;
 import dev.myriarch.myrctl.pipeline.Replay;
 import dev.myriarch.myrctl.pipeline.ReplayRecord;
+import dev.myriarch.myrctl.pipeline.masking.MaskSettings;
 import dev.myriarch.myrctl.syslog.SyslogReceiver;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,10 +76,30 @@ final class ExampleRecords {
         for (RecordChange change :
                 RecordPairing.of(step.before().records(), step.after().records())) {
             change.before()
-                    .ifPresent(record ->
-                            outcomes.computeIfAbsent(key(record), _ -> new HashSet<>())
-                                    .add(step.id() + " " + change.kind()));
+                    .ifPresent(record -> addOutcome(record, step.id() + " " + change.kind()));
         }
+        if (MaskSettings.of(step.id(), replay.config().at("processors").at(step.id()))
+                .isPresent()) {
+            noteSensitiveKinds(step);
+        }
+    }
+
+    /** One mask can find several kinds of values, and the test needs a record for each. */
+    private void noteSensitiveKinds(Replay.Step mask) {
+        List<ReplayRecord> changed =
+                RecordPairing.of(mask.before().records(), mask.after().records()).stream()
+                        .filter(each -> each.kind() == RecordChange.Kind.CHANGED)
+                        .flatMap(each -> each.before().stream())
+                        .toList();
+        SensitiveValues.in(changed.stream().map(ReplayRecord::fields).toList()).stream()
+                .filter(found -> found.records() > 0)
+                .forEach(found ->
+                        addOutcome(
+                                changed.get(found.firstIndex()), mask.id() + " " + found.kind()));
+    }
+
+    private void addOutcome(ReplayRecord record, String outcome) {
+        outcomes.computeIfAbsent(key(record), _ -> new HashSet<>()).add(outcome);
     }
 
     private static Object key(ReplayRecord record) {
