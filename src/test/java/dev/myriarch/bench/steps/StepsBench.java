@@ -18,9 +18,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Gives a collector the same lines with the generated steps and with hand-written ones, and
- * compares the CPU time that it has used once it has exported all. The two take turns, so that a
- * drift of the machine hits both.
+ * Gives a collector the same lines with the generated steps and with their baseline, and compares
+ * the CPU time that it has used once it has exported all. The two take turns, so that a drift of
+ * the machine hits both.
  */
 public final class StepsBench {
     private static final Duration LIMIT = Duration.ofMinutes(20);
@@ -78,20 +78,20 @@ public final class StepsBench {
     private void compare(StepsCase chosen, int runs) throws IOException {
         StepsCase.Configurations configs = chosen.configure(folder.resolve(chosen.name()));
         List<Run> generated = new ArrayList<>();
-        List<Run> byHand = new ArrayList<>();
+        List<Run> baseline = new ArrayList<>();
         for (int round = 0; round < runs; round++) {
             generated.add(run(chosen, configs.generated()));
-            if (!configs.byHand().isEmpty()) {
-                byHand.add(run(chosen, configs.byHand()));
+            if (!configs.baseline().isEmpty()) {
+                baseline.add(run(chosen, configs.baseline()));
             }
         }
         System.out.printf("%-22s %s", chosen.name(), summary(generated));
-        if (!byHand.isEmpty()) {
+        if (!baseline.isEmpty()) {
             System.out.printf(
                     Locale.ROOT,
-                    "; by hand %s; ratio %.2f",
-                    summary(byHand),
-                    median(generated, Run::total) / median(byHand, Run::total));
+                    "; baseline %s; ratio %.2f",
+                    summary(baseline),
+                    median(generated, Run::total) / median(baseline, Run::total));
         }
         System.out.println();
     }

@@ -23,9 +23,9 @@ record StepsCase(Value definition) {
     static final String LOG_FILE = "app.log";
 
     /**
-     * @param byHand empty if the case has no hand-written equivalent
+     * @param baseline empty if the case has none
      */
-    record Configurations(String generated, String byHand) {}
+    record Configurations(String generated, String baseline) {}
 
     static List<StepsCase> all() throws IOException {
         try (InputStream in =
@@ -75,14 +75,14 @@ record StepsCase(Value definition) {
         Map<String, Value> steps = new LinkedHashMap<>();
         processorIds(rendered).forEach(id -> steps.put(id, rendered.at("processors").at(id)));
         processorIds(starter).forEach(steps::remove);
-        Value byHand = definition.at("byHand");
+        Value baseline = definition.at("baseline");
         return new Configurations(
                 config(rendered, List.of(), steps),
-                byHand instanceof Value.Mapping
+                baseline instanceof Value.Mapping
                         ? config(
                                 starter,
-                                byHand.at("operators").elementsOrEmpty(),
-                                byHand.at("processors").entriesOrEmpty())
+                                baseline.at("operators").elementsOrEmpty(),
+                                baseline.at("processors").entriesOrEmpty())
                         : "");
     }
 

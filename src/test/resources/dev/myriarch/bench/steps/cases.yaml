@@ -1,6 +1,6 @@
 # The cases of scripts/bench/steps.
 #   add        the entries for "myrctl add", each with its parameters
-#   byHand     operators of the receiver, and processors in their order, with the same result on these lines
+#   baseline   operators of the receiver, and processors in their order, with the same result on these lines
 #   removes    the kinds of planted values that must not arrive; all others must
 #   parses     whether the records arrive with fields and a severity
 #   drops      whether health checks are dropped
@@ -9,7 +9,7 @@
   group: goals
   add: [[mask]]
   removes: [SECRET]
-  byHand: &secrets
+  baseline: &secrets
     processors:
       transform:
         error_mode: silent
@@ -24,7 +24,7 @@
   group: goals
   add: [[parse-json]]
   parses: true
-  byHand:
+  baseline:
     operators: &parser
       - {type: json_parser, parse_to: body, parse_ints: true, severity: {parse_from: body.level}}
 - name: parse-drop-mask
@@ -33,7 +33,7 @@
   removes: [SECRET]
   parses: true
   drops: true
-  byHand:
+  baseline:
     operators: *parser
     processors:
       filter: &health
@@ -55,14 +55,14 @@
   removes: [IPV4]
   parses: true
   drops: true
-  byHand:
+  baseline:
     operators: *parser
     processors:
       filter: *health
       transform:
         error_mode: silent
         log_statements: ['set(log.body["client_ip"], "****") where log.body["client_ip"] != nil']
-- {name: remove-secrets, group: goals, add: [[remove-secrets]], removes: [SECRET], byHand: *secrets}
+- {name: remove-secrets, group: goals, add: [[remove-secrets]], removes: [SECRET], baseline: *secrets}
 - {name: emails, group: choices, add: [[mask, find=emails]], removes: [EMAIL]}
 - {name: cards, group: choices, add: [[mask, find=cards]], removes: [CARD]}
 - {name: ipv4, group: choices, add: [[mask, find=ipv4]], removes: [IPV4]}
