@@ -5970,6 +5970,105 @@ components:
         replacedBy: {$ref: "#/components/schemas/GitOpsCommit"}
         replacedAt: {type: string, format: date-time}
         label: {type: string, description: "The name of `commit` in the fleet's status, after the fleet's own commits"}
+    ActionPlan:
+      type: object
+      description: What a rollback, revert, unpin or promotion changes in one fleet
+      required: [fleet, summary, loses, gains, commitsKnown, agents, changed, changes, delays, warnings, lostMasks, lostRequired]
+      properties:
+        fleet: {type: string}
+        planId: {type: string, description: "For the fleet's action; absent for a rollback, with a refusal, and while a replica of an earlier release runs"}
+        summary: {type: string, description: "One sentence with the revision and the commits, for a question or a result"}
+        refusal: {type: string, description: Why the action would be rejected}
+        to: {type: string, description: The revision that the agents get; absent if it is not known}
+        toLabel: {type: string, description: "The name of `to` in the fleet's status, after the fleet's own commits"}
+        loses:
+          type: array
+          description: The fleet's commits that agents have and `to` lacks, the oldest first
+          items: {$ref: "#/components/schemas/ActionPlanCommit"}
+        gains:
+          type: array
+          description: The fleet's commits that `to` has and agents lack, the oldest first
+          items: {$ref: "#/components/schemas/ActionPlanCommit"}
+        commitsKnown: {type: boolean, description: "False if `loses` and `gains` may be incomplete; a warning then says so"}
+        agents: {type: integer, description: Agents compared}
+        changed: {type: integer, description: Agents that change}
+        changes:
+          type: array
+          description: The ten most common changes
+          items: {$ref: "#/components/schemas/RolloutChange"}
+        delays: {type: array, items: {type: string}, description: "What can still delay the change, such as approvals, windows and freezes"}
+        warnings: {type: array, items: {type: string}, description: "One sentence each, also for undone commits that come back and for lost masking"}
+        lostMasks: {type: array, items: {type: string}, description: The masking processors that agents lose or that change}
+        lostRequired: {type: array, items: {type: string}, description: "The processors that a boundary requires, and that agents lose"}
+    ActionPlanCommit:
+      type: object
+      description: A commit that a fleet loses or gains
+      required: [sha, subject, author, undone]
+      properties:
+        sha: {type: string, description: Commit hash}
+        subject: {type: string, description: The first line of the commit message; empty for a directory}
+        author: {type: string}
+        undone: {type: boolean, description: "It was reverted or rolled back in the fleet, and the action brings it back"}
+    CommitActionPlan:
+      type: object
+      description: What undoing, accepting or promoting a commit would do
+      required: [commit, summary, fleets, otherFleets, needsConsent]
+      properties:
+        commit: {$ref: "#/components/schemas/CommitTitle"}
+        planId: {type: string, description: For the action; absent if the action would change no fleet}
+        summary: {type: string, description: "One sentence: what the action does, or why it does nothing"}
+        fleets:
+          type: array
+          description: "The named fleets, or else the commit's fleets that the caller may operate"
+          items: {$ref: "#/components/schemas/CommitFleetPlan"}
+        otherFleets: {type: integer, description: The commit's fleets that the plan leaves out}
+        needsConsent: {type: boolean, description: "The undo removes a required processor, and so needs `allowUnmasked`"}
+        gitRevert: {$ref: "#/components/schemas/GitRevert"}
+    CommitFleetPlan:
+      type: object
+      description: What an action on a commit would do in one fleet
+      required: [fleet, method, summary, failures, laterFleets]
+      properties:
+        fleet: {type: string}
+        method:
+          type: string
+          description: "git: only a commit can undo it. none: there is nothing to do. refused: the action is not possible now. These three change nothing"
+          enum: [revert, accept, hotfix, promotion, git, none, refused]
+        summary: {type: string, description: "One sentence: what happens in the fleet, or why nothing does"}
+        plan: {$ref: "#/components/schemas/ActionPlan"}
+        rollbackRolloutId: {type: string, format: uuid, description: "An unfinished rollout of the commit, whose rollback is faster than the undo"}
+        failures: {type: array, items: {type: string}, description: The texts of the failures and findings that the action accepts}
+        laterFleets: {type: array, items: {type: string}, description: Later stages in which the findings are accepted too}
+    CommitActionRequest:
+      type: object
+      required: [reason]
+      properties:
+        reason: {type: string, maxLength: 1000, description: For the audit log}
+        fleets:
+          type: array
+          description: "Default: the commit's fleets that the caller may operate. Required for promote"
+          items: {type: string}
+        planId: {type: string, maxLength: 64, description: "From the plan, so that the action does nothing else than the plan showed"}
+        allowUnmasked: {type: boolean, description: "Only for undo: consents to the removal of processors that a boundary requires"}
+        expedite: {type: boolean, description: "Only for undo: as in the revert of a fleet"}
+    CommitActionResult:
+      type: object
+      required: [message, plan, fleets]
+      properties:
+        message: {type: string, description: "What was done, in one sentence"}
+        plan: {$ref: "#/components/schemas/CommitActionPlan"}
+        fleets:
+          type: array
+          description: The fleets that the plan changes
+          items: {$ref: "#/components/schemas/CommitFleetResult"}
+    CommitFleetResult:
+      type: object
+      required: [fleet, done, message]
+      properties:
+        fleet: {type: string}
+        done: {type: boolean, description: False if the action failed in this fleet}
+        message: {type: string, description: "What was done, or the error"}
+        rolloutId: {type: string, format: uuid, description: "Of a revert, once the leader has created it"}
     RevertPlan:
       type: object
       required: [revisions, agents, changed, changes, policyName, hasApprovals, hasWindows, warnings]
@@ -5993,6 +6092,7 @@ components:
         gitCommand: {type: string, description: "Makes Git agree with the revert; the `command` of `gitRevert`. Absent for a directory, and unless the commits are known exactly"}
         gitRevert: {$ref: "#/components/schemas/GitRevert"}
         warnings: {type: array, items: {type: string}}
+        plan: {$ref: "#/components/schemas/ActionPlan"}
     RevertFleetRequest:
       type: object
       required: [reason]
@@ -6007,6 +6107,7 @@ components:
         expedite:
           type: boolean
           description: Skip approvals and maintenance windows, but not waves, checks or freezes
+        planId: {type: string, maxLength: 64, description: "From the plan, so that the action does nothing else than the plan showed"}
     PromoteFleetRequest:
       type: object
       required: [reason]
@@ -6049,6 +6150,7 @@ components:
           items: {$ref: "#/components/schemas/PromotionPlanVersion"}
         policyName: {type: string, description: The fleet's policy for configurations}
         warnings: {type: array, items: {type: string}}
+        plan: {$ref: "#/components/schemas/ActionPlan"}
 
     PromotionPlanRevision:
       type: object
@@ -6155,6 +6257,7 @@ components:
       type: object
       properties:
         reason: {type: string, maxLength: 1000, description: For the audit log}
+        planId: {type: string, maxLength: 64, description: "From the plan, so that the action does nothing else than the plan showed"}
     ChangeConnectionRequest:
       type: object
       required: [change, reason]

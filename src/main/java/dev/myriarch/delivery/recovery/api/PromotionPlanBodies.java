@@ -70,7 +70,8 @@ public record PromotionPlanBodies(
                                         each.to()))
                         .toList(),
                 refusals.fleet().updates().configPolicy(),
-                plan.warnings());
+                plan.warnings(),
+                Optional.empty());
     }
 
     private List<PromotionPlanRevisionDto> revisions(

@@ -174,7 +174,8 @@ public record RevertBodies(
                 !plan.policy().windows().windows().isEmpty(),
                 git.flatMap(GitRevertDto::command),
                 git,
-                warnings);
+                warnings,
+                Optional.empty());
     }
 
     /**
