@@ -5854,8 +5854,41 @@ components:
         until: {type: string, format: date-time, description: When it is expected to end without an action}
         actions:
           type: array
-          description: Each one ends it. For a failed change, the first one undoes the change, unless a later change only lacks uptime
+          description: The operations that can end it, whether or not they are advisable. Show and follow `next` instead
           items: {$ref: "#/components/schemas/HistoryAction"}
+        next: {$ref: "#/components/schemas/NextStep"}
+    NextStep:
+      type: object
+      description: What an operator should do now
+      required: [kind, text, answers]
+      properties:
+        kind:
+          type: string
+          description: "wait has no answers, command has one that is safe, and question has several, of which none is the default"
+          enum: [wait, command, question]
+        text: {type: string, description: "The advice or the question, without a capital letter or a full stop"}
+        answers:
+          type: array
+          items: {$ref: "#/components/schemas/NextAnswer"}
+    NextAnswer:
+      type: object
+      required: [kind, text]
+      properties:
+        kind:
+          type: string
+          description: >-
+            undo, accept and promote act on `commit` in `fleet`; unpin, revert and accept_failures on `fleet`; approve to
+            override_backlog on `rolloutId`. git_revert and fix need a commit, and manual needs other work
+          enum:
+            [undo, accept, promote, unpin, revert, accept_failures, approve, resume, retry, abort, rollback, accept_finding,
+             override_freeze, override_backlog, git_revert, fix, manual, wait]
+        when: {type: string, description: 'What the operator must know to choose it; it can follow "if". Only in a question'}
+        text: {type: string, description: What it does}
+        command: {type: string, description: "A shell command, in which REASON is a placeholder; absent if no single command does it"}
+        fleet: {type: string, description: "The fleet that it acts on, which may be an upstream fleet"}
+        commit: {$ref: "#/components/schemas/CommitTitle"}
+        revision: {type: string, description: The revision that a revert returns to}
+        rolloutId: {type: string, format: uuid, description: The rollout that it acts on}
     HistoryAction:
       type: object
       required: [kind, text, fleets]
@@ -5889,6 +5922,10 @@ components:
           type: array
           description: Its latest rollout of each kind
           items: {type: string, format: uuid}
+        commitState:
+          type: string
+          description: "The state to show. in_effect: the hosts' revision contains it, although a later commit may override its values"
+          enum: [waiting, rolling_out, stopped, in_effect, undone]
     FleetHistory:
       type: object
       required: [fleet, revisionStatus, items]
@@ -7430,6 +7467,23 @@ components:
             The affected fleets that `rollout.after` orders, by stage and name; absent when there are none.
             The commit is not rolled out while one of them is waiting_promotion or held
           items: {$ref: "#/components/schemas/CommitStage"}
+        fleetStates:
+          type: array
+          description: The visible fleets whose history has the commit, by name; at most 200
+          items: {$ref: "#/components/schemas/CommitFleetState"}
+    CommitFleetState:
+      type: object
+      description: The state of a commit in one fleet
+      required: [fleetName, commitState, commit, text, next]
+      properties:
+        fleetName: {type: string}
+        commitState:
+          type: string
+          description: "The state to show. in_effect: the hosts' revision contains it, although a later commit may override its values"
+          enum: [waiting, rolling_out, stopped, in_effect, undone]
+        commit: {$ref: "#/components/schemas/CommitTitle"}
+        text: {type: string, description: The reason for the state}
+        next: {$ref: "#/components/schemas/NextStep"}
     CommitStage:
       type: object
       description: Where a commit is in one fleet
@@ -8115,6 +8169,9 @@ components:
           type: array
           description: The declared effects that hold for at least one agent, from the first round of the analysis on; absent when there are none
           items: {$ref: "#/components/schemas/RolloutDeclaration"}
+        next:
+          description: Absent if the rollout has ended and needs nothing
+          $ref: "#/components/schemas/NextStep"
     RolloutDeclaration:
       type: object
       description: An entry of a Change object in Git

@@ -66,7 +66,8 @@ public record HistoryBodies(HistoryReader.View view, FleetScope scope, List<Stri
                 status.isWell(),
                 status.ran(),
                 reason(status.reason()),
-                status.rollouts().stream().map(RolloutId::uuid).toList());
+                status.rollouts().stream().map(RolloutId::uuid).toList(),
+                Optional.empty());
     }
 
     RevisionLookupDto lookup(HistoryReader.Lookup lookup, List<RolloutSummaryDto> rollouts) {
@@ -109,7 +110,8 @@ public record HistoryBodies(HistoryReader.View view, FleetScope scope, List<Stri
                         .filter(each -> each.fleet().isEmpty() || scope.sees(each.fleet()))
                         .map(view::withLaterFleets)
                         .map(this::action)
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 
     private HistoryActionDto action(HistoryAction action) {

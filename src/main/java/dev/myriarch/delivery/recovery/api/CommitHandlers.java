@@ -126,7 +126,8 @@ public final class CommitHandlers {
                                         .text("contains")
                                         .map(hash -> visible.contains(commit.sha(), hash)),
                                 Optional.of(without),
-                                Optional.of(shown).filter(list -> !list.isEmpty()))
+                                Optional.of(shown).filter(list -> !list.isEmpty()),
+                                Optional.empty())
                         .toValue());
     }
 

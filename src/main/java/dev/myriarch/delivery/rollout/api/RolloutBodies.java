@@ -184,7 +184,8 @@ public final class RolloutBodies {
                                 DataFlowNotes.interval(rollout).isEmpty()
                                         && change.kind() != RolloutKind.UPDATER),
                 DataFlowBodies.volume(rollout),
-                DataFlowBodies.declarations(declarations));
+                DataFlowBodies.declarations(declarations),
+                Optional.empty());
     }
 
     static Optional<String> hostPackage(Rollout rollout) {
