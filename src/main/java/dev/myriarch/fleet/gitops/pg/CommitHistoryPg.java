@@ -6,6 +6,7 @@ import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RejectedRevision;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.AgentMoves;
+import dev.myriarch.fleet.gitops.sync.BlockedSync;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.fleet.gitops.sync.SyncResult;
 import dev.myriarch.lib.db.Jdbc;
@@ -79,8 +80,16 @@ public final class CommitHistoryPg implements CommitHistory {
 
     private static final String REJECTED =
             """
-            SELECT latest_revision, issues::text AS issues FROM gitops_status
+            SELECT latest_revision AS revision, coalesce(checked_at, applied_at) AS at, issues::text AS issues
+            FROM gitops_status
             WHERE latest_revision <> applied_revision AND applied_revision = ?
+            """;
+    private static final String FIRST_BLOCKED =
+            """
+            SELECT revision, at, coalesce(issues, '[]')::text AS issues FROM gitops_syncs
+            WHERE result IN ('invalid', 'held_back')
+              AND id > coalesce((SELECT max(id) FROM gitops_syncs WHERE result = 'applied'), 0)
+            ORDER BY id LIMIT 1
             """;
 
     private final Jdbc jdbc;
@@ -162,20 +171,28 @@ public final class CommitHistoryPg implements CommitHistory {
 
     @Override
     public Optional<RejectedRevision> rejected(Snapshot active) {
+        return blocked(REJECTED, parameters -> parameters.text(active.revision()))
+                .map(latest -> latest.explain(blocked(FIRST_BLOCKED, Jdbc.Binder.NONE), active));
+    }
+
+    private Optional<BlockedSync> blocked(String query, Jdbc.Binder binder) {
+        record Found(String revision, Instant at, List<Issue> issues) {}
         return jdbc.one(
-                        REJECTED,
-                        parameters -> parameters.text(active.revision()),
+                        query,
+                        binder,
                         row ->
-                                Map.entry(
-                                        row.text("latest_revision"),
+                                new Found(
+                                        row.text("revision"),
+                                        row.instant("at"),
                                         IssueJson.read(row.text("issues"))))
-                .map(latest ->
-                        RejectedRevision.of(
-                                latest.getKey(),
-                                changes(List.of(latest.getKey()))
-                                        .getOrDefault(latest.getKey(), List.of()),
-                                latest.getValue(),
-                                active.boundaries()));
+                .map(found ->
+                        new BlockedSync(
+                                found.revision(),
+                                found.at(),
+                                changes(List.of(found.revision()))
+                                        .getOrDefault(found.revision(), List.of()),
+                                found.issues(),
+                                moves(found.revision())));
     }
 
     private static Entry entry(Row row) {

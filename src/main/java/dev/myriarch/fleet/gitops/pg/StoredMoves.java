@@ -32,16 +32,20 @@ final class StoredMoves {
         Value.Mapping json =
                 new Value.Mapping(
                         Map.of(
+                                "deleted",
+                                Value.ofTexts(moves.removals().fleets()),
+                                "secondApprovals",
+                                Value.ofTexts(moves.removals().secondApprovals()),
                                 "departures",
-                                        new Value.Sequence(
-                                                moves.departures().stream()
-                                                        .map(StoredMoves::write)
-                                                        .toList()),
+                                new Value.Sequence(
+                                        moves.departures().stream()
+                                                .map(StoredMoves::write)
+                                                .toList()),
                                 "approvals",
-                                        new Value.Sequence(
-                                                moves.approvals().stream()
-                                                        .map(StoredMoves::write)
-                                                        .toList())));
+                                new Value.Sequence(
+                                        moves.approvals().stream()
+                                                .map(StoredMoves::write)
+                                                .toList())));
         jdbc.update(
                 PUT,
                 parameters ->
@@ -78,8 +82,16 @@ final class StoredMoves {
                                         .toList(),
                                 moves.objects("approvals").stream()
                                         .map(StoredMoves::approval)
-                                        .toList()))
+                                        .toList(),
+                                removals(moves)))
                 .orElse(AgentMoves.NONE);
+    }
+
+    /** Older releases do not store them. */
+    private static AgentMoves.Removals removals(JsonObject moves) {
+        return moves.has("deleted")
+                ? new AgentMoves.Removals(moves.texts("deleted"), moves.texts("secondApprovals"))
+                : AgentMoves.Removals.NONE;
     }
 
     private static Departures departures(JsonObject fields) {

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  *
  * @param approvals by fleet name
  */
-public record AgentMoves(List<Departures> departures, List<Approval> approvals) {
-    public static final AgentMoves NONE = new AgentMoves(List.of(), List.of());
+public record AgentMoves(List<Departures> departures, List<Approval> approvals, Removals removals) {
+    public static final AgentMoves NONE = new AgentMoves(List.of(), List.of(), Removals.NONE);
 
     public AgentMoves {
         departures = List.copyOf(departures);
@@ -36,6 +36,28 @@ public record AgentMoves(List<Departures> departures, List<Approval> approvals) 
     public record Approval(String fleet, String change, Optional<Approver> given) {}
 
     public record Approver(String name, Instant at) {}
+
+    /**
+     * @param fleets those that the revision deletes or renames
+     * @param secondApprovals the fleets from which it removes second-person approval
+     */
+    public record Removals(List<String> fleets, List<String> secondApprovals) {
+        public static final Removals NONE = new Removals(List.of(), List.of());
+
+        public Removals {
+            fleets = List.copyOf(fleets);
+            secondApprovals = List.copyOf(secondApprovals);
+        }
+
+        static Removals between(Snapshot active, Snapshot candidate) {
+            return new Removals(
+                    active.fleets().stream()
+                            .map(Fleet::name)
+                            .filter(name -> candidate.fleet(name).isEmpty())
+                            .toList(),
+                    LostApprovals.of(active, candidate));
+        }
+    }
 
     /**
      * The active revision says which fleets must approve. Removing the setting needs the approval
@@ -54,7 +76,9 @@ public record AgentMoves(List<Departures> departures, List<Approval> approvals) 
                                         .map(change ->
                                                 new Approval(fleet, change, Optional.empty()))
                                         .stream())
-                        .toList());
+                        .toList(),
+                active.map(snapshot -> Removals.between(snapshot, candidate))
+                        .orElse(Removals.NONE));
     }
 
     private static Optional<String> change(
@@ -96,7 +120,7 @@ public record AgentMoves(List<Departures> departures, List<Approval> approvals) 
         return kept;
     }
 
-    private Departures from(String fleet) {
+    Departures from(String fleet) {
         return departures.stream()
                 .filter(each -> each.fleet().equals(fleet))
                 .findFirst()
@@ -111,7 +135,8 @@ public record AgentMoves(List<Departures> departures, List<Approval> approvals) 
                                 each.fleet().equals(fleet)
                                         ? new Approval(fleet, each.change(), Optional.of(approver))
                                         : each)
-                        .toList());
+                        .toList(),
+                removals);
     }
 
     public List<Approval> pending() {

@@ -88,7 +88,7 @@ class PlanBodiesTest {
                         List.of(),
                         1,
                         List.of(),
-                        new AgentMoves(List.of(), List.of()),
+                        AgentMoves.NONE,
                         List.of(),
                         Map.of(),
                         List.of(

@@ -20,7 +20,8 @@ final class MoveBodiesTest {
                             new Departures("web", 3, 0, Map.of("edge", 1L, "pay", 2L))),
                     List.of(
                             new AgentMoves.Approval(
-                                    "web", "takes 3 of 3 agents from web", Optional.empty())));
+                                    "web", "takes 3 of 3 agents from web", Optional.empty())),
+                    AgentMoves.Removals.NONE);
 
     private static FleetScope only(String fleet) {
         return new FleetScope(Optional.of(Set.of(fleet)), Optional.empty());

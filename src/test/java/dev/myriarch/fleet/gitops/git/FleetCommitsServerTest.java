@@ -6,6 +6,7 @@ import dev.myriarch.fleet.gitops.api.VisibleCommits;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.FleetEffects;
 import dev.myriarch.fleet.gitops.model.GitRevert;
+import dev.myriarch.fleet.gitops.model.RejectedRevision;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.lib.json.Json;
@@ -187,6 +188,70 @@ final class FleetCommitsServerTest {
                         "shipped with " + fix.substring(0, 7));
         assertThat(listed(WEB, "")).allMatch(each -> each.blockedBy().isEmpty());
         assertThat(run(revert("web", first, fix))).containsExactly("web/fleet.yaml");
+    }
+
+    private RejectedRevision rejected() {
+        return repository.history.rejected(repository.active()).orElseThrow();
+    }
+
+    private RejectedRevision.FirstSync firstSync() {
+        return rejected().firstSync().orElseThrow();
+    }
+
+    @Test
+    void revertOfTheBlockingCommitIsOfferedOnlyWhileItEndsTheBlockWithoutAConflict()
+            throws Exception {
+        String typo = misspell("pay", 1);
+        repository.reject();
+        misspell("web", 1);
+        repository.reject();
+        assertThat(firstSync().revision()).isEqualTo(typo);
+        assertThat(firstSync().commit()).as("two causes").isEmpty();
+
+        set("web", 1);
+        repository.reject();
+        assertThat(run(firstSync().revert().orElseThrow())).containsExactly("pay/fleet.yaml");
+        repository.apply();
+
+        String second = misspell("pay", 2);
+        repository.reject();
+        misspell("pay", 3);
+        repository.reject();
+        assertThat(firstSync().commit().map(FleetCommit::sha)).contains(second);
+        assertThat(firstSync().revert()).as("the file has changed since").isEmpty();
+
+        git.git("reset", "--hard", "HEAD~2");
+        set("web", 2);
+        misspell("pay", 4);
+        repository.reject();
+        assertThat(firstSync().commit()).as("dropped by a force push").isEmpty();
+    }
+
+    @Test
+    void blamesNoCommitIfTheFirstBlockedSyncBroughtSeveral() throws Exception {
+        set("web", 1);
+        misspell("pay", 1);
+        repository.reject();
+
+        assertThat(firstSync().commit()).isEmpty();
+        assertThat(firstSync().revert()).isEmpty();
+    }
+
+    @Test
+    void teamBehindAnUnapprovedDeletionLearnsOfItAndCanRevertIt() throws Exception {
+        git.commit("pay/fleet.yaml", fleet("pay", 0) + "  requireMoveApproval: true\n");
+        repository.apply();
+        String deletion = git.commit("pay/fleet.yaml", "");
+        repository.hold();
+        set("web", 1);
+        repository.hold();
+
+        assertThat(rejected().reason())
+                .contains(
+                        "the deletion of a fleet in pay/fleet.yaml of boundary payments awaits approval");
+        assertThat(firstSync().commit().map(FleetCommit::sha)).contains(deletion);
+        assertThat(run(firstSync().revert().orElseThrow())).containsExactly("pay/fleet.yaml");
+        repository.apply();
     }
 
     @Test

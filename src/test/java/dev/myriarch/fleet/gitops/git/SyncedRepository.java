@@ -95,6 +95,10 @@ final class SyncedRepository implements AutoCloseable {
         assertThat(syncer.sync()).isInstanceOf(SyncOutcome.Invalid.class);
     }
 
+    void hold() throws InterruptedException {
+        assertThat(syncer.sync()).isInstanceOf(SyncOutcome.HeldBack.class);
+    }
+
     /** The next sync starts without a clone. */
     void changeLeader() {
         source.close();

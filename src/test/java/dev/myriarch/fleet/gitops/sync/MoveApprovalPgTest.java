@@ -165,7 +165,8 @@ final class MoveApprovalPgTest {
     private static AgentMoves moves(long lost, Map<String, Long> takenBy) {
         return new AgentMoves(
                 List.of(new FleetLosses.Departures("f", 9, lost, takenBy)),
-                List.of(new AgentMoves.Approval("f", "takes agents", Optional.empty())));
+                List.of(new AgentMoves.Approval("f", "takes agents", Optional.empty())),
+                AgentMoves.Removals.NONE);
     }
 
     @Test
