@@ -261,6 +261,7 @@ final class PackageTable {
                         "cluster: what the planner has handled is a shared value",
                         "dataflow, dataflow.pg: a target's baseline is stored when it starts",
                         "gitops.model: the commit that caused a rollout",
+                        "audit.pg, cluster.pg, gitops.pg: a finding that is accepted in advance is an audited, shared value for one commit",
                         "redaction: reads the endpoints of stored configurations",
                         "version: a chosen version is marked as planned",
                         "version.pg: in the transaction that plans it",

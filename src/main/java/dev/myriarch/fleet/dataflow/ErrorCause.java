@@ -14,11 +14,17 @@ public final class ErrorCause {
     private static final Pattern HTTP_STATUS =
             Pattern.compile("HTTP Status Code (\\d{3})(?:, Message=(.*?), Details=)?");
 
+    private static final String GRPC_REJECTIONS =
+            "Unauthenticated|PermissionDenied|InvalidArgument|NotFound|Unimplemented";
+
     /** An HTTP or gRPC status that a retry does not change. */
     private static final Pattern REJECTION =
             Pattern.compile(
-                    "HTTP Status Code (?!408|429)4\\d\\d"
-                            + "|code = (?:Unauthenticated|PermissionDenied|InvalidArgument|NotFound|Unimplemented)");
+                    "HTTP Status Code (?!408|429)4\\d\\d" + "|code = (?:" + GRPC_REJECTIONS + ")");
+
+    /** The same statuses as {@link #of} words them, after the name of a component. */
+    private static final Pattern WORDED_REJECTION =
+            Pattern.compile(": (?:HTTP )?(?!408|429)4\\d\\d[ ,]|\\b(?:" + GRPC_REJECTIONS + ")\\b");
 
     /** What the exporter helper and the gRPC client put in front of every cause. */
     private static final Pattern WRAPPER =
@@ -64,6 +70,11 @@ public final class ErrorCause {
     /** Whether the backend gave an answer that no retry changes. */
     public static boolean isRejection(String message) {
         return message.startsWith(PARTIAL_SUCCESS) || !rejection(message).isEmpty();
+    }
+
+    /** Whether a text such as {@code otlp: 401 Unauthorized, …} quotes the cause of a rejection. */
+    public static boolean quotesRejection(String text) {
+        return WORDED_REJECTION.matcher(text).find();
     }
 
     private static String status(Matcher http) {

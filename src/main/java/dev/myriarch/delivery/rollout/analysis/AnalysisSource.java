@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
@@ -86,6 +87,11 @@ public interface AnalysisSource {
     /** What these targets' changes are declared to do. A later commit can correct it. */
     default Map<Configs, Expectations> expectations(List<AnalyzedTarget> targets) {
         return Map.of();
+    }
+
+    /** What operators have accepted for this rollout's commits in an earlier stage. */
+    default List<CheckFinding> acceptedInAdvance(Instant now) {
+        return List.of();
     }
 
     /** The text of a rendered configuration. */

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
@@ -391,7 +392,7 @@ record LossRules(RoundInput round, ControlGroup control) {
                             .anyMatch(each ->
                                     each.to().equals(problem.until())
                                             && each.figures().of(key).hasSilentLoss());
-            effect = items + (isSilent ? " lost: neither sent, failed nor queued" : " dropped");
+            effect = items + (isSilent ? CheckFinding.SILENT_LOSS : " dropped");
         }
         String text = key.component().id() + ": " + (error.isEmpty() ? "" : error + ", ") + effect;
         return new Symptom(

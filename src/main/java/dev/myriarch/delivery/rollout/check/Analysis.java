@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.check;
 
+import java.util.ArrayList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -200,5 +201,21 @@ public record Analysis(
 
     public Analysis with(List<CheckFinding> next) {
         return new Analysis(schedule, progress, release, next, proven, doubts, notChecked);
+    }
+
+    /**
+     * With these accepted findings, in place of the pauses and narrower acceptances that they
+     * cover.
+     */
+    public Analysis accepting(List<CheckFinding> accepted) {
+        List<CheckFinding> next = new ArrayList<>(findings);
+        for (CheckFinding each : accepted) {
+            if (next.stream().noneMatch(known -> known.covers(each))) {
+                next.removeIf(known ->
+                        known.severity() == CheckFinding.Severity.PAUSE && each.covers(known));
+                next.add(each);
+            }
+        }
+        return with(next);
     }
 }

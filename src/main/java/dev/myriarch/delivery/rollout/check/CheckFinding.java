@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.check;
 
+import dev.myriarch.fleet.dataflow.ErrorCause;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.Collections;
@@ -24,6 +25,9 @@ public record CheckFinding(
         Optional<Measurement> measurement,
         Optional<Acceptance> acceptance,
         Optional<OtherFleet> otherFleet) {
+
+    /** In the text of a finding about items that an exporter loses without an error. */
+    public static final String SILENT_LOSS = " lost: neither sent, failed nor queued";
 
     public static final Comparator<CheckFinding> ORDER =
             Comparator.comparing((CheckFinding each) -> !each.isOpen())
@@ -114,6 +118,19 @@ public record CheckFinding(
 
     public boolean isOpen() {
         return acceptance.isEmpty();
+    }
+
+    /**
+     * Whether an exporter cannot deliver, and no rejection is known. An outage of the destination
+     * looks the same, so the finding alone does not show that the change is bad.
+     */
+    public boolean isRetryableExport() {
+        FindingCode code = subject.code();
+        return (code == FindingCode.QUEUE_STALLED
+                        || code == FindingCode.QUEUE_GROWING
+                        || code == FindingCode.EXPORTS_FAIL)
+                && !ErrorCause.quotesRejection(text)
+                && !text.contains(SILENT_LOSS);
     }
 
     /** Whether it keeps the rollout paused. */

@@ -29,6 +29,14 @@ public enum FindingCode {
         return this == VANISHED || this == VOLUME_FELL || this == OUTPUT_FELL;
     }
 
+    /** Whether it is about volume or pipelines, which a change may alter on purpose. */
+    public boolean isEffect() {
+        return isVolumeDrop()
+                || this == VOLUME_ROSE
+                || this == OUTPUT_ROSE
+                || this == PIPELINE_CHANGED;
+    }
+
     /** Text in the database and the API: lower case. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);

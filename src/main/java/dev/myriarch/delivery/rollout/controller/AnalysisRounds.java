@@ -198,7 +198,7 @@ public final class AnalysisRounds {
                     analyzer.run(
                             new RoundInput(
                                     settings,
-                                    onTime,
+                                    onTime.accepting(source(rollout).acceptedInAdvance(now)),
                                     lastBegunWave(rollout),
                                     discardedAt.get(),
                                     now,

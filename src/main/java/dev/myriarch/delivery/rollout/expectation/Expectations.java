@@ -27,6 +27,8 @@ public record Expectations(
         boolean isLenient) {
     public static final Expectations NONE = of(List.of());
 
+    private static final String IF_INTENDED = "if that is intended, ";
+
     public Expectations {
         required = List.copyOf(required);
         possible = List.copyOf(possible);
@@ -97,20 +99,27 @@ public record Expectations(
                                         each -> each.effect().type() == DeclaredEffect.Type.FACTOR))
                         .toList();
         if (declared.isEmpty()) {
-            return "if that is intended, commit a Change that expects " + measured.yaml();
+            return IF_INTENDED + "commit a Change that expects " + measured.yaml();
         }
         double others =
                 effects(declared.subList(0, declared.size() - 1))
                         .mapToDouble(DeclaredEffect::factor)
                         .reduce(1, (one, other) -> one * other);
-        return "if that is intended, change %s to %s"
-                .formatted(
-                        declared.getLast().location(),
-                        DeclaredEffect.ofFactor(
-                                        measured.component(),
-                                        measured.signal(),
-                                        measured.factor() / others)
-                                .yaml());
+        return IF_INTENDED
+                + "change %s to %s"
+                        .formatted(
+                                declared.getLast().location(),
+                                DeclaredEffect.ofFactor(
+                                                measured.component(),
+                                                measured.signal(),
+                                                measured.factor() / others)
+                                        .yaml());
+    }
+
+    /** The text of a finding without the {@link #advice} at its end. */
+    public static String withoutAdvice(String text) {
+        int start = text.lastIndexOf("; " + IF_INTENDED);
+        return start < 0 ? text : text.substring(0, start);
     }
 
     /** Only a processor can have a factor while it is declared as new. */

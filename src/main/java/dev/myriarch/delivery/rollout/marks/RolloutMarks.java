@@ -280,9 +280,15 @@ public record RolloutMarks(Rollout rollout, List<Target> targets, Instant now) {
                 : Optional.empty();
     }
 
+    /** Empty for a mark that has ended, or that does not come from the data flow analysis. */
+    public static Optional<CheckFinding> findingOf(Mark mark) {
+        return Optional.of(mark.failure().finding())
+                .filter(each -> !each.isEmpty())
+                .map(AnalysisJson::readFinding);
+    }
+
     private static boolean isPause(Mark mark) {
-        return mark.kind() == Mark.Kind.DATA_FLOW
-                && AnalysisJson.readFinding(mark.failure().finding()).pauses();
+        return findingOf(mark).filter(CheckFinding::pauses).isPresent();
     }
 
     private Stream<CheckFinding> findingsOf(Mark mark) {

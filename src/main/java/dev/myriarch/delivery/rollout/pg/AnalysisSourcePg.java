@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -331,6 +332,11 @@ public record AnalysisSourcePg(
     @Override
     public Map<Configs, Expectations> expectations(List<AnalyzedTarget> targets) {
         return declared.apply(targets);
+    }
+
+    @Override
+    public List<CheckFinding> acceptedInAdvance(Instant now) {
+        return AdvanceAcceptancePg.find(jdbc, rollout, now);
     }
 
     @Override

@@ -2,6 +2,10 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
+import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
+import dev.myriarch.delivery.rollout.pg.AdvanceAcceptancePg;
+import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.preview.PlannedDeclarations;
 import dev.myriarch.delivery.promotion.HotfixCheck;
 import dev.myriarch.delivery.promotion.PromotionChoice;
@@ -202,6 +206,53 @@ final class DeclaredChangePgTest {
         Rollout hotfix = await("f", RolloutStatus.COMPLETED);
         assertThat(HotfixId.parse(hotfix.change().to())).isPresent();
         assertThat(holding(hotfix)).containsExactly("fix");
+    }
+
+    @Test
+    void aFindingThatIsAcceptedInAdvancePausesOnlyALaterCommit() {
+        acceptInBothStages();
+        assertThat(DataFlowNotes.findings(await("f", RolloutStatus.COMPLETED)))
+                .singleElement()
+                .satisfies(each -> {
+                    assertThat(each.acceptance().orElseThrow().by()).isEqualTo("user:1");
+                    assertThat(each.extent().hosts()).isEmpty();
+                });
+        steps(4);
+
+        commitToBoth("least");
+        await("staging", RolloutStatus.PAUSED);
+        fleet.act(OperatorAction.ACCEPT_FINDING);
+        await("f", RolloutStatus.PAUSED);
+    }
+
+    @Test
+    void aMuchLargerFallThanTheAcceptedOnePausesProduction() {
+        acceptInBothStages();
+        await("f", RolloutStatus.RUNNING);
+        fleet.ownRates.put(1, fleet.rates.apply("wide"));
+        await("f", RolloutStatus.PAUSED);
+    }
+
+    /** As a sync does, it records the fleets that the commit changes. */
+    private void commitToBoth(String change) {
+        fleet.commit(change, AFTER);
+        new GitopsStorePg(fleet.database.database())
+                .recordImpact(
+                        fleet.database.snapshot().current().orElseThrow().revision(),
+                        Set.of("Fleet/f", "Fleet/staging"));
+    }
+
+    private void acceptInBothStages() {
+        commitToBoth("less");
+        Rollout paused = await("staging", RolloutStatus.PAUSED);
+        AdvanceAcceptancePg.of(fleet.database.database(), fleet.database.clock())
+                .accept(
+                        paused.change().to(),
+                        "f",
+                        DataFlowNotes.findings(paused),
+                        "user:1",
+                        "intended");
+        fleet.act(OperatorAction.ACCEPT_FINDING);
     }
 
     private void promote(boolean isHotfix) {
