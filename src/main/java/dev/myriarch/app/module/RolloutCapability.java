@@ -191,10 +191,9 @@ public final class RolloutCapability implements Capability {
                                         rendered,
                                         senders,
                                         new RolloutExpectations(
-                                                        declarations,
-                                                        core.repository().snapshot()::current,
-                                                        rollout)
-                                                ::of),
+                                                declarations,
+                                                core.repository().snapshot()::current,
+                                                rollout)),
                         core.discardedReports()::last,
                         core.clock(),
                         core.availability()::current);

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.preview;
 
+import dev.myriarch.fleet.gitops.model.Lazy;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
@@ -84,7 +85,8 @@ public record PlannedDeclarations(
                                     change,
                                     candidate.declarations(fleet),
                                     history.renderedFor(agent),
-                                    false));
+                                    false),
+                            new Lazy<>(() -> history.isUndo(change, agent)));
                 } else {
                     partlyChecked.add(fleet);
                 }

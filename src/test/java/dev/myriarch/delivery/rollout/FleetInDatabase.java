@@ -241,10 +241,7 @@ public final class FleetInDatabase implements AutoCloseable {
                                 new RenderedConfigStorePg(database)::find,
                                 new SenderFailuresPg(database, snapshot),
                                 new RolloutExpectations(
-                                                declarationSources(database, clock),
-                                                snapshot,
-                                                rollout)
-                                        ::of),
+                                        declarationSources(database, clock), snapshot, rollout)),
                 () -> Instant.EPOCH,
                 clock,
                 availability);

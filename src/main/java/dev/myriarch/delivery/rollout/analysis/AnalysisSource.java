@@ -89,6 +89,22 @@ public interface AnalysisSource {
         return Map.of();
     }
 
+    /** Whether the target's change is the exact inverse of an earlier one. Costly. */
+    default boolean isUndo(AnalyzedTarget target) {
+        return false;
+    }
+
+    /** The part of a source that reads from Git what changes are meant to do. */
+    interface Intents {
+        /** See {@link AnalysisSource#expectations}. */
+        Map<Configs, Expectations> of(List<AnalyzedTarget> targets);
+
+        /** See {@link AnalysisSource#isUndo}. */
+        default boolean isUndo(AnalyzedTarget target) {
+            return false;
+        }
+    }
+
     /** What operators have accepted for this rollout's commits in an earlier stage. */
     default List<CheckFinding> acceptedInAdvance(Instant now) {
         return List.of();

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
@@ -64,6 +65,10 @@ final class Round {
     private final TargetCache cache;
     private final SettledAgents settled;
     private final boolean isPartial;
+
+    /** The result of the last round, with the effects of an undo that this round has accepted. */
+    private Analysis withAccepted;
+
     private Instant nextBakeEnd = Instant.MAX;
     private boolean hasMore;
     private boolean hasNewDeviation;
@@ -81,6 +86,7 @@ final class Round {
         this.source = source;
         this.changes = changes;
         this.cache = cache;
+        withAccepted = input.previous();
         targets = cache.all();
         expectations = source.expectations(targets);
         changed =
@@ -141,7 +147,7 @@ final class Round {
         found.addAll(senders.findings());
         List<CheckFinding> findings =
                 Findings.next(
-                        input.previous().findings(),
+                        withAccepted.findings(),
                         found,
                         each -> senders.replaces(each) || recovery.hasEnded(each));
         if (input.isWatch()) {
@@ -255,6 +261,7 @@ final class Round {
     private void add(Observation seen, String change, Judgement judgement, ControlGroup control) {
         AnalyzedTarget target = seen.target();
         FlowSummary summary = Summaries.of(seen, judgement, input.millis(Comparison.WINDOW));
+        judgement.symptoms().forEach(each -> acceptIfUndone(seen, each));
         List<Symptom> certain =
                 judgement.symptoms().stream()
                         .filter(each -> each.isCertain() && !isAccepted(seen, each))
@@ -338,7 +345,42 @@ final class Round {
                         severity(symptom),
                         0,
                         symptom.chart().map(chart -> Findings.figures(seen, chart)));
-        return input.previous().findings().stream().anyMatch(each -> each.covers(own));
+        return withAccepted.findings().stream().anyMatch(each -> each.covers(own));
+    }
+
+    /**
+     * An undo needs no declaration. A fall that first shows after the rollout is still a
+     * regression, whereas a rise can take that long to differ from a burst.
+     */
+    private void acceptIfUndone(Observation seen, Symptom symptom) {
+        if (symptom.grade() != Symptom.Grade.PAUSE
+                || !symptom.isDeclarable(seen.scope())
+                || (input.isWatch() && symptom.subject().code().isVolumeDrop())
+                || isAccepted(seen, symptom)
+                || !source.isUndo(seen.target())) {
+            return;
+        }
+        var undone =
+                new Symptom(
+                        symptom.subject(),
+                        symptom.grade(),
+                        Expectations.withoutAdvice(symptom.text())
+                                + "; this undoes an earlier change",
+                        symptom.since(),
+                        symptom.chart());
+        CheckFinding finding =
+                Findings.of(
+                        seen,
+                        undone,
+                        Severity.PAUSE,
+                        seen.target().wave(),
+                        symptom.chart().map(chart -> Findings.figures(seen, chart)));
+        withAccepted =
+                withAccepted.accepting(
+                        List.of(
+                                finding.accepted(
+                                        new CheckFinding.Acceptance(
+                                                RolloutEvent.SYSTEM, input.now()))));
     }
 
     private Severity severity(Symptom symptom) {

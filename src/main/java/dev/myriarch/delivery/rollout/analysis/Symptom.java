@@ -82,4 +82,29 @@ record Symptom(Subject subject, Grade grade, String text, Instant since, Optiona
     boolean isChangeOfLevel() {
         return chart.isPresent() && !subject.code().isLoss() && !isExcused();
     }
+
+    /**
+     * Whether a Change could declare it: the change touches its component, which has not just
+     * stopped.
+     */
+    boolean isDeclarable(ChangeScope scope) {
+        Optional<ChangeScope.Endpoint> endpoint =
+                subject.component()
+                        .flatMap(component ->
+                                subject.signal()
+                                        .map(signal -> new ComponentSignal(component, signal)))
+                        .flatMap(scope::endpoint);
+        // A detail names a pipeline change, a disconnected source, or the bytes of a touched
+        // exporter.
+        if (endpoint.isEmpty()
+                || !subject.detail().isEmpty()
+                || endpoint.get().fate() == ChangeScope.Fate.REMOVED) {
+            return subject.code().isEffect();
+        }
+        boolean isTouched =
+                endpoint.get().isExporter()
+                        ? scope.affected().contains(endpoint.get().name().component())
+                        : endpoint.get().fate() != ChangeScope.Fate.KEPT;
+        return isTouched && subject.code().isEffect() && subject.code() != FindingCode.VANISHED;
+    }
 }

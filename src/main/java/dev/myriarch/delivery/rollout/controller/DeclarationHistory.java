@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.delivery.rollout.expectation.ConfigChange;
+import dev.myriarch.delivery.rollout.expectation.UndoRule;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.expectation.RenderedRevision;
@@ -33,6 +35,9 @@ public final class DeclarationHistory {
     /** The newest first; empty if its files are gone. */
     private final List<Supplier<Optional<Earlier>>> earlier;
 
+    /** The same for the revisions of each fleet that this one waits for. */
+    private final List<List<Supplier<Optional<Earlier>>>> upstream;
+
     public record Sources(
             RevisionCache revisions,
             AgentStore agents,
@@ -55,6 +60,25 @@ public final class DeclarationHistory {
                         .filter(isEarlier)
                         .<Supplier<Optional<Earlier>>>map(entry -> new Lazy<>(() -> read(entry)))
                         .toList();
+        upstream =
+                active.fleet(fleet).flatMap(each -> each.updates().after()).stream()
+                        .flatMap(after -> after.fleets().stream())
+                        .map(name -> revisionsOf(history.of(name)))
+                        .toList();
+    }
+
+    /** This fleet as the revisions of another one declare it. */
+    private List<Supplier<Optional<Earlier>>> revisionsOf(FleetRevisions other) {
+        return other.entries().reversed().stream()
+                .<Supplier<Optional<Earlier>>>map(entry ->
+                        new Lazy<>(() ->
+                                history.source(entry.revision(), own.fleet())
+                                        .map(source ->
+                                                new Earlier(
+                                                        source,
+                                                        List.of(),
+                                                        other.isKnownGood(entry)))))
+                .toList();
     }
 
     private Optional<Earlier> read(FleetRevisions.Entry entry) {
@@ -87,8 +111,21 @@ public final class DeclarationHistory {
                         .isPresent();
     }
 
+    /** It may render every kept revision, so callers ask only about a change that would pause. */
+    public boolean isUndo(ConfigChange change, Agent agent) {
+        return UndoRule.isUndo(
+                change,
+                renderedFor(agent),
+                upstream.stream().map(each -> rendered(each, agent)).toList());
+    }
+
     public List<Supplier<RenderedRevision>> renderedFor(Agent agent) {
-        return earlier.stream()
+        return rendered(earlier, agent);
+    }
+
+    private List<Supplier<RenderedRevision>> rendered(
+            List<Supplier<Optional<Earlier>>> revisions, Agent agent) {
+        return revisions.stream()
                 .<Supplier<RenderedRevision>>map(revision ->
                         new Lazy<>(() ->
                                 revision.get()

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
  * Finds the expectations for the targets of one rollout, and stores corrections from later commits
  * until it ends. It remembers only what saves work. Not thread-safe.
  */
-public final class RolloutExpectations {
+public final class RolloutExpectations implements AnalysisSource.Intents {
     private static final int MAX_SAMPLES = 20;
     private static final int BATCH = 500;
 
@@ -45,6 +46,7 @@ public final class RolloutExpectations {
     private final Supplier<Optional<Snapshot>> active;
     private final Rollout rollout;
     private final Map<Configs, Expectations> known = new HashMap<>();
+    private final Map<Configs, Boolean> undos = new HashMap<>();
 
     /** What {@link #known} was derived from. */
     private List<Declaration> basis = List.of();
@@ -61,15 +63,13 @@ public final class RolloutExpectations {
     }
 
     /** For the targets that have started and a few others, because each needs some renderings. */
+    @Override
     public Map<Configs, Expectations> of(List<AnalyzedTarget> targets) {
         Optional<Snapshot> latest = active.get();
         if (rollout.keepsConfiguration() || latest.isEmpty()) {
             return Map.of();
         }
-        Supplier<DeclarationHistory> history =
-                new Lazy<>(() ->
-                        new DeclarationHistory(
-                                sources, latest.get(), rollout.change().fleet(), this::isEarlier));
+        Supplier<DeclarationHistory> history = new Lazy<>(() -> history(latest.get()));
         List<AnalyzedTarget> wanted = wanted(targets);
         ofRevision =
                 ofRevision.or(() -> Optional.of(history.get().declaredIn(rollout.change().to())));
@@ -88,6 +88,24 @@ public final class RolloutExpectations {
                 .forEach(batch -> resolve(batch, history.get()));
         store(stored);
         return Map.copyOf(known);
+    }
+
+    @Override
+    public boolean isUndo(AnalyzedTarget target) {
+        Optional<Snapshot> latest = active.get();
+        if (rollout.keepsConfiguration() || latest.isEmpty() || target.configs().from().isEmpty()) {
+            return false;
+        }
+        return undos.computeIfAbsent(
+                target.configs(),
+                configs ->
+                        agents(List.of(target)).values().stream()
+                                .anyMatch(agent ->
+                                        history(latest.get()).isUndo(change(configs), agent)));
+    }
+
+    private DeclarationHistory history(Snapshot latest) {
+        return new DeclarationHistory(sources, latest, rollout.change().fleet(), this::isEarlier);
     }
 
     private void store(RolloutDeclarations stored) {

@@ -82,6 +82,30 @@ public final class ComponentFacts {
         return facts;
     }
 
+    /**
+     * The own facts of all members. The order counts only among the processors that the other
+     * configuration has too, so adding one changes no fact about its neighbors.
+     */
+    Set<List<?>> all(ComponentFacts other) {
+        Set<List<?>> facts = new HashSet<>();
+        for (Topology.Pipeline pipeline : topology().pipelines()) {
+            pipeline.members().forEach(each -> add(new Member(pipeline.name(), each), facts));
+            List<ComponentRef> theirs =
+                    other.topology()
+                            .pipeline(pipeline.name())
+                            .map(Topology.Pipeline::processors)
+                            .orElse(List.of());
+            List<ComponentRef> common =
+                    pipeline.processors().stream().filter(theirs::contains).toList();
+            for (int index = 0; index < common.size(); index++) {
+                for (ComponentRef earlier : common.subList(0, index)) {
+                    facts.add(List.of(pipeline.name(), earlier, common.get(index)));
+                }
+            }
+        }
+        return facts;
+    }
+
     private List<Member> feeders(Member member) {
         Topology.Pipeline pipeline = topology().pipeline(member.pipeline()).orElseThrow();
         if (pipeline.inputs().contains(member.component())) {

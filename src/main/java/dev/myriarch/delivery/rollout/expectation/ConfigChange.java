@@ -81,6 +81,17 @@ public record ConfigChange(String from, ComponentFacts before, String to, Compon
                                 || next.contains(fact) == first.contains(fact));
     }
 
+    ConfigChange inverse() {
+        return new ConfigChange(to, after, from, before);
+    }
+
+    /** The facts about pipeline members that only the later configuration has. */
+    Set<List<?>> gained() {
+        Set<List<?>> facts = after.all(before);
+        facts.removeAll(before.all(after));
+        return facts;
+    }
+
     /** The factor of a processor that changes itself is its own, whatever feeds it. */
     private Set<List<?>> facts(ComponentSignal key, ComponentFacts config) {
         return key.component().kind() == FlowComponentKind.PROCESSOR

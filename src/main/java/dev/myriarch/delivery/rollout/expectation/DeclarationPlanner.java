@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.expectation;
 
+import java.util.function.Supplier;
 import dev.myriarch.delivery.rollout.graph.GraphDiff;
 import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
@@ -42,15 +43,20 @@ public final class DeclarationPlanner {
             add(
                     fleet,
                     change,
-                    ExpectationRules.of(
-                            change, after.declarations(), List.of(() -> before), false));
+                    ExpectationRules.of(change, after.declarations(), List.of(() -> before), false),
+                    () -> false);
         }
     }
 
-    public void add(String fleet, ConfigChange change, Expectations expected) {
+    /**
+     * @param isUndo see {@link UndoRule}; asked only about an undeclared effect
+     */
+    public void add(
+            String fleet, ConfigChange change, Expectations expected, Supplier<Boolean> isUndo) {
         List<DeclaredEffect> shown = shown(change);
         shown.stream()
                 .filter(each -> !expected.allows(each.component(), each.signal(), each.type()))
+                .filter(_ -> !isUndo.get())
                 .forEach(each -> require(fleet, each));
         Stream.concat(expected.required().stream(), expected.possible().stream())
                 .filter(each ->
@@ -70,7 +76,9 @@ public final class DeclarationPlanner {
             if (DiffFactors.needsFactor(change, key)) {
                 Optional<Double> factor = DiffFactors.factor(change, key);
                 factor.ifPresent(each -> compare(key, each, expected));
-                if (!isDeclared && (factor.isPresent() || change.after().has(key))) {
+                if (!isDeclared
+                        && (factor.isPresent() || change.after().has(key))
+                        && !isUndo.get()) {
                     factors.merge(
                             subject,
                             factor,

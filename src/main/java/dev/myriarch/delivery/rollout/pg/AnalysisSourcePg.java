@@ -42,7 +42,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reads what the analysis of one rollout needs. Thread-safe except for {@link #expectations}.
+ * Reads what the analysis of one rollout needs. Thread-safe except for {@link #intents}.
  *
  * @param rendered the text of a configuration that the server rendered
  */
@@ -51,7 +51,7 @@ public record AnalysisSourcePg(
         Rollout rollout,
         Function<ConfigHash, Optional<byte[]>> rendered,
         SenderFailures senderFailures,
-        Function<List<AnalyzedTarget>, Map<Configs, Expectations>> declared)
+        AnalysisSource.Intents intents)
         implements AnalysisSource {
 
     /** Each row is looked up by its key, see {@link TargetSql#UPDATE}. */
@@ -331,7 +331,12 @@ public record AnalysisSourcePg(
 
     @Override
     public Map<Configs, Expectations> expectations(List<AnalyzedTarget> targets) {
-        return declared.apply(targets);
+        return intents.of(targets);
+    }
+
+    @Override
+    public boolean isUndo(AnalyzedTarget target) {
+        return intents.isUndo(target);
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import java.util.function.UnaryOperator;
 import java.util.Set;
 import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
 import dev.myriarch.delivery.rollout.pg.AdvanceAcceptancePg;
@@ -231,6 +233,47 @@ final class DeclaredChangePgTest {
         await("f", RolloutStatus.RUNNING);
         fleet.ownRates.put(1, fleet.rates.apply("wide"));
         await("f", RolloutStatus.PAUSED);
+    }
+
+    @Test
+    void aGitRevertBehindALaterCommitNeedsNoDeclarationInEitherStage() {
+        String slow = AFTER.replace("3m", "1h");
+        fleet.edit =
+                config ->
+                        "processors: {redaction: {allow_all_keys: true}}\n"
+                                + config.replace("[otlp],", "[otlp], processors: [redaction],");
+        factors.put("first", 0.1);
+        fleet.commit("wide", slow);
+        await("staging", RolloutStatus.COMPLETED);
+        steps(4);
+        fleet.exporter = ", timeout: 7s";
+        fleet.commit("wide", slow);
+        await("staging", RolloutStatus.COMPLETED);
+        promote(false);
+        await("f", RolloutStatus.COMPLETED);
+        steps(4);
+
+        fleet.edit = UnaryOperator.identity();
+        assertThat(plan("wide").drafts()).as("only a part of the change").isNotEmpty();
+        assertThat(plan("good").drafts()).isEmpty();
+        fleet.commit("good", AFTER);
+        steps(1);
+        List<Rollout> undos = fleet.database.rollouts().live();
+        steps(12);
+        assertThat(undos)
+                .hasSize(2)
+                .map(each -> fleet.database.rollouts().find(each.id()).orElseThrow())
+                .allSatisfy(each -> {
+                    assertThat(each.state().status()).isEqualTo(RolloutStatus.COMPLETED);
+                    assertThat(DataFlowNotes.findings(each))
+                            .noneMatch(CheckFinding::isOpen)
+                            .map(finding -> finding.subject().code())
+                            .contains(FindingCode.PIPELINE_CHANGED, FindingCode.OUTPUT_ROSE);
+                });
+
+        fleet.ownRates.put(1, new Rates("otlp_http/gateway", 100, 0, 2, 0, 0));
+        steps(8);
+        assertThat(fleet.database.revisions("f").openMarks()).as("a later fall").isNotEmpty();
     }
 
     /** As a sync does, it records the fleets that the commit changes. */

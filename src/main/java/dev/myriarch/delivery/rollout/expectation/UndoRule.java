@@ -1,0 +1,63 @@
+package dev.myriarch.delivery.rollout.expectation;
+
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.Collections;
+import java.util.function.Supplier;
+import java.util.Set;
+import java.util.List;
+
+/**
+ * A change is an undo if it alters the pipelines and their components exactly as one kept revision
+ * did, in the other direction. Later revisions may have changed anything else. Pure.
+ */
+public final class UndoRule {
+    private UndoRule() {}
+
+    /**
+     * @param own the fleet's earlier revisions, the newest first
+     * @param upstream the same for each fleet that it waits for, rendered for the same agent. They
+     *     have the single changes that one promotion brought together
+     */
+    public static boolean isUndo(
+            ConfigChange change,
+            List<Supplier<RenderedRevision>> own,
+            List<List<Supplier<RenderedRevision>>> upstream) {
+        if (!change.isReadable()) {
+            return false;
+        }
+        Set<List<?>> gained = change.gained();
+        Set<List<?>> lost = change.inverse().gained();
+        if (gained.isEmpty() && lost.isEmpty()) {
+            return false;
+        }
+        // The inverse of a fix restores values that this fleet has never run without a failure.
+        boolean restoresGoodValues =
+                good(own)
+                        .map(each -> each.config().all(change.before()))
+                        .anyMatch(facts ->
+                                facts.containsAll(gained) && Collections.disjoint(facts, lost));
+        return restoresGoodValues
+                && Stream.concat(Stream.of(own), upstream.stream())
+                        .flatMap(UndoRule::changes)
+                        .anyMatch(each ->
+                                each.gained().equals(lost)
+                                        && each.inverse().gained().equals(gained));
+    }
+
+    /** What each revision changed since the last good one before it. */
+    private static Stream<ConfigChange> changes(List<Supplier<RenderedRevision>> history) {
+        return IntStream.range(1, history.size())
+                .boxed()
+                .flatMap(index ->
+                        good(history.subList(index, history.size()))
+                                .limit(1)
+                                .map(before ->
+                                        ConfigChange.between(before, history.get(index - 1).get())))
+                .filter(each -> !each.from().equals(each.to()) && each.isReadable());
+    }
+
+    private static Stream<RenderedRevision> good(List<Supplier<RenderedRevision>> history) {
+        return history.stream().map(Supplier::get).filter(RenderedRevision::isGood);
+    }
+}

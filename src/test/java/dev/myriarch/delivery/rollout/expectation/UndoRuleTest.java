@@ -1,0 +1,87 @@
+package dev.myriarch.delivery.rollout.expectation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import java.util.List;
+import java.util.Random;
+import dev.myriarch.testing.Seeds;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A revision is the letters of its processors, and ends with {@code !} if it has failed. */
+final class UndoRuleTest {
+    @ParameterizedTest
+    @CsvSource({
+        "the last change, a ab, a, a, true",
+        "behind a later change, a ab cab, a, ca, true",
+        "a failed change behind a later one, a ab! abc!, a, ac, true",
+        "a new order, ab ba bac, a, abc, true",
+        "a part of a change, a abc, a, ac, false",
+        "a part of a promotion, a abc, a ab abc, ac, true",
+        "with a further change, a ab, a, ac, false",
+        "with another order, ac acb, a, ca, false",
+        "a fix, a ab! a, a, ab, false",
+        "a fix of what failed only here, a ab! a, a ab a, ab, false",
+        "no change, a a, a, a, false"
+    })
+    void recognizesOnlyTheExactInverse(
+            String what, String own, String upstream, String to, boolean isUndo) {
+        assertThat(isUndo(own, upstream, to)).as(what).isEqualTo(isUndo);
+    }
+
+    @Test
+    void anyAddedProcessorCanBeUndoneWhereverLaterOnesWereInserted() {
+        long seed = Seeds.get();
+        Random random = new Random(seed);
+        var pipeline = new StringBuilder("a");
+        var history = new StringBuilder("a");
+        for (char next = 'b'; next < 'l'; next++) {
+            history.append(' ')
+                    .append(pipeline.insert(random.nextInt(pipeline.length() + 1), next));
+            for (int index = 0; index < pipeline.length(); index++) {
+                assertThat(
+                                isUndo(
+                                        history.toString(),
+                                        "a",
+                                        new StringBuilder(pipeline).deleteCharAt(index).toString()))
+                        .as("seed %d", seed)
+                        .isEqualTo(pipeline.charAt(index) != 'a');
+            }
+        }
+    }
+
+    private static boolean isUndo(String own, String upstream, String to) {
+        return UndoRule.isUndo(
+                ConfigChange.between(history(own).getFirst().get(), revision(to)),
+                history(own),
+                List.of(history(upstream)));
+    }
+
+    private static List<Supplier<RenderedRevision>> history(String oldestFirst) {
+        return Stream.of(oldestFirst.split(" ", -1))
+                .map(UndoRuleTest::revision)
+                .<Supplier<RenderedRevision>>map(each -> () -> each)
+                .toList()
+                .reversed();
+    }
+
+    private static RenderedRevision revision(String letters) {
+        String text =
+                "service: {pipelines: {logs: {receivers: [otlp], processors: %s, exporters: [otlp]}}}"
+                        .formatted(
+                                letters.replace("!", "")
+                                        .chars()
+                                        .mapToObj(Character::toString)
+                                        .toList());
+        return new RenderedRevision(
+                text,
+                new ComponentFacts(() -> Optional.of(text.getBytes(StandardCharsets.UTF_8))),
+                List.of(),
+                !letters.endsWith("!"));
+    }
+}
