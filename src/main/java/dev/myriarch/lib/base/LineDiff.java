@@ -2,15 +2,19 @@ package dev.myriarch.lib.base;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** A unified diff of two texts, by the algorithm of Myers (1986). */
 public final class LineDiff {
     private static final int CONTEXT = 3;
 
     /**
-     * Above it the texts have little in common, and all lines in between count as changed. Memory
-     * grows with its square, to 1 MB here, and many people may ask the server for a diff at once.
+     * Changed lines after which a search gives up. Memory grows with its square, to 1 MB here, and
+     * many people may ask the server for a diff at once.
      */
     private static final int MAX_DISTANCE = 500;
 
@@ -55,10 +59,51 @@ public final class LineDiff {
         return lines;
     }
 
+    private static List<Line> middle(List<String> before, List<String> after) {
+        return shortest(before, after).orElseGet(() -> bySharedLines(before, after));
+    }
+
+    /**
+     * A line that only one text has is changed in any case. Aligning only the others keeps the
+     * lines around a long insertion unchanged.
+     */
+    private static List<Line> bySharedLines(List<String> before, List<String> after) {
+        Set<String> shared = new HashSet<>(before);
+        shared.retainAll(new HashSet<>(after));
+        List<Line> aligned =
+                shortest(
+                                before.stream().filter(shared::contains).toList(),
+                                after.stream().filter(shared::contains).toList())
+                        .orElse(List.of());
+        Iterator<String> olds = before.iterator();
+        Iterator<String> news = after.iterator();
+        List<Line> lines = new ArrayList<>();
+        for (Line line : aligned) {
+            if (line.sign() != '+') {
+                addUpTo(line.text(), olds, '-', lines);
+            }
+            if (line.sign() != '-') {
+                addUpTo(line.text(), news, '+', lines);
+            }
+            lines.add(line);
+        }
+        olds.forEachRemaining(text -> lines.add(new Line('-', text)));
+        news.forEachRemaining(text -> lines.add(new Line('+', text)));
+        return lines;
+    }
+
+    /** Consumes {@code end}, but does not add it. */
+    private static void addUpTo(String end, Iterator<String> texts, char sign, List<Line> lines) {
+        for (String text = texts.next(); !text.equals(end); text = texts.next()) {
+            lines.add(new Line(sign, text));
+        }
+    }
+
     /**
      * Walks the edit graph until both ends meet, keeping each round's frontier for the way back.
+     * Empty above {@link #MAX_DISTANCE}.
      */
-    private static List<Line> middle(List<String> before, List<String> after) {
+    private static Optional<List<Line>> shortest(List<String> before, List<String> after) {
         int most = Math.min(before.size() + after.size(), MAX_DISTANCE);
         List<int[]> rounds = new ArrayList<>();
         int[] furthest = {0, 0, 0};
@@ -76,16 +121,13 @@ public final class LineDiff {
                 next[diagonal + distance + 1] = x;
                 if (x >= before.size() && y >= after.size()) {
                     rounds.add(next);
-                    return back(before, after, rounds);
+                    return Optional.of(back(before, after, rounds));
                 }
             }
             rounds.add(next);
             furthest = next;
         }
-        List<Line> all = new ArrayList<>();
-        before.forEach(text -> all.add(new Line('-', text)));
-        after.forEach(text -> all.add(new Line('+', text)));
-        return all;
+        return Optional.empty();
     }
 
     /** Where round {@code distance} begins on a diagonal, from the round before it. */

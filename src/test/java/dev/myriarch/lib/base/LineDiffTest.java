@@ -82,6 +82,23 @@ final class LineDiffTest {
         }
     }
 
+    @Test
+    void longInsertionRemovesNoMoreLinesThanWithoutIt() {
+        Random random = Seeds.random();
+        for (int round = 0; round < 20; round++) {
+            String before = text(random);
+            String start = text(random);
+            String end = text(random);
+            String after = start + lines("new") + end;
+
+            String hunks = LineDiff.hunks(before, after);
+
+            assertThat(apply(before, hunks)).isEqualTo(after);
+            assertThat(hunks.split("\n-"))
+                    .hasSameSizeAs(LineDiff.hunks(before, start + end).split("\n-"));
+        }
+    }
+
     private static String text(Random random) {
         StringBuilder text = new StringBuilder();
         int lines = random.nextInt(30);
