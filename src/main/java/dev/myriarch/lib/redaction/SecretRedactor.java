@@ -210,6 +210,24 @@ public final class SecretRedactor {
     }
 
     /**
+     * Like {@link #redactConfig}, but with its {@linkplain MaskingRules masking rules} readable.
+     * Only for diffs of rendered configurations: reports are stored redacted, so a comparison with
+     * one would show drift.
+     */
+    public String redactForReview(String text) {
+        Optional<Value.Mapping> parsed =
+                text.length() > MAX_CHARACTERS ? Optional.empty() : ConfigText.parse(text);
+        if (parsed.isEmpty()) {
+            return redactConfig(text);
+        }
+        Value config = withoutHostSecrets(parsed.get());
+        List<FoundSecret> found = new ArrayList<>();
+        Value redacted = reportingTo(found::add).redactAt(config, root());
+        Value shown = withoutCopies(new MaskingRules(this).restore(config, redacted), found);
+        return new String(CanonicalYaml.write(shown), StandardCharsets.UTF_8);
+    }
+
+    /**
      * A configuration without its secrets.
      *
      * @param tree empty when it does not parse

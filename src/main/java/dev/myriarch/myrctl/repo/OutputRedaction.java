@@ -57,7 +57,7 @@ public final class OutputRedaction {
             body = rendering.indexOf('\n', body) + 1;
         }
         String config = rendering.substring(body);
-        String redacted = config.isEmpty() ? config : comparing.redactConfig(config);
+        String redacted = config.isEmpty() ? config : comparing.redactForReview(config);
         // Redaction also normalizes, which would hide a difference in layout.
         boolean hasSecrets = redacted.contains("[REDACTED");
         return comparing.removeKnown(

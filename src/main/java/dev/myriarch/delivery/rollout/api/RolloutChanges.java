@@ -64,6 +64,6 @@ public record RolloutChanges(
     }
 
     private String redacted(byte[] body) {
-        return redactor.redactConfig(new String(body, StandardCharsets.UTF_8));
+        return redactor.redactForReview(new String(body, StandardCharsets.UTF_8));
     }
 }
