@@ -89,6 +89,39 @@ class PlanScenarioTest {
         }
     }
 
+    @Test
+    void maskOfTheCatalogueIsShortAndItsPatternsAreReadable() {
+        CommandRun.in(folder, "init", "now");
+        CommandRun.in(folder, "init", "next");
+        Path next = folder.resolve("next");
+        CommandRun.in(
+                next,
+                "add",
+                "remove-secrets",
+                "--blueprint=linux-host",
+                "--param=textPatterns=secret=[a-z]+");
+        try (DevServer server =
+                DevServer.withFleet(folder.resolve("now/gitops"), folder.resolve("state"), 2)) {
+            Await.until(
+                    "both agents run their configuration",
+                    SOON,
+                    () -> count(server.api(), "/agents?configSync=in_sync") == 2);
+            String files = next.resolve("gitops").toString();
+
+            assertThat(run(server, "plan", files).out())
+                    .contains(
+                            "- secret=[a-z]+\n",
+                            "- redaction/remove-secrets\n",
+                            "myrctl plan --full")
+                    .hasSizeLessThan(10_000);
+            for (String whole : List.of("--full", "--output=json")) {
+                assertThat(run(server, "plan", files, whole).out())
+                        .doesNotContain("REDACTED", "more items")
+                        .hasSizeGreaterThan(50_000);
+            }
+        }
+    }
+
     private static void change(QuickstartCopy repository) {
         repository.replace("blueprints/base.yaml", "default: 5s", "default: 6s");
     }

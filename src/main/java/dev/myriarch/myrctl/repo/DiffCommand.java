@@ -7,6 +7,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
@@ -77,6 +78,9 @@ public final class DiffCommand implements Callable<Integer> {
     @Option(names = "--stat", description = "Shows line counts only.")
     private boolean stat;
 
+    @Option(names = "--full", description = DiffText.FULL_OPTION)
+    private boolean isFull;
+
     @Option(
             names = "--exit-code",
             arity = "0..1",
@@ -125,8 +129,8 @@ public final class DiffCommand implements Callable<Integer> {
         switch (form) {
             case "json" ->
                     cli.out().println(Json.write(value(before, after, changes, counts, stages)));
-            case "markdown" -> cli.out().print(RenderingChange.markdown(changes, summary));
-            default -> cli.out().print(RenderingChange.text(changes, summary, stat));
+            case "markdown" -> cli.out().print(RenderingChange.markdown(changes, summary, isFull));
+            default -> cli.out().print(RenderingChange.text(changes, summary, stat, isFull));
         }
         return changes.isEmpty() || !exitCode ? 0 : CommandException.NEGATIVE;
     }

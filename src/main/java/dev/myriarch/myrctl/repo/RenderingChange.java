@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.report.Markdown;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,18 +39,23 @@ record RenderingChange(Kind kind, List<String> samples) {
         return "%s (%s)".formatted(String.join(", ", samples), kind.fleets());
     }
 
+    private String hunks(boolean isFull) {
+        return isFull ? kind.hunks() : DiffText.shortened(kind.hunks(), "myrctl diff --full");
+    }
+
     private String stat() {
         return "+%d -%d".formatted(kind.lines('+'), kind.lines('-'));
     }
 
-    static String text(List<RenderingChange> changes, List<String> summary, boolean stat) {
+    static String text(
+            List<RenderingChange> changes, List<String> summary, boolean stat, boolean isFull) {
         StringBuilder out = new StringBuilder();
         for (RenderingChange each : changes) {
             if (stat) {
                 out.append("%s %s\n".formatted(each.title(), each.stat()));
             } else {
                 out.append("--- base: %s\n+++ head: %s\n".formatted(each.title(), each.title()));
-                out.append(each.kind.hunks());
+                out.append(each.hunks(isFull));
             }
         }
         summary.forEach(line -> out.append(line).append('\n'));
@@ -68,7 +74,7 @@ record RenderingChange(Kind kind, List<String> samples) {
                                 agents == 1 ? "" : "s");
     }
 
-    static String markdown(List<RenderingChange> changes, List<String> summary) {
+    static String markdown(List<RenderingChange> changes, List<String> summary, boolean isFull) {
         StringBuilder out = new StringBuilder("<!-- myrctl:diff -->\n### ");
         out.append(sum(changes)).append('\n');
         if (!changes.isEmpty()) {
@@ -82,7 +88,7 @@ record RenderingChange(Kind kind, List<String> samples) {
                             .formatted(
                                     each.title(),
                                     each.stat(),
-                                    Markdown.fenced("diff", each.kind.hunks()));
+                                    Markdown.fenced("diff", each.hunks(isFull)));
             if (out.length() + block.length() > Markdown.COMMENT_LIMIT) {
                 out.append("\n… and %d more.\n".formatted(changes.size() - index));
                 break;

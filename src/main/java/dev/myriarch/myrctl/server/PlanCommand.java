@@ -6,18 +6,22 @@ import dev.myriarch.fleet.gitops.sync.RepositorySource;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.declare.PlanDeclarations;
+import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.repo.DeclarationOptions;
 import dev.myriarch.myrctl.repo.RepositoryFiles;
+import dev.myriarch.myrctl.view.PlanDiffs;
 import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.platform.gen.GitOpsPlanFileDto;
 import dev.myriarch.platform.gen.GitOpsPlanRequestDto;
 import dev.myriarch.platform.gen.Operation;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +41,16 @@ import picocli.CommandLine.Parameters;
                     + " their fleet, which get what change, in which waves and how long it would"
                     + " take. Changes nothing.",
             "It prints the Change that declares the effects; with --collector also the factors that saved samples give.",
-            "Exit codes: 0 the revision is valid, 1 it is not, 2 usage or other error, 4"
+            "Exit codes: 0 the revision is valid, 1 it is not or --fail-if-blocking applies, 2 usage or other error, 4"
                     + " not signed in or not permitted, 5 no response."
         },
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 public final class PlanCommand implements Callable<Integer> {
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final Duration BUSY_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration BUSY_PAUSE = Duration.ofSeconds(2);
+
     private final CliContext cli;
 
     @Parameters(
@@ -63,6 +71,15 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(names = "--stat", description = "Leaves out the changed lines.")
     private boolean stat;
 
+    @Option(names = "--full", description = DiffText.FULL_OPTION)
+    private boolean isFull;
+
+    @Option(
+            names = "--fail-if-blocking",
+            description =
+                    "Also fails if the revision would await a confirmation or an approval, which blocks all later commits.")
+    private boolean failsIfBlocking;
+
     @Mixin private final DeclarationOptions declarations = new DeclarationOptions();
     @Mixin private final ServerOptions options = new ServerOptions();
     @Mixin private final FormatOption outputFormat = new FormatOption();
@@ -80,7 +97,7 @@ public final class PlanCommand implements Callable<Integer> {
         }
         GitOpsPlanRequestDto asked = request();
         try (RestClient server = options.connect(cli)) {
-            Value plan = server.post(Operation.PLAN_GIT_OPS_REVISION, Map.of(), asked.toValue());
+            Value plan = send(server, asked);
             if (runsSamples
                     && PlanFormatter.isValid(plan)
                     && plan.at("base") instanceof Value.Text(String base)) {
@@ -93,10 +110,45 @@ public final class PlanCommand implements Callable<Integer> {
                     .print(
                             switch (form) {
                                 case "json" -> OutputText.json(plan) + "\n";
-                                case "markdown" -> PlanFormatter.markdown(plan, !stat);
-                                default -> PlanFormatter.text(plan, !stat);
+                                case "markdown" -> PlanFormatter.markdown(plan, detail());
+                                default -> PlanFormatter.text(plan, detail());
                             });
+            if (failsIfBlocking && PlanFormatter.isHeld(plan)) {
+                cli.out().flush();
+                throw CommandException.negative(
+                        "the revision would block all commits until it is confirmed or approved. If that is agreed,"
+                                + " omit --fail-if-blocking; in the CI of myrctl init, add the label allow-blocking and run it again."
+                                + " If the cause is not your change, rebase, or check whether an earlier commit already waits");
+            }
             return PlanFormatter.isValid(plan) ? 0 : CommandException.NEGATIVE;
+        }
+    }
+
+    private PlanDiffs.Detail detail() {
+        if (stat) {
+            return PlanDiffs.Detail.NONE;
+        }
+        return isFull ? PlanDiffs.Detail.FULL : PlanDiffs.Detail.SHORTENED;
+    }
+
+    /** A replica computes one plan at a time, and a merge queue starts several jobs at once. */
+    private static Value send(RestClient server, GitOpsPlanRequestDto asked) {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                return server.post(Operation.PLAN_GIT_OPS_REVISION, Map.of(), asked.toValue());
+            } catch (RemoteException e) {
+                if (e.status() != TOO_MANY_REQUESTS
+                        || System.nanoTime() - start > BUSY_TIMEOUT.toNanos()) {
+                    throw e;
+                }
+            }
+            try {
+                Thread.sleep(BUSY_PAUSE);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw CommandException.trouble("interrupted while waiting for another plan to end");
+            }
         }
     }
 

@@ -3,11 +3,13 @@ package dev.myriarch.myrctl.server;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.declare.PlanDeclarations;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.report.Markdown;
 import dev.myriarch.myrctl.view.Durations;
+import dev.myriarch.myrctl.view.PlanDiffs;
 import dev.myriarch.myrctl.view.StageText;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +30,14 @@ final class PlanFormatter {
         return is(plan, "valid");
     }
 
-    static String text(Value plan, boolean withLines) {
+    /** Whether a valid revision would await a confirmation or an approval. */
+    static boolean isHeld(Value plan) {
+        return !plain(plan, "confirmation").isEmpty()
+                || !ResponseFields.list(plan, "moveApprovals").isEmpty();
+    }
+
+    static String text(Value plan, PlanDiffs.Detail detail) {
+        PlanDiffs printer = new PlanDiffs(detail);
         StringBuilder out = new StringBuilder();
         for (String line : warnings(plan)) {
             out.append("! ").append(line).append('\n');
@@ -36,10 +45,7 @@ final class PlanFormatter {
         for (Value fleet : ResponseFields.list(plan, "fleets")) {
             out.append(title(fleet)).append('\n');
             details(fleet).forEach(line -> out.append("    ").append(line).append('\n'));
-            for (Value change :
-                    withLines ? ResponseFields.list(fleet, "changes") : List.<Value>of()) {
-                out.append(diff(change));
-            }
+            out.append(printer.text(fleet));
         }
         PlanDeclarations.blocks(plan, false).forEach(out::append);
         hostVersions(plan).forEach(line -> out.append(line).append('\n'));
@@ -48,7 +54,8 @@ final class PlanFormatter {
     }
 
     /** A comment for a merge request; the first line lets a bot find and replace its own. */
-    static String markdown(Value plan, boolean withLines) {
+    static String markdown(Value plan, PlanDiffs.Detail detail) {
+        PlanDiffs printer = new PlanDiffs(detail);
         StringBuilder out = new StringBuilder("<!-- myrctl:plan -->\n### ");
         out.append(Markdown.escaped(sum(plan))).append('\n');
         out.append(
@@ -87,7 +94,7 @@ final class PlanFormatter {
                                 .sum();
         List<String> blocks = new ArrayList<>();
         for (Value fleet : fleets) {
-            String diffs = withLines ? diffs(fleet) : "";
+            String diffs = printer.markdown(fleet);
             boolean fits = diffs.isEmpty() || diffs.length() <= spare;
             spare -= fits ? diffs.length() : 0;
             blocks.add(summary(fleet) + (fits ? diffs : LEFT_OUT));
@@ -115,14 +122,6 @@ final class PlanFormatter {
                                 "", "\n**" + Markdown.escaped(title(fleet)) + "**\n\n", ""));
     }
 
-    private static String diffs(Value fleet) {
-        return ResponseFields.list(fleet, "changes").stream()
-                .map(change ->
-                        "\n<details><summary>%s</summary>\n\n%s\n</details>\n"
-                                .formatted(agents(change), Markdown.fenced("diff", lines(change))))
-                .collect(Collectors.joining());
-    }
-
     private static List<String> warnings(Value plan) {
         List<String> lines = new ArrayList<>();
         ResponseFields.list(plan, "moves").forEach(move -> lines.add(plain(move, "text")));
@@ -145,6 +144,10 @@ final class PlanFormatter {
         if (!confirmation.isEmpty()) {
             lines.add(confirmation);
         }
+        if (isHeld(plan)) {
+            lines.add("while the revision waits, it blocks the commits of all teams");
+        }
+        withoutSoak(plan).ifPresent(lines::add);
         List<Value> removed = ResponseFields.list(plan, "removed");
         if (!removed.isEmpty()) {
             lines.add(
@@ -168,6 +171,24 @@ final class PlanFormatter {
                                     plain(issue, "message")));
         }
         return lines;
+    }
+
+    /** For the fleets that have {@code rollout.after}, but need no proof of this change. */
+    private static Optional<String> withoutSoak(Value plan) {
+        List<String> fleets =
+                ResponseFields.list(plan, "stages").stream()
+                        .filter(stage ->
+                                !plain(stage, "soak").isEmpty()
+                                        && ResponseFields.list(stage, "after").isEmpty())
+                        .map(stage -> plain(stage, "fleet"))
+                        .toList();
+        if (fleets.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ("the change of %s gets no soak: unless it is a revert or has already soaked under the same path,"
+                                + " only its own waves test it, even if you copied the value from an earlier stage")
+                        .formatted(String.join(", ", fleets)));
     }
 
     private static List<String> hostVersions(Value plan) {
@@ -358,18 +379,7 @@ final class PlanFormatter {
     }
 
     static String diff(Value change) {
-        return "--- now: %s\n+++ then: %s\n%s"
-                .formatted(agents(change), agents(change), lines(change));
-    }
-
-    private static String lines(Value change) {
-        if (change.at("diff").equals(Value.of(""))) {
-            return "(only secrets change)\n";
-        }
-        String diff = ResponseFields.text(change, "diff");
-        return diff.isEmpty()
-                ? "(not compared)\n"
-                : diff.lines().map(OutputText::plain).collect(Collectors.joining("\n", "", "\n"));
+        return DiffText.of(change);
     }
 
     private static String sum(Value plan) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.myrctl.view.PlanDiffs.Detail;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Plans that are longer than a comment on GitHub may be. */
@@ -24,7 +26,7 @@ final class PlanCommentTest {
                                 String.join(",", Collections.nCopies(400, issue)),
                                 "+a\\n".repeat(25_000));
 
-        String comment = PlanFormatter.markdown(Json.read(plan), true);
+        String comment = PlanFormatter.markdown(Json.read(plan), Detail.SHORTENED);
 
         assertThat(comment.length()).isLessThan(65_536);
         assertThat(comment)
@@ -41,10 +43,10 @@ final class PlanCommentTest {
                           {"fleet": "hosts", "program": "updater", "to": "1.2.0"}]}
                         """);
 
-        assertThat(PlanFormatter.text(plan, false))
+        assertThat(PlanFormatter.text(plan, Detail.NONE))
                 .contains(
                         "hosts: supervisor 0.164.0 to 0.164.1, in waves", "hosts: updater 1.2.0,");
-        assertThat(PlanFormatter.markdown(plan, false)).contains("supervisor", "updater");
+        assertThat(PlanFormatter.markdown(plan, Detail.NONE)).contains("supervisor", "updater");
     }
 
     @Test
@@ -63,8 +65,8 @@ final class PlanCommentTest {
             "stage 2: live, after a soak of 2h in test; the soak cannot start, because there are no agents in test\n"
         };
 
-        assertThat(PlanFormatter.text(plan, false)).containsSubsequence(lines);
-        assertThat(PlanFormatter.markdown(plan, false).replace("\\", ""))
+        assertThat(PlanFormatter.text(plan, Detail.NONE)).containsSubsequence(lines);
+        assertThat(PlanFormatter.markdown(plan, Detail.NONE).replace("\\", ""))
                 .containsSubsequence(lines)
                 .contains("\n- stage 2");
     }
@@ -78,7 +80,7 @@ final class PlanCommentTest {
                    "changes": [{"kind": "second_path", "agents": 4, "message": "logs arrive twice"}]}}]}
                 """;
 
-        assertThat(PlanFormatter.text(Json.read(plan), false))
+        assertThat(PlanFormatter.text(Json.read(plan), Detail.NONE))
                 .contains(
                         "pipelines of 4 agents: logs arrive twice",
                         "and 2 more pipeline changes",
@@ -94,13 +96,13 @@ final class PlanCommentTest {
                    "costs": [{"agents": 4, "message": "UDP is lost"}], "omittedCosts": 3}}]}
                 """;
 
-        assertThat(PlanFormatter.text(Json.read(plan), false))
+        assertThat(PlanFormatter.text(Json.read(plan), Detail.NONE))
                 .contains(
                         "\n    restart of 4 agents: UDP is lost\n",
                         "and 3 more restart costs",
                         "checked for 4 of 9 agents")
                 .doesNotContain("!");
-        assertThat(PlanFormatter.markdown(Json.read(plan), false))
+        assertThat(PlanFormatter.markdown(Json.read(plan), Detail.NONE))
                 .contains("\n- restart of 4 agents: UDP is lost\n")
                 .doesNotContain("⚠️");
     }
@@ -115,12 +117,63 @@ final class PlanCommentTest {
                 """;
 
         assertThat(
-                        PlanFormatter.text(Json.read(plan), false)
+                        PlanFormatter.text(Json.read(plan), Detail.NONE)
                                 .lines()
                                 .filter(line -> line.startsWith("! ")))
                 .singleElement()
                 .asString()
                 .contains("39 agents of gateways would change without a rollout", "joining: waves");
-        assertThat(PlanFormatter.markdown(Json.read(plan), false)).containsOnlyOnce("⚠️");
+        assertThat(PlanFormatter.markdown(Json.read(plan), Detail.NONE)).containsOnlyOnce("⚠️");
+    }
+
+    @Test
+    void equalDiffIsPrintedOnceUnlessItsContextDiffers() {
+        Value plan =
+                Json.read(
+                        """
+                        {"valid": true, "fleets": [
+                          {"name": "a", "changes": [{"agents": 1, "diff": "@@ -1 +1,2 @@\\n otlp:\\n+x"},
+                            {"agents": 2, "diff": "@@ -5 +5,2 @@\\n otlp:\\n+x"}]},
+                          {"name": "b", "changes": [{"agents": 1}, {"agents": 4, "diff": "@@ -7 +7,2 @@\\n otlp:\\n+x"},
+                            {"agents": 1, "diff": "@@ -1 +1,2 @@\\n kafka:\\n+x"}]},
+                          {"name": "c", "changes": [{"agents": 1}, {"agents": 5, "diff": "@@ -1 +1,2 @@\\n kafka:\\n+x"}]}]}
+                        """);
+
+        assertThat(
+                        List.of(
+                                PlanFormatter.text(plan, Detail.SHORTENED),
+                                PlanFormatter.markdown(plan, Detail.SHORTENED)))
+                .allSatisfy(text ->
+                        assertThat(text)
+                                .containsOnlyOnce("otlp:")
+                                .containsOnlyOnce("kafka:")
+                                .containsSubsequence(
+                                        "3 agents",
+                                        "4 agents: same as the diff of a",
+                                        "not compared",
+                                        "5 agents: same as diff 2 of b",
+                                        "not compared"));
+    }
+
+    @Test
+    void warnsOfEachLaterStageThatGetsNoSoak() {
+        Value plan =
+                Json.read(
+                        """
+                        {"valid": true, "stages": [{"stage": 1, "fleet": "test", "after": []},
+                          {"stage": 1, "fleet": "alone", "after": [], "soak": "1h0m0s"},
+                          {"stage": 1, "fleet": "queued", "after": [], "soak": "1h0m0s", "behind": "abc1234"},
+                          {"stage": 2, "fleet": "live", "after": ["test"], "soak": "1h0m0s"}]}
+                        """);
+
+        assertThat(PlanFormatter.text(plan, Detail.NONE))
+                .startsWith("! the change of alone, queued gets no soak");
+    }
+
+    @Test
+    void confirmationAndMoveApprovalBothHoldARevision() {
+        assertThat(PlanFormatter.isHeld(Json.read("{\"confirmation\": \"why\"}"))).isTrue();
+        assertThat(PlanFormatter.isHeld(Json.read("{\"moveApprovals\": [{}]}"))).isTrue();
+        assertThat(PlanFormatter.isHeld(Json.read("{\"moves\": [{}]}"))).isFalse();
     }
 }
