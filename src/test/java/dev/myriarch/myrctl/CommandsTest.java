@@ -352,7 +352,14 @@ final class CommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"otlp.corp.example:443", "10.1.2.3:4317", "[fd00::1]:4317"})
+    @ValueSource(
+            strings = {
+                "otlp.corp.example:443",
+                "10.1.2.3:4317",
+                "[fd00::1]:4317",
+                "${env:GATEWAY}",
+                "otlp.${env:SITE}.example:${env:PORT:-4317}"
+            })
     void initSendsDataToTheGivenGateway(String gateway) {
         CommandRun.in(folder, "init", "--gateway", gateway);
 
@@ -362,7 +369,19 @@ final class CommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "otlp", "https://otlp:4317", "otlp:0", "otlp:65536", "a #b:1"})
+    @ValueSource(
+            strings = {
+                "",
+                "otlp",
+                "https://otlp:4317",
+                "otlp:0",
+                "otlp:65536",
+                "a #b:1",
+                "${env:}",
+                "${env:A",
+                "${env:A}:65536",
+                "${env:A:-[[ b ]]}"
+            })
     void initWritesNothingForAnInvalidGateway(String gateway) {
         CommandRun run = CommandRun.in(folder, "init", "new", "--gateway", gateway);
 

@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps the comments of one merge request, as the APIs of GitHub and GitLab do. A fake: GitHub is
- * not to be had here, and GitLab takes more memory than everything else together.
+ * Keeps the label and the comments of one merge request, as the APIs of GitHub and GitLab do. A
+ * fake: GitHub is not to be had here, and GitLab takes more memory than everything else together.
  */
 final class FakeForge implements AutoCloseable {
     static final String TOKEN = "token-of-the-forge";
@@ -32,6 +32,7 @@ final class FakeForge implements AutoCloseable {
     private final HttpServer server;
     private final Map<Integer, String> comments = new LinkedHashMap<>();
     private int last;
+    private String label = "bug";
 
     FakeForge() {
         try {
@@ -55,6 +56,10 @@ final class FakeForge implements AutoCloseable {
         return comments.values().stream().skip(1).toList();
     }
 
+    synchronized void label(String name) {
+        label = name;
+    }
+
     /** Leaves what a person wrote before the first push. */
     synchronized void clear() {
         comments.clear();
@@ -66,15 +71,18 @@ final class FakeForge implements AutoCloseable {
             String path = exchange.getRequestURI().getPath();
             String body =
                     new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            boolean isLabels = path.equals("/repos/platform/fleet/issues/7/labels");
             boolean isList =
-                    path.equals("/repos/platform/fleet/issues/7/comments")
+                    isLabels
+                            || path.equals("/repos/platform/fleet/issues/7/comments")
                             || path.equals("/projects/5/merge_requests/7/notes");
             boolean isKnown =
                     ("Bearer " + TOKEN)
                                     .equals(exchange.getRequestHeaders().getFirst("Authorization"))
                             || TOKEN.equals(exchange.getRequestHeaders().getFirst("PRIVATE-TOKEN"));
             int status = isKnown ? change(exchange.getRequestMethod(), path, isList, body) : 401;
-            byte[] all = Json.write(list()).getBytes(StandardCharsets.UTF_8);
+            Value labels = new Value.Sequence(List.of(Value.ofTexts(Map.of("name", label))));
+            byte[] all = Json.write(isLabels ? labels : list()).getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, all.length);
             exchange.getResponseBody().write(all);
         }

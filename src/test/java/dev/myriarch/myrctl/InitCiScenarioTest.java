@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -158,6 +159,57 @@ final class InitCiScenarioTest {
                         .startsWith("<!-- myrctl:validate -->")
                         .contains("blueprint_not_found");
                 forge.clear();
+            }
+        }
+    }
+
+    @Test
+    void changeThatWouldBlockTheSyncFailsWithoutTheLabelAlsoInAMergeQueue() throws Exception {
+        Skip.unlessInstalled("jq", InitCiScenarioTest.class);
+        List.of("none", "github", "gitlab").forEach(this::init);
+        Files.writeString(
+                folder.resolve("none/gitops/fleets/linux-hosts.yaml"),
+                "  requireMoveApproval: true\n",
+                StandardOpenOption.APPEND);
+        try (FakeForge forge = new FakeForge();
+                DevServer server =
+                        DevServer.withFleet(
+                                folder.resolve("none/gitops"), folder.resolve("state"), 0)) {
+            Map<String, String> variables = new TreeMap<>(archiveVariables());
+            variables.put("MYRCTL_SERVER", server.url().toString());
+            variables.put("MYRCTL_TOKEN", server.apiToken());
+            variables.put("GITHUB_API_URL", forge.url());
+            variables.put("GITHUB_REPOSITORY", "platform/fleet");
+            variables.put("GITHUB_STEP_SUMMARY", folder.resolve("summary").toString());
+            variables.put("GITHUB_REF", "refs/heads/gh-readonly-queue/main/pr-7-1a2b3c");
+            Map<String, String> queue =
+                    Map.of(
+                            "github.event.pull_request.number",
+                            "",
+                            "github.token",
+                            FakeForge.TOKEN,
+                            "secrets.MYRCTL_TOKEN",
+                            server.apiToken());
+            assertThat(map(yaml("github/.github/workflows/myrctl.yaml"), "on").entries())
+                    .containsKey("merge_group");
+
+            for (String label : List.of("never-allow-blocking", "allow-blocking")) {
+                forge.clear();
+                forge.label(label);
+                variables.put("CI_MERGE_REQUEST_LABELS", "bug," + label);
+
+                for (Run run :
+                        List.of(
+                                actions("github", variables, queue),
+                                mergeRequest("gitlab", forge, variables, ""))) {
+                    assertThat(run.exitCode())
+                            .as(run.output())
+                            .isEqualTo(label.equals("allow-blocking") ? 0 : 1);
+                }
+                assertThat(forge.comments())
+                        .singleElement()
+                        .asString()
+                        .contains("removes requireMoveApproval", "blocks the commits of all teams");
             }
         }
     }
@@ -312,7 +364,7 @@ final class InitCiScenarioTest {
     /**
      * Every step is a script of its own; what it writes to GITHUB_PATH is for those after it.
      *
-     * @param event values of expressions in a pull request; empty for a push
+     * @param event values of expressions in a pull request or a merge queue; empty for a push
      */
     private Run actions(String ci, Map<String, String> variables, Map<String, String> event)
             throws IOException, InterruptedException {
@@ -326,7 +378,7 @@ final class InitCiScenarioTest {
         Run all = new Run(0, "");
         for (Value step : list(job, "steps")) {
             Map<String, Value> entries = ((Value.Mapping) step).entries();
-            if (runs(entries, all.exitCode() != 0, !event.isEmpty(), environment)
+            if (runs(entries, all.exitCode() != 0, event, environment)
                     && entries.get("run") instanceof Value.Text(String script)) {
                 List<String> folders = new ArrayList<>(Files.readAllLines(path));
                 folders.add(System.getenv("PATH"));
@@ -352,13 +404,17 @@ final class InitCiScenarioTest {
     private static boolean runs(
             Map<String, Value> step,
             boolean hasFailed,
-            boolean isPullRequest,
+            Map<String, String> event,
             Map<String, String> environment) {
         if (!(step.get("if") instanceof Value.Text(String condition))) {
             return !hasFailed;
         }
+        boolean isPullRequest =
+                !event.getOrDefault("github.event.pull_request.number", "").isEmpty();
         Map<String, Boolean> terms =
                 Map.of(
+                        "github.event_name != 'push'",
+                        !event.isEmpty(),
                         "always()",
                         true,
                         "github.event_name == 'pull_request'",

@@ -57,8 +57,13 @@ public final class InitCommand implements Callable<Integer> {
     /** The endpoint in the fleet's template. */
     static final String EXAMPLE_GATEWAY = "gateway.example.com:4317";
 
+    /** The collector resolves it on each host. It may have a default. */
+    private static final String VARIABLE = "\\$\\{env:[A-Za-z_]\\w{0,127}(?::-[\\w.:-]{1,260})?}";
+
+    private static final String HOST =
+            "(?:\\w|" + VARIABLE + ")(?:[\\w.-]|" + VARIABLE + "){0,252}|\\[[0-9a-fA-F:.]{2,45}]";
     private static final Pattern HOST_AND_PORT =
-            Pattern.compile("(?:\\w[\\w.-]{0,252}|\\[[0-9a-fA-F:.]{2,45}]):([1-9][0-9]{0,4})");
+            Pattern.compile(VARIABLE + "|(?:" + HOST + "):(?:([1-9][0-9]{0,4})|" + VARIABLE + ")");
     private static final int MAX_PORT = 65_535;
 
     private final CliContext cli;
@@ -80,7 +85,7 @@ public final class InitCommand implements Callable<Integer> {
             names = "--gateway",
             paramLabel = "HOST:PORT",
             description =
-                    "Where collectors send their data, by OTLP over gRPC with TLS (default: ${DEFAULT-VALUE}).")
+                    "Where collectors send their data, by OTLP over gRPC with TLS. May contain '$${env:NAME}' (default: ${DEFAULT-VALUE}).")
     private String gateway = EXAMPLE_GATEWAY;
 
     @Option(
@@ -114,10 +119,12 @@ public final class InitCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Matcher address = HOST_AND_PORT.matcher(gateway);
-        if (!address.matches() || Integer.parseInt(address.group(1)) > MAX_PORT) {
+        if (!address.matches()
+                || (address.group(1) != null && Integer.parseInt(address.group(1)) > MAX_PORT)) {
             throw CommandException.trouble(
                     "--gateway must be a host and a port without a scheme, such as "
-                            + EXAMPLE_GATEWAY);
+                            + EXAMPLE_GATEWAY
+                            + ", or a variable in single quotes, such as '${env:GATEWAY_ENDPOINT}'");
         }
         if (kubernetes.isEnabled() && usesHostSecrets) {
             throw CommandException.trouble("pods get no host secrets; omit --host-secrets");
@@ -176,11 +183,21 @@ public final class InitCommand implements Callable<Integer> {
             write(root.resolve(file), content);
             cli.out().println("created " + cli.shown(folder.resolve(file)));
         });
+        if (gateway.contains("${")) {
+            cli.out()
+                    .println(
+                            "note: define the variables of %s %s"
+                                    .formatted(
+                                            gateway,
+                                            kubernetes.isEnabled()
+                                                    ? "under env in kubernetes/values.yaml"
+                                                    : "in the collector's environment on each host"));
+        }
     }
 
     /**
-     * Gitea and Forgejo run GitHub's workflow. Their users have no type; the user of a job's token
-     * has the ID -2.
+     * Gitea and Forgejo run GitHub's workflow, without its merge queue. Their users have no type;
+     * the user of a job's token has the ID -2.
      */
     private byte[] content(String file) {
         if (file.equals(BLUEPRINT) && usesHostSecrets) {
@@ -205,6 +222,7 @@ public final class InitCommand implements Callable<Integer> {
         }
         return new String(resource(Ci.github.file), StandardCharsets.UTF_8)
                 .replace(Ci.github.file, file)
+                .replace("  merge_group:\n", "")
                 .replace(".user.type == \"Bot\"", ".user.id == -2")
                 .getBytes(StandardCharsets.UTF_8);
     }

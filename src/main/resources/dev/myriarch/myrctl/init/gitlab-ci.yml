@@ -8,6 +8,7 @@ myrctl:
   # Any image with glibc, curl, tar and git will do; myrctl brings its own Java.
   image: buildpack-deps:trixie-scm
   rules:
+    # Includes merged results pipelines and merge trains.
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
   variables:
@@ -40,11 +41,17 @@ myrctl:
         cat diff.md
         mv diff.md comment.md
       fi
+    # Fails for a change that would await a confirmation or an approval, and so block the commits of all
+    # teams. To merge it anyway, give the merge request the label allow-blocking and run a new pipeline.
     - |
       if [ -n "${MYRCTL_SERVER:-}" ] && [ -n "${MYRCTL_TOKEN:-}" ]; then
-        myrctl plan gitops --output markdown >plan.md
+        guard=${CI_MERGE_REQUEST_IID:+--fail-if-blocking}
+        case ",${CI_MERGE_REQUEST_LABELS:-}," in *,allow-blocking,*) guard= ;; esac
+        status=0
+        myrctl plan gitops $guard --output markdown >plan.md || status=$?
         cat plan.md
-        mv plan.md comment.md
+        [ ! -s plan.md ] || mv plan.md comment.md
+        [ "$status" -eq 0 ] || exit "$status"
       fi
     - |
       if [ -n "$MYRCTL_COLLECTOR" ] && [ -n "$(find gitops -type d -path '*/samples/tests')" ]; then

@@ -24,6 +24,7 @@ final class InitKubernetesTest {
             strings = {
                 "--cluster true",
                 "--gateway [fd00::1]:4317",
+                "--gateway ${env:BACKEND}",
                 "--destination kafka --param brokers=k:9093 --param sasl=PLAIN",
                 "--destination loki --destination prometheus-remote-write --param lokiEndpoint=http://l/otlp"
                         + " --param prometheusRemoteWriteEndpoint=http://p/api/v1/write"

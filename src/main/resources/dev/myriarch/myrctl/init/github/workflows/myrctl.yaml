@@ -4,6 +4,7 @@
 name: myrctl
 on:
   pull_request:
+  merge_group:
   push:
     branches: [main]
 permissions:
@@ -51,16 +52,29 @@ jobs:
           myrctl diff "$BASE...HEAD" gitops --exit-code=false --output markdown >"$RUNNER_TEMP/diff.md"
           cat "$RUNNER_TEMP/diff.md" >>"$GITHUB_STEP_SUMMARY"
           mv "$RUNNER_TEMP/diff.md" "$RUNNER_TEMP/comment.md"
+      # Fails for a change that would await a confirmation or an approval, and so block the commits of all
+      # teams. To merge it anyway, give the pull request the label allow-blocking and run the job again.
       - name: What changes for the agents that there are
-        if: github.event_name == 'pull_request' && env.MYRCTL_SERVER != ''
+        if: github.event_name != 'push' && env.MYRCTL_SERVER != ''
         env:
           MYRCTL_TOKEN: ${{ secrets.MYRCTL_TOKEN }}
+          GITHUB_TOKEN: ${{ github.token }}
+          NUMBER: ${{ github.event.pull_request.number }}
         run: |
-          if [ -n "$MYRCTL_TOKEN" ]; then
-            myrctl plan gitops --output markdown >"$RUNNER_TEMP/plan.md"
-            cat "$RUNNER_TEMP/plan.md" >>"$GITHUB_STEP_SUMMARY"
-            mv "$RUNNER_TEMP/plan.md" "$RUNNER_TEMP/comment.md"
+          [ -n "$MYRCTL_TOKEN" ] || exit 0
+          # A merge queue names the pull request only in its branch: gh-readonly-queue/main/pr-NUMBER-SHA.
+          number=${NUMBER:-${GITHUB_REF##*/pr-}}
+          labels=$(curl -fsS --retry 3 -H "Authorization: Bearer $GITHUB_TOKEN" \
+            "$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/issues/${number%%-*}/labels?per_page=100") || labels='[]'
+          guard=--fail-if-blocking
+          if printf '%s' "$labels" | jq -r '.[].name' | grep -qx allow-blocking; then
+            guard=
           fi
+          status=0
+          myrctl plan gitops $guard --output markdown >"$RUNNER_TEMP/plan.md" || status=$?
+          cat "$RUNNER_TEMP/plan.md" >>"$GITHUB_STEP_SUMMARY"
+          [ ! -s "$RUNNER_TEMP/plan.md" ] || mv "$RUNNER_TEMP/plan.md" "$RUNNER_TEMP/comment.md"
+          exit "$status"
       - name: What changes in the data
         if: github.event_name == 'pull_request'
         env:
