@@ -5886,6 +5886,7 @@ components:
         text: {type: string, description: What it does}
         command: {type: string, description: "A shell command, in which REASON is a placeholder; absent if no single command does it"}
         fleet: {type: string, description: "The fleet that it acts on, which may be an upstream fleet"}
+        fleets: {type: array, items: {type: string}, description: "The visible fleets that a git_revert changes; the text counts the others"}
         commit: {$ref: "#/components/schemas/CommitTitle"}
         revision: {type: string, description: The revision that a revert returns to}
         rolloutId: {type: string, format: uuid, description: The rollout that it acts on}
@@ -5916,7 +5917,7 @@ components:
         syncedAt: {type: string, format: date-time}
         state: {type: string, enum: [waiting, rolling_out, running, stopped, replaced]}
         well: {type: boolean, description: "Whether all hosts run it, and no failure is known"}
-        ran: {type: boolean, description: "Whether the fleet has run its change, alone or as part of a later entry"}
+        ran: {type: boolean, description: "Whether the fleet has run it, or a later revision that contains it"}
         reason: {$ref: "#/components/schemas/HistoryReason"}
         rolloutIds:
           type: array
@@ -5945,7 +5946,7 @@ components:
         outcome:
           type: string
           description: >-
-            ran: the fleet has run its change. coming: it is on its way, or not synced yet. blocked: it comes only after a
+            ran: the fleet has run a revision that contains it. coming: it is on its way, or not synced yet. blocked: it comes only after a
             new commit, an unpin or another decision of an operator. never: it changes nothing in the fleet, was undone before
             it ran, or is older than the history
           enum: [ran, coming, blocked, never]

@@ -310,7 +310,13 @@ final class PackageTable {
                         "gitops.model, gitops.sync: the fleet and its commits",
                         "hostpackage: the versions of supervisors and updaters",
                         "promotion: the revisions that wait for an upstream fleet",
+                        "rollout.check, rollout.marks: the finding of a failure",
                         "rollout, rollout.controller, rollout.decision, rollout.engine, rollout.plan, rollout.policy: how far a revision has come, and what it waits for"),
+                core(
+                        "history.advice",
+                        "history: the reasons and commits that it reads",
+                        "gitops.model: the upstream fleets",
+                        "rollout: the next step of a rollout"),
                 adapter(
                         "history.pg",
                         "history",
@@ -319,6 +325,7 @@ final class PackageTable {
                 api(
                         "history.api",
                         "history",
+                        "history.advice: shows the next step",
                         "agent: the revision that each one runs",
                         "gitops.model: the fleets of the active revision",
                         "promotion: finds a commit that waits",
@@ -524,6 +531,7 @@ final class PackageTable {
                         "notify",
                         "gitops.model, gitops.sync: why a revision was rejected",
                         "release: what a release changes",
+                        "history, history.advice: the fleet's own commit, and the next step",
                         "dataflow: outages and queued data",
                         "rollout, promotion: what became of a rollout or a promotion"),
                 adapter(
@@ -544,6 +552,7 @@ final class PackageTable {
                         "notify.io, notify.pg: sends, and stores what was sent",
                         "gitops.model, gitops.sync: rejected revisions",
                         "release, release.pg: new releases",
+                        "history: the histories that messages are written from",
                         "dataflow: outages",
                         "rollout, rollout.policy, rollout.decision, rollout.pg, promotion, promotion.pg: what became of a rollout or a promotion"),
                 api("notify.api", "notify", "notify.io: tries a channel out"),

@@ -82,8 +82,8 @@ final class PrintedCommitsPgTest {
         run("freeze web-staging; push web.batch=v1");
         String fix = run("push web-production.queue=v2; hotfix web-production v2; wait 4");
         assertThat(myrctl("status web-production"))
-                .containsOnlyOnce(fix + ", running")
-                .contains("+ " + fix + ", running", "1 commit behind");
+                .containsOnlyOnce(fix + ", in effect")
+                .contains("+ " + fix + ", in effect", "1 commit behind");
 
         run("push web.retry=v3; git-revert v3");
         assertThat(myrctl("status web-production")).contains("1 commit behind");
@@ -97,8 +97,8 @@ final class PrintedCommitsPgTest {
                 "push web-staging.queue=v1; wait 5; revert web-staging; wait 4; push web.batch=v2; wait 1");
 
         assertThat(myrctl("status web-production"))
-                .contains("because fleet web-staging is pinned", "end the pin of fleet web-staging")
-                .doesNotContain("was reverted", "git revert");
+                .contains("because fleet web-staging is pinned", "(web-staging.queue=v1) in Git")
+                .doesNotContain("was reverted", "(web.batch=v2) in Git");
         assertThat(myrctl("fleet promote web-production --dry-run")).doesNotContain("FAILED");
 
         run("follow web-staging git_revert; until web-production.batch=v2");
@@ -108,10 +108,10 @@ final class PrintedCommitsPgTest {
     void statusAdvisesToWaitForUptimeOnlyAfterALaterChange() {
         run("push web-staging.queue=v1-drops-late; wait 14; peak; wait 4");
         run("die web-staging-1; die web-staging-2; return; wait 1");
-        assertThat(firstAdvice().kind()).isEqualTo("revert");
+        assertThat(myrctl("status web-staging")).contains("myrctl commit undo");
 
         run("commit web-staging.retry=v2; git-revert v1-drops-late; wait 7");
-        assertThat(firstAdvice().text()).startsWith("wait for the collectors");
+        assertThat(myrctl("status web-staging")).contains("Next: nothing to do");
 
         run("wait 14");
         assertThat(myrctl("status web-staging")).contains("up to date");
@@ -123,14 +123,11 @@ final class PrintedCommitsPgTest {
         run("push pay-production.queue=v2; wait 1; push web-staging.queue=v3; wait 5");
 
         assertThat(myrctl("fleet revert web-staging --dry-run"))
-                .contains(
-                        "(commit %s) changes".formatted(own),
-                        "(commit %s)  ran until".formatted(own));
+                .contains("%s changes".formatted(own), "%s  ran until".formatted(own));
         List<String> unknown = List.of("fleet", "revert", "web-staging", "--dry-run", "--to", "x");
-        assertThat(world.leader().myrctl(unknown).transcript())
-                .contains("choose from", "(commit %s)".formatted(own));
+        assertThat(world.leader().myrctl(unknown).transcript()).contains("choose from", own);
         assertThat(myrctl("fleet revert web-staging --reason test --to " + own))
-                .contains("(commit %s);".formatted(own));
+                .contains("pinned to " + own);
     }
 
     @Test
@@ -145,13 +142,13 @@ final class PrintedCommitsPgTest {
                         world.leader()
                                 .myrctl(List.of((promote + " --only " + own).split(" ", -1)))
                                 .transcript())
-                .contains("(commit %s) cannot be promoted alone".formatted(own));
+                .contains("revision %s cannot be promoted alone".formatted(own));
         String last = run("commit web-production.retry=v5");
         run("push pay-production.queue=v6");
         assertThat(myrctl(promote))
                 .contains(
-                        "(commit %s), with which".formatted(bad),
-                        "(commit %s) without waiting".formatted(last));
+                        "revision %s, with which".formatted(bad),
+                        "%s without waiting".formatted(last));
     }
 
     @Test
@@ -168,8 +165,32 @@ final class PrintedCommitsPgTest {
         assertThat(myrctl(promote + " --reason test")).contains("will get revision " + label);
     }
 
-    private Advice firstAdvice() {
-        return Views.read(world.leader()).advice(FleetId.WEB_STAGING).getFirst();
+    @Test
+    void unpinIsAnAnswerOnlyAfterThePromotionOfALaterCommit() {
+        String bad = run("push web.queue=v1; wait 1");
+        assertThat(myrctl("status web-production")).doesNotContain("myrctl");
+        run("until web-production.queue=v1; wait 5");
+        String good = run("push web-production.retry=v2; wait 5");
+        assertThat(myrctl("describe commit " + bad))
+                .containsPattern("web-production +" + bad + " +in effect");
+
+        myrctl(
+                "fleet revert web-production --reason test --to "
+                        + world.git.commits().getFirst().sha());
+        run("wait 5");
+        assertThat(myrctl("status web-production"))
+                .contains(bad + ", undone", "If only " + bad, "If only " + good)
+                .doesNotContain("myrctl");
+
+        String fix = run("push web.queue=v3");
+        assertThat(myrctl("status web-production"))
+                .contains(fix + " fixes the fault: wait for its promotion")
+                .doesNotContain("myrctl", "Git still has");
+
+        run("wait 16");
+        assertThat(myrctl("status web-production"))
+                .contains(fix + " fixes the fault: unpin")
+                .containsOnlyOnce("myrctl fleet unpin");
     }
 
     /** Returns the short hash of the latest commit. */

@@ -1,5 +1,8 @@
 package dev.myriarch.app.module;
 
+import dev.myriarch.delivery.history.api.NextStepBodies;
+import dev.myriarch.delivery.history.advice.NextSteps;
+import java.util.function.Supplier;
 import dev.myriarch.delivery.history.FleetObserver;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.HistoryRecorder;
@@ -82,6 +85,18 @@ final class HistoryWiring {
                         observer.rollouts(),
                         promotions.store(),
                         rollouts);
+    }
+
+    static Supplier<HistoryReader.View> views(Core core) {
+        HistoryStorePg store = new HistoryStorePg(core.database());
+        return () -> new HistoryReader.View(core.repository().snapshot().current(), store.all());
+    }
+
+    static RolloutHandlers.Adviser adviser(Core core) {
+        Supplier<HistoryReader.View> views = views(core);
+        return (rollout, wait, scope) ->
+                NextSteps.ofRollout(views.get(), scope, rollout, wait)
+                        .map(step -> NextStepBodies.of(step, scope));
     }
 
     static RevisionLabels labels(Core core) {

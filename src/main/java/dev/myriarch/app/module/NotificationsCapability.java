@@ -1,5 +1,7 @@
 package dev.myriarch.app.module;
 
+import dev.myriarch.delivery.history.HistoryReader;
+import java.util.function.Supplier;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.delivery.notify.Notices;
 import dev.myriarch.delivery.notify.api.ChannelHandlers;
@@ -19,7 +21,6 @@ import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.distribution.release.pg.PendingReleases;
 import dev.myriarch.distribution.release.pg.ReleaseStorePg;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
-import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.metrics.Counter;
@@ -92,16 +93,12 @@ public final class NotificationsCapability implements Capability {
                                 Notifier.Patience.DEFAULT,
                                 (channel, succeeded) ->
                                         sent.increment(channel, succeeded ? "sent" : "failed")));
+        Supplier<HistoryReader.View> histories = HistoryWiring.views(core);
         notices =
                 new RolloutNotifier(
                         new PendingNotices(values),
                         rollouts,
-                        () ->
-                                core.repository()
-                                        .snapshot()
-                                        .current()
-                                        .map(Snapshot::fleets)
-                                        .orElse(List.of()),
+                        histories,
                         rollout ->
                                 OwnCommits.read(
                                                 new CommitHistoryPg(core.database()),
@@ -110,7 +107,8 @@ public final class NotificationsCapability implements Capability {
                                         .of(rollout.id()),
                         notifier);
         promotionNotices =
-                new PromotionNotifier(new PendingPromotionEvents(values, core.clock()), notifier);
+                new PromotionNotifier(
+                        new PendingPromotionEvents(values, core.clock()), histories, notifier);
         releaseNotices =
                 new ReleaseNotifier(
                         new PendingReleases(values), new ReleaseStorePg(core.database()), notifier);

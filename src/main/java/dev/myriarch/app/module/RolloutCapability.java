@@ -264,6 +264,7 @@ public final class RolloutCapability implements Capability {
                         new RolloutChanges(core.stores().repository().rendered()::find, redactor),
                         lookup,
                         runner::act,
+                        HistoryWiring.adviser(core),
                         new PrincipalNamesPg(core.database())::find);
         // With a cache of its own: a request can see agents that the revision has not reached yet.
         this.stoppedAgents =

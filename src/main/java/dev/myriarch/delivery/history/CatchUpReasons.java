@@ -53,9 +53,12 @@ final class CatchUpReasons {
                 hosts.lacking() > 1
                         ? ", like %s,".formatted(Plural.of(hosts.lacking() - 1L, "other"))
                         : "";
-        return Code.CATCH_UP
-                .because("%s%s lacks the fleet's %s: %s".formatted(who, others, what, worst.text()))
+        // A host that has rejected its configuration does not catch up by waiting.
+        Code code = hosts.has(Lack.FAILED) ? Code.NOT_APPLIED : Code.CATCH_UP;
+        return code.because(
+                        "%s%s lacks the fleet's %s: %s".formatted(who, others, what, worst.text()))
                 .with(cause)
+                .with(worst.circumstances())
                 .withActions(worst.actions())
                 .withDetails(
                         hosts.examples().stream()

@@ -73,12 +73,14 @@ public record CommitFinder(HistoryReader reader, RolloutStore rollouts, Promotio
                         each.revision().equals(sha)
                                 || reader.commits().contains(each.revision(), sha))
                 .map(each ->
-                        FleetReasons.rejected(
-                                each.revision(),
-                                each.isHeld(),
-                                each.isHeld() || !each.commitsOf(fleet).isEmpty()
-                                        ? each.reason()
-                                        : "the repository is invalid"))
+                        each.commitsOf(fleet).isEmpty()
+                                ? FleetReasons.rejected(
+                                        each.revision(),
+                                        each.isHeld(),
+                                        each.isHeld()
+                                                ? "a change awaits confirmation or approval, which blocks all commits"
+                                                : "the repository is invalid")
+                                : FleetReasons.rejected(each, fleet))
                 .orElseGet(() ->
                         Code.REJECTED
                                 .because(

@@ -1,5 +1,10 @@
 package dev.myriarch.delivery.history;
 
+import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.RejectedRevision;
+import dev.myriarch.delivery.history.Circumstances.Fact;
+import java.util.stream.IntStream;
 import dev.myriarch.delivery.history.HistoryAction.Kind;
 import dev.myriarch.delivery.history.HistoryReason.Cause;
 import dev.myriarch.delivery.history.HistoryReason.Code;
@@ -45,6 +50,8 @@ final class FleetReasons {
                                             "ask an administrator to allow changes again")));
     static final HistoryAction FIX = HistoryAction.manual(Kind.COMMIT, "commit a fix");
 
+    private static final int MAX_PARTIAL_UNDOS = 5;
+
     private FleetReasons() {}
 
     static HistoryReason followed(HistoryEntry by) {
@@ -74,17 +81,38 @@ final class FleetReasons {
                                         "install the version on the hosts, or change it in Git")));
     }
 
-    static HistoryReason pinned(Pin pin, boolean isReverted, FleetFacts facts) {
+    /**
+     * @param index of an entry that the pin keeps from the hosts
+     */
+    static HistoryReason pinned(Pin pin, FleetHistory history, int index, FleetFacts facts) {
+        int first = history.indexOf(pin.revision(), Instant.MAX, facts.syncs()) + 1;
+        int last = history.indexOf(pin.reverted().revision(), Instant.MAX, facts.syncs());
+        // A later commit may have undone this entry, or be a fix that the server cannot recognize.
+        String git =
+                history.after(last).isEmpty()
+                        ? "Git still has the change"
+                        : "no later commit has ended the pin";
         HistoryReason reason =
-                isReverted
-                        ? Code.REVERTED.because(
-                                "an operator reverted the fleet, and Git still has the change")
+                index <= last
+                        ? Code.REVERTED.because("an operator reverted the fleet, and " + git)
                         : Code.PINNED.because("the fleet is pinned after a revert");
+        List<HistoryAction> partialUndos =
+                first == last || last - first >= MAX_PARTIAL_UNDOS
+                        ? List.of()
+                        : IntStream.rangeClosed(first, last)
+                                .mapToObj(each ->
+                                        facts.remedies()
+                                                .undo(
+                                                        history.revisionBefore(each),
+                                                        history.entries().get(each).revision()))
+                                .filter(each -> each.kind() == Kind.GIT_REVERT)
+                                .toList();
         String unpin =
                 "let fleet %s follow Git again, including the reverted change"
                         .formatted(pin.fleet());
         return reason.with(Outlook.BLOCKED)
                 .with(Cause.of(pin.reverted().revision()))
+                .with(new Circumstances(Set.of(), partialUndos))
                 .withDetails(List.of("reason of the revert: " + pin.request().reason()))
                 .withActions(
                         List.of(
@@ -102,12 +130,13 @@ final class FleetReasons {
         FleetRevisions own = facts.revisions();
         List<HistoryAction> actions = new ArrayList<>();
         // Without a later change, a restart has only hidden the fault.
-        if (own.good()
-                .filter(good ->
-                        history.indexOf(good.revision(), Instant.MAX, facts.syncs()) > index)
-                .isPresent()) {
-            awaitUptime(own).ifPresent(actions::add);
-        }
+        boolean awaitsUptime =
+                own.openMarks().stream().allMatch(Mark::needsOnlyUptime)
+                        && own.good()
+                                .filter(good ->
+                                        history.indexOf(good.revision(), Instant.MAX, facts.syncs())
+                                                > index)
+                                .isPresent();
         if (first.isOfConfiguration()) {
             actions.add(
                     own.replacements().stream()
@@ -155,20 +184,10 @@ final class FleetReasons {
                                                         ? ""
                                                         : "it waits for " + each.waitsFor()))
                                 .toList())
-                .withActions(actions);
-    }
-
-    /** Comes before the undo, which would restart the collectors and so this wait. */
-    static Optional<HistoryAction> awaitUptime(FleetRevisions revisions) {
-        List<Mark> open = revisions.openMarks();
-        if (open.isEmpty() || !open.stream().allMatch(Mark::needsOnlyUptime)) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                HistoryAction.manualIn(
-                        revisions.fleet(),
-                        "wait for the collectors of fleet %s%s; it does not show now, and each change restarts this wait"
-                                .formatted(revisions.fleet(), Mark.MORE_UPTIME)));
+                .withActions(actions)
+                .with(
+                        Circumstances.of(marks, facts.rollouts())
+                                .plus(Fact.AWAITS_UPTIME, awaitsUptime));
     }
 
     static HistoryAction revert(String fleet, String to, String text) {
@@ -213,7 +232,8 @@ final class FleetReasons {
                 Stream.concat(stage.details(own).stream(), recheck.stream()).toList(),
                 Stream.concat(stage.details(FleetScope.EVERYTHING).stream(), recheck.stream())
                         .toList(),
-                facts.remedies().of(stage));
+                facts.remedies().of(stage),
+                Circumstances.NONE);
     }
 
     /**
@@ -243,7 +263,8 @@ final class FleetReasons {
                                 stopped.details().stream())
                         .toList(),
                 List.of(),
-                stopped.actions());
+                stopped.actions(),
+                stopped.circumstances());
     }
 
     /** The commit that ends a reason may be pushed already, but not applied. */
@@ -253,9 +274,34 @@ final class FleetReasons {
                 reason.text() + "; also, " + rejection.text(),
                 reason.outlook(),
                 reason.cause(),
-                reason.details(),
+                Stream.concat(reason.details().stream(), rejection.details().stream()).toList(),
                 reason.upstreamDetails(),
-                Stream.concat(reason.actions().stream(), rejection.actions().stream()).toList());
+                Stream.concat(reason.actions().stream(), rejection.actions().stream()).toList(),
+                reason.circumstances().plus(Fact.BLOCKED_SYNC, true));
+    }
+
+    /** It names neither the other fleets nor the subjects of their commits. */
+    static HistoryReason rejected(RejectedRevision blocked, String fleet) {
+        HistoryReason reason = rejected(blocked.revision(), blocked.isHeld(), blocked.reason());
+        List<HistoryAction> actions = new ArrayList<>(reason.actions());
+        List<String> details = new ArrayList<>();
+        blocked.firstSync()
+                .ifPresent(first -> {
+                    String sha = first.commit().map(FleetCommit::sha).orElse(first.revision());
+                    String name = ShortRevision.compact(sha);
+                    details.add(
+                            "the first blocked sync was %s, at %s"
+                                    .formatted(name, first.at().truncatedTo(ChronoUnit.SECONDS)));
+                    first.revert()
+                            .ifPresent(revert ->
+                                    actions.add(FleetRemedies.gitRevert(name, revert, sha)));
+                });
+        boolean isOwn =
+                !blocked.held().isEmpty()
+                        && blocked.held().stream().allMatch(each -> each.fleet().equals(fleet));
+        return reason.withDetails(details)
+                .withActions(actions)
+                .with(Circumstances.NONE.plus(Fact.OWN_HELD_CHANGE, isOwn));
     }
 
     static HistoryReason rejected(String revision, boolean isHeld, String text) {
@@ -268,7 +314,7 @@ final class FleetReasons {
                                 isHeld
                                         ? HistoryAction.manual(
                                                 Kind.OTHER,
-                                                "have the revision confirmed or approved")
+                                                "ask the team that made the held change to decide on it")
                                         : HistoryAction.manual(
                                                 Kind.COMMIT, "commit a fix of the invalid files")));
     }

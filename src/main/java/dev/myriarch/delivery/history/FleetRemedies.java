@@ -65,22 +65,27 @@ final class FleetRemedies implements FleetFacts.Remedies {
                     if (revert.command().isEmpty() || !revert.conflicts().isEmpty()) {
                         return undoByEdit(history.fleet(), to, revert);
                     }
-                    String text =
-                            Stream.concat(
-                                            Stream.of(
-                                                    "revert %s in Git, and push"
-                                                            .formatted(titles(revert.commits()))),
-                                            revert.sideEffects().stream())
-                                    .collect(Collectors.joining("; "));
-                    return new HistoryAction(
-                            Kind.GIT_REVERT,
-                            text,
-                            revert.command().get(),
-                            revert.fleets(),
-                            "",
-                            to,
-                            Optional.empty());
+                    return gitRevert(titles(revert.commits()), revert, to);
                 });
+    }
+
+    /**
+     * @param revert has a command
+     */
+    static HistoryAction gitRevert(String commits, GitRevert revert, String revision) {
+        String text =
+                Stream.concat(
+                                Stream.of("revert %s in Git, and push".formatted(commits)),
+                                revert.sideEffects().stream())
+                        .collect(Collectors.joining("; "));
+        return new HistoryAction(
+                Kind.GIT_REVERT,
+                text,
+                revert.command().orElseThrow(),
+                revert.fleets(),
+                "",
+                revision,
+                Optional.empty());
     }
 
     /** The revision itself may be a commit of another team, which must stay. */
@@ -144,14 +149,6 @@ final class FleetRemedies implements FleetFacts.Remedies {
     @Override
     public List<HistoryAction> of(Stage stage) {
         List<HistoryAction> actions = new ArrayList<>();
-        stage.remedies().stream()
-                .filter(remedy -> remedy.kind() == Stage.Remedy.Kind.ACCEPT)
-                .forEach(remedy ->
-                        FleetReasons.awaitUptime(assignments.of(remedy.fleet()))
-                                .ifPresent(actions::add));
-        stage.blocker()
-                .filter(wait -> wait.reason() == Stage.Reason.PINNED)
-                .ifPresent(wait -> actions.add(endPin(wait.upstream())));
         stage.remedies().forEach(remedy -> of(remedy).ifPresent(actions::add));
         stage.blocker()
                 .filter(wait -> !wait.commands().isEmpty())
@@ -169,13 +166,6 @@ final class FleetRemedies implements FleetFacts.Remedies {
                                         "",
                                         Optional.empty())));
         return actions;
-    }
-
-    private static HistoryAction endPin(String upstream) {
-        return HistoryAction.manualIn(
-                upstream,
-                "end the pin of fleet %s by undoing the reverted change in Git; that fleet's status names the commits"
-                        .formatted(upstream));
     }
 
     private Optional<HistoryAction> of(Stage.Remedy remedy) {

@@ -1,5 +1,8 @@
 package dev.myriarch.delivery.history;
 
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.lib.base.Plural;
+import java.util.ArrayList;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.lib.base.names.ShortRevision;
@@ -9,7 +12,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A way to end a {@link HistoryReason}.
+ * An operation that can end a {@link HistoryReason}. The package {@code advice} decides whether to
+ * offer it.
  *
  * @param text names no fleet but {@code fleet}, because a caller may not see the others
  * @param command empty if no single command does it
@@ -24,7 +28,7 @@ public record HistoryAction(
         String fleet,
         String revision,
         Optional<RolloutId> rollout) {
-    static final String REASON = " --reason REASON";
+    public static final String REASON = " --reason REASON";
 
     public HistoryAction {
         fleets = List.copyOf(fleets);
@@ -49,10 +53,6 @@ public record HistoryAction(
 
     static HistoryAction manual(Kind kind, String text) {
         return new HistoryAction(kind, text, "", List.of(), "", "", Optional.empty());
-    }
-
-    static HistoryAction manualIn(String fleet, String text) {
-        return new HistoryAction(Kind.OTHER, text, "", List.of(), fleet, "", Optional.empty());
     }
 
     /**
@@ -83,5 +83,15 @@ public record HistoryAction(
                 fleet,
                 "",
                 Optional.of(rollout.id()));
+    }
+
+    /** With the other fleets that it changes; those that the caller cannot see are counted. */
+    public String textFor(FleetScope scope) {
+        List<String> names = new ArrayList<>(fleets.stream().filter(scope::sees).toList());
+        if (names.size() < fleets.size()) {
+            names.add(Plural.of(fleets.size() - names.size(), "fleet") + " that you cannot see");
+        }
+        boolean isNamed = names.isEmpty() || fleets.equals(List.of(fleet));
+        return text + (isNamed ? "" : "; this affects " + String.join(", ", names));
     }
 }

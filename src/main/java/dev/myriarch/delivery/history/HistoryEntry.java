@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.history;
 
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.lib.base.names.HotfixId;
@@ -62,13 +64,26 @@ public record HistoryEntry(
     /**
      * @param isUndone a commit of the same entry overwrites or reverts it, or it is that revert
      * @param reverts the hash of the commit that it reverts exactly
+     * @param headSubject if it stands for commits that cannot be told apart, as after a force push,
+     *     the subject of the last one, which may be another team's
      */
     public record OwnCommit(
             String sha,
             String subject,
             String author,
             boolean isUndone,
-            Optional<String> reverts) {}
+            Optional<String> reverts,
+            Optional<String> headSubject) {
+        public String label() {
+            return ShortRevision.compact(sha);
+        }
+
+        public String subjectFor(FleetScope scope) {
+            return headSubject
+                    .map(head -> scope.seesAll() ? head : "(a force push, or several commits)")
+                    .orElse(subject);
+        }
+    }
 
     /**
      * @param ran whether the fleet has run its change; it stays true

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.history;
 
+import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.delivery.history.EntryComparison.Difference;
 import dev.myriarch.delivery.history.HistoryStore.Sync;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -34,6 +35,7 @@ final class HistoryIntake {
     private final AssignmentHistory assignments;
     private final EntryComparison comparison;
     private final Function<String, CommitLog> logSince;
+    private final CommitHistory synced;
     private final Instant now;
 
     /**
@@ -43,10 +45,12 @@ final class HistoryIntake {
             AssignmentHistory assignments,
             EntryComparison comparison,
             Function<String, CommitLog> logSince,
+            CommitHistory synced,
             Instant now) {
         this.assignments = assignments;
         this.comparison = comparison;
         this.logSince = logSince;
+        this.synced = synced;
         this.now = now;
     }
 
@@ -195,9 +199,9 @@ final class HistoryIntake {
                 commits.size() < 3 || history.entries().isEmpty()
                         ? commits
                         : standing(history, revision);
-        // Far enough back for each commit that the fleet lacks.
-        String running =
-                history.at(history.indexOf(history.summary().running()))
+        // Far enough back for the revert of any commit in the history.
+        String oldest =
+                history.at(history.entries().isEmpty() ? -1 : 0)
                         .map(each -> each.source().through())
                         .orElse(revision);
         return commits.stream()
@@ -213,8 +217,20 @@ final class HistoryIntake {
                                                                         ? revision
                                                                         : history.revision())
                                                         .isOverwritten(each, history.fleet())),
-                                logSince.apply(running).revertedBy(each)))
+                                logSince.apply(oldest).revertedBy(each),
+                                each.hasTitle() || history.entries().isEmpty()
+                                        ? Optional.empty()
+                                        : headSubject(each)))
                 .toList();
+    }
+
+    /** Empty for a directory. */
+    private Optional<String> headSubject(FleetCommit untitled) {
+        return synced.find(untitled.sha()).stream()
+                .map(CommitHistory.Entry::commit)
+                .filter(each -> each.sha().equals(untitled.sha()) && !each.subject().isEmpty())
+                .map(each -> Ellipsis.inMiddle(each.subject(), MAX_TITLE))
+                .findFirst();
     }
 
     /** The fleet's new commits, without those that are reverted in this revision already. */

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.history;
 
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.time.Instant;
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryReason.Outlook;
 import dev.myriarch.fleet.agent.Agent;
@@ -26,6 +28,16 @@ public record HistoryReader(
 
     /** The histories at one moment. Immutable. */
     public record View(Optional<Snapshot> active, Map<String, FleetHistory> histories) {
+        public static final View EMPTY = new View(Optional.empty(), Map.of());
+
+        /** The fleet's own commit in a revision; the revision itself if the history lacks it. */
+        public String label(String fleet, String revision) {
+            FleetHistory history = of(fleet);
+            return history.at(history.indexOf(revision, Instant.MAX, Map.of()))
+                    .map(HistoryEntry::label)
+                    .orElse(ShortRevision.compact(revision));
+        }
+
         public FleetHistory of(String fleet) {
             return Optional.ofNullable(histories.get(fleet))
                     .orElseGet(() -> FleetHistory.empty(fleet));

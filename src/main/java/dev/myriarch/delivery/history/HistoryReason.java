@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param text one sentence that can follow "because"; anyone who sees the fleet may read it
  * @param upstreamDetails replace {@code details} for a caller who sees all upstream fleets
- * @param actions each one ends the reason; for a failed change, the first one undoes it
+ * @param actions the operations that can end the reason, whether or not they are advisable
  */
 public record HistoryReason(
         Code code,
@@ -20,7 +20,8 @@ public record HistoryReason(
         Cause cause,
         List<String> details,
         List<String> upstreamDetails,
-        List<HistoryAction> actions) {
+        List<HistoryAction> actions,
+        Circumstances circumstances) {
     static final int MAX_ITEMS = 10;
     private static final int MAX_TEXT = 500;
 
@@ -60,7 +61,14 @@ public record HistoryReason(
 
         public HistoryReason because(String text) {
             return new HistoryReason(
-                    this, text, Outlook.COMING, Cause.NONE, List.of(), List.of(), List.of());
+                    this,
+                    text,
+                    Outlook.COMING,
+                    Cause.NONE,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    Circumstances.NONE);
         }
     }
 
@@ -105,18 +113,36 @@ public record HistoryReason(
     }
 
     HistoryReason with(Outlook next) {
-        return new HistoryReason(code, text, next, cause, details, upstreamDetails, actions);
+        return new HistoryReason(
+                code, text, next, cause, details, upstreamDetails, actions, circumstances);
     }
 
     HistoryReason with(Cause next) {
-        return new HistoryReason(code, text, outlook, next, details, upstreamDetails, actions);
+        return new HistoryReason(
+                code, text, outlook, next, details, upstreamDetails, actions, circumstances);
     }
 
     HistoryReason withDetails(List<String> next) {
-        return new HistoryReason(code, text, outlook, cause, next, upstreamDetails, actions);
+        return new HistoryReason(
+                code, text, outlook, cause, next, upstreamDetails, actions, circumstances);
     }
 
     HistoryReason withActions(List<HistoryAction> next) {
-        return new HistoryReason(code, text, outlook, cause, details, upstreamDetails, next);
+        return new HistoryReason(
+                code, text, outlook, cause, details, upstreamDetails, next, circumstances);
+    }
+
+    HistoryReason with(Circumstances next) {
+        return new HistoryReason(
+                code, text, outlook, cause, details, upstreamDetails, actions, next);
+    }
+
+    public boolean has(Circumstances.Fact fact) {
+        return circumstances.facts().contains(fact);
+    }
+
+    /** The first possible operation of this kind. */
+    public Optional<HistoryAction> action(HistoryAction.Kind kind) {
+        return actions.stream().filter(each -> each.kind() == kind).findFirst();
     }
 }

@@ -134,6 +134,7 @@ public final class HistoryRecorder {
                                     new FleetRenderer(sources.agents(), sources.revisions()),
                                     sources.agents()),
                             this::logSince,
+                            sources.commits(),
                             now);
         }
 
@@ -280,8 +281,7 @@ public final class HistoryRecorder {
                     rejected.map(each ->
                                     new FleetHistory.Rejection(
                                             each.commitsOf(own.fleet()).size(),
-                                            FleetReasons.rejected(
-                                                    each.revision(), each.isHeld(), each.reason())))
+                                            FleetReasons.rejected(each, own.fleet())))
                             .filter(each -> each.commits() > 0);
             return new FleetFacts.Followed(
                     promotion

@@ -146,7 +146,7 @@ final class HistoryRules {
             return ended(
                     index,
                     isReverted ? State.STOPPED : State.WAITING,
-                    FleetReasons.pinned(pin, isReverted, facts));
+                    FleetReasons.pinned(pin, history, index, facts));
         }
         return delivered(index);
     }

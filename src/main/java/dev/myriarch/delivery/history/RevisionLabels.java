@@ -35,13 +35,13 @@ public record RevisionLabels(HistoryStore store, CommitHistory commits) {
         return found;
     }
 
-    /** Adds the fleet's own commit wherever a text names one of its entries as "revision X". */
+    /** Puts the fleet's own commit wherever a text names one of its entries as "revision X". */
     public UnaryOperator<String> inTexts(String fleet) {
         FleetHistory history = store.all().getOrDefault(fleet, FleetHistory.empty(fleet));
         return text -> withOwnCommits(text, history);
     }
 
-    static String withOwnCommits(String text, FleetHistory history) {
+    public static String withOwnCommits(String text, FleetHistory history) {
         return NAMED_REVISION
                 .matcher(text)
                 .replaceAll(name ->

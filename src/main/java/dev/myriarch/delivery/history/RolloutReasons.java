@@ -1,5 +1,8 @@
 package dev.myriarch.delivery.history;
 
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.lib.base.output.ShellWords;
+import java.util.stream.Collectors;
 import dev.myriarch.delivery.history.HistoryAction.Kind;
 import dev.myriarch.delivery.history.HistoryReason.Cause;
 import dev.myriarch.delivery.history.HistoryReason.Code;
@@ -20,14 +23,63 @@ import java.util.stream.Stream;
  * The reasons that come from a rollout. They have no counts, which would change with each host.
  * Pure.
  */
-final class RolloutReasons {
+public final class RolloutReasons {
     private RolloutReasons() {}
+
+    /**
+     * Why a rollout of any kind is in its state, also before the leader has recorded that. Empty if
+     * it has ended and needs nothing.
+     */
+    public static Optional<HistoryReason> of(
+            Rollout rollout, Optional<Waiting> wait, FleetHistory history) {
+        RolloutStatus status = rollout.state().status();
+        if (status.isLive()) {
+            return Optional.of(
+                    live(rollout, status == RolloutStatus.RUNNING ? wait : Optional.empty()));
+        }
+        Optional<HistoryReason> recorded =
+                history.entries().stream()
+                        .map(HistoryEntry::status)
+                        .flatMap(each ->
+                                Stream.concat(Stream.of(each.reason()), each.failure().stream()))
+                        .filter(each -> each.cause().rollout().equals(Optional.of(rollout.id())))
+                        .filter(each ->
+                                each.code() == Code.REGRESSION
+                                        ? status == RolloutStatus.COMPLETED
+                                        : each.cause().detailCode().equals(status.text()))
+                        .findFirst();
+        return recorded.or(() ->
+                DataFlowNotes.findings(rollout).stream()
+                        .filter(each ->
+                                each.isOpen()
+                                        && each.severity() == CheckFinding.Severity.REGRESSION)
+                        .findFirst()
+                        .map(each ->
+                                Code.REGRESSION
+                                        .because(each.text())
+                                        .with(cause(rollout, Optional.empty()))
+                                        .with(Circumstances.of(rollout))));
+    }
 
     static HistoryReason live(Rollout rollout, FleetFacts facts) {
         if (facts.followed().areChangesStopped()) {
             return FleetReasons.CHANGES_STOPPED.with(cause(rollout, Optional.empty()));
         }
         Optional<Waiting> wait = Optional.ofNullable(facts.waits().get(rollout.id()));
+        Stream<String> failures =
+                facts.revisions().openMarks().stream()
+                        .filter(mark ->
+                                mark.rollout().equals(rollout.id().uuid())
+                                        && !mark.hosts().isEmpty())
+                        .map(mark ->
+                                "it failed on %s: %s"
+                                        .formatted(String.join(", ", mark.hosts()), mark.text()));
+        String progress = wait.map(Waiting::text).orElse(rollout.state().reason());
+        return live(rollout, wait)
+                .withDetails(Stream.concat(Stream.of(progress), failures).toList());
+    }
+
+    private static HistoryReason live(Rollout rollout, Optional<Waiting> wait) {
         String text = "the %s %s".formatted(subject(rollout), state(rollout, wait));
         HistoryReason reason =
                 switch (rollout.state().status()) {
@@ -38,17 +90,8 @@ final class RolloutReasons {
                     case PENDING, RUNNING, COMPLETED, ABORTED, ROLLED_BACK, SUPERSEDED ->
                             Code.ROLLOUT.because(text);
                 };
-        Stream<String> failures =
-                facts.revisions().openMarks().stream()
-                        .filter(mark ->
-                                mark.rollout().equals(rollout.id().uuid())
-                                        && !mark.hosts().isEmpty())
-                        .map(mark ->
-                                "it failed on %s: %s"
-                                        .formatted(String.join(", ", mark.hosts()), mark.text()));
-        String progress = wait.map(Waiting::text).orElse(rollout.state().reason());
         return reason.with(cause(rollout, wait))
-                .withDetails(Stream.concat(Stream.of(progress), failures).toList())
+                .with(Circumstances.of(rollout))
                 .withActions(actions(rollout, wait));
     }
 
@@ -61,6 +104,7 @@ final class RolloutReasons {
                         "it waits for the fleet's %s, which %s"
                                 .formatted(subject, state(live, wait)))
                 .with(cause(live, wait))
+                .with(Circumstances.of(live))
                 .withActions(actions(live, wait));
     }
 
@@ -90,6 +134,7 @@ final class RolloutReasons {
                 .because(text)
                 .with(Outlook.BLOCKED)
                 .with(cause(rollout, Optional.empty()))
+                .with(Circumstances.of(rollout))
                 .withDetails(List.of(rollout.state().reason()));
     }
 
@@ -184,8 +229,7 @@ final class RolloutReasons {
                                     rollout,
                                     "resume",
                                     HistoryAction.REASON)
-                            : HistoryAction.manual(
-                                    Kind.OTHER, "accept each finding of the rollout"));
+                            : acceptFindings(rollout));
         }
         if (rollout.purpose() != RolloutPurpose.CHANGE) {
             actions.add(
@@ -206,5 +250,27 @@ final class RolloutReasons {
                 rollout,
                 "retry",
                 HistoryAction.REASON);
+    }
+
+    private static HistoryAction acceptFindings(Rollout rollout) {
+        String command =
+                DataFlowNotes.pausing(rollout).stream()
+                        .limit(HistoryReason.MAX_ITEMS)
+                        .map(each ->
+                                "myrctl rollout accept-finding %s %s%s"
+                                        .formatted(
+                                                rollout.id(),
+                                                ShellWords.quote(each.subject().id()),
+                                                HistoryAction.REASON))
+                        .collect(Collectors.joining(" && "));
+        String fleet = rollout.change().fleet();
+        return new HistoryAction(
+                Kind.OTHER,
+                "accept each finding of the rollout",
+                command,
+                List.of(fleet),
+                fleet,
+                "",
+                Optional.of(rollout.id()));
     }
 }

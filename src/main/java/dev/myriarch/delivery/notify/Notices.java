@@ -1,5 +1,10 @@
 package dev.myriarch.delivery.notify;
 
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.delivery.history.advice.NextStep;
+import dev.myriarch.delivery.history.advice.NextSteps;
+import dev.myriarch.delivery.history.HistoryEntry;
+import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFailures;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -71,20 +76,22 @@ public final class Notices {
             String text,
             Rollout rollout,
             RolloutFailures failures,
+            HistoryReader.View histories,
             Instant now) {
+        String target = shortTarget(rollout, histories);
         return NotificationEvent.of(type)
                 .map(event ->
                         new Notification(
                                 event,
                                 key,
-                                title(event, rollout),
-                                sentence(text) + next(event, rollout),
-                                facts(event, rollout, failures),
+                                title(event, rollout, target),
+                                sentence(text) + next(event, rollout, histories),
+                                facts(event, rollout, target, failures),
                                 "rollouts/" + rollout.id(),
                                 now));
     }
 
-    private static String title(NotificationEvent event, Rollout rollout) {
+    private static String title(NotificationEvent event, Rollout rollout, String target) {
         String fleet = rollout.change().fleet();
         return switch (event) {
             case ROLLOUT_STARTED -> "A rollout started in " + fleet;
@@ -95,11 +102,7 @@ public final class Notices {
             case ROLLOUT_COMPLETED -> "The rollout in %s is complete".formatted(fleet);
             case ROLLOUT_ROLLED_BACK -> "The rollout in %s was rolled back".formatted(fleet);
             case ROLLOUT_REGRESSION ->
-                    "Regression in %s after %s %s"
-                            .formatted(
-                                    fleet,
-                                    isConfig(rollout) ? "commit" : rollout.change().kind().text(),
-                                    shortTarget(rollout));
+                    "Regression in %s after %s".formatted(fleet, cause(rollout, target));
             case ROLLOUT_STUCK -> "The rollout in %s is stalled".formatted(fleet);
             case RELEASE_NEW,
                     RELEASE_BREAKING,
@@ -114,100 +117,62 @@ public final class Notices {
         };
     }
 
-    /** A restart has no rollback, and that of a revert would restore the reverted change. */
-    private static String next(NotificationEvent event, Rollout rollout) {
-        boolean isChange = rollout.purpose() == RolloutPurpose.CHANGE;
-        return switch (event) {
-            case ROLLOUT_WAITING_APPROVAL -> " Review the previous wave, then approve or abort.";
-            case ROLLOUT_PAUSED ->
-                    " No more agents will change. Check the failed ones, then "
-                            + (isChange
-                                    ? "fix the change, roll back, retry or resume."
-                                    : "retry, resume or abort.");
-            case ROLLOUT_FAILED ->
-                    " It will not continue automatically: an operator has to "
-                            + (isChange ? "abort it or roll it back." : "retry or abort it.");
-            case ROLLOUT_ROLLED_BACK ->
-                    isChange
-                            ? " The agents have what they had before. "
-                                    + (rollout.change().kind().isHostPackage()
-                                            ? "Correct the change, or retry the rollout."
-                                            : "Correct the change in Git to try again.")
-                            : " The agents have the reverted change again. Revert the fleet again, or commit a fix.";
-            case ROLLOUT_REGRESSION -> undo(rollout);
-            case ROLLOUT_STUCK -> " The rollout page shows what each agent is waiting for.";
-            case ROLLOUT_STARTED,
-                    ROLLOUT_COMPLETED,
-                    RELEASE_NEW,
-                    RELEASE_BREAKING,
-                    PROMOTION_PROMOTED,
-                    PROMOTION_HELD,
-                    GITOPS_SYNC_FAILED,
-                    AGENT_OFFLINE_MANY,
-                    AGENT_DROPPING_DATA,
-                    AUDIT_END,
-                    TEST ->
-                    "";
-        };
+    /** A message is read later, so it has the question, and the server has the current answers. */
+    private static String next(
+            NotificationEvent event, Rollout rollout, HistoryReader.View histories) {
+        if (event == NotificationEvent.ROLLOUT_STARTED
+                || event == NotificationEvent.ROLLOUT_COMPLETED) {
+            return "";
+        }
+        return NextSteps.ofRollout(histories, FleetScope.EVERYTHING, rollout, Optional.empty())
+                .map(step ->
+                        step.kind() == NextStep.Kind.QUESTION
+                                ? " %s For the answers, run: myrctl rollout show %s"
+                                        .formatted(sentence(step.text()), rollout.id())
+                                : " For the next step, run: myrctl rollout show " + rollout.id())
+                .orElseGet(() -> seeStatus(rollout.change().fleet()));
     }
 
-    private static String undo(Rollout rollout) {
-        Rollout.Change change = rollout.change();
-        if (rollout.isRestart()) {
-            return " The rollout only restarted the collectors. Check the files and secrets that they read at startup.";
-        }
-        if (rollout.purpose() == RolloutPurpose.REVERT) {
-            return " The rollout was a revert. Check the backend, or commit a fix.";
-        }
-        if (change.kind() == RolloutKind.SECRETS) {
-            return " To undo the change, restore the previous value in the secret's file.";
-        }
-        if (change.kind() == RolloutKind.CONNECTION) {
-            return " To undo the change, restore the previous settings and request another connection change.";
-        }
-        if (change.kind().isHostPackage()) {
-            return " To undo the upgrade, set the previous %s version in Git."
-                    .formatted(change.kind().text());
-        }
-        if (!isConfig(rollout)) {
-            return " To undo the upgrade, set %s in Git, or run: myrctl fleet set-version %s %s --reason regression"
-                    .formatted(
-                            change.from().isEmpty()
-                                    ? "the previous version"
-                                    : "version " + change.from(),
-                            change.fleet(),
-                            change.from().isEmpty() ? "VERSION" : change.from());
-        }
-        return " To undo the change, run: myrctl fleet revert %s%s --reason regression"
-                .formatted(
-                        change.fleet(),
-                        RolloutPurpose.previousRevision(rollout)
-                                .map(revision ->
-                                        " --to "
-                                                + (HotfixId.parse(revision).isPresent()
-                                                        ? ShortRevision.argument(revision)
-                                                        : ShortRevision.compact(revision)))
-                                .orElse(""));
+    static String seeStatus(String fleet) {
+        return " For the next step, run: myrctl status " + fleet;
     }
 
     private static boolean isConfig(Rollout rollout) {
         return rollout.change().kind() == RolloutKind.CONFIG;
     }
 
-    private static String shortTarget(Rollout rollout) {
-        return isConfig(rollout)
-                ? ShortRevision.compact(rollout.change().to())
-                : rollout.change().to();
+    private static String cause(Rollout rollout, String target) {
+        return switch (rollout.purpose()) {
+            case RESTART -> "a restart";
+            case REVERT -> "the revert to " + target;
+            case CHANGE ->
+                    (isConfig(rollout) ? "commit" : rollout.change().kind().text()) + " " + target;
+        };
+    }
+
+    /** The fleet's own commit: the revision itself may be a commit of another team. */
+    private static String shortTarget(Rollout rollout, HistoryReader.View histories) {
+        Rollout.Change change = rollout.change();
+        if (!isConfig(rollout)) {
+            return change.to();
+        }
+        return histories.of(change.fleet()).entries().reversed().stream()
+                .filter(each ->
+                        each.status().rollouts().contains(rollout.id())
+                                && each.isHotfix() == HotfixId.parse(change.to()).isPresent())
+                .findFirst()
+                .map(HistoryEntry::label)
+                .orElseGet(() -> histories.label(change.fleet(), change.to()));
     }
 
     private static Map<String, String> facts(
-            NotificationEvent event, Rollout rollout, RolloutFailures failures) {
+            NotificationEvent event, Rollout rollout, String target, RolloutFailures failures) {
         Map<String, String> facts = new LinkedHashMap<>();
         rollout.change()
                 .kind()
                 .hostPackage()
                 .ifPresent(each -> facts.put("Host package", each.text()));
-        facts.put(isConfig(rollout) ? "Configuration" : "Version", shortTarget(rollout));
+        facts.put(isConfig(rollout) ? "Configuration" : "Version", target);
         RolloutPurpose purpose = rollout.purpose();
         if (purpose != RolloutPurpose.CHANGE) {
             facts.put(
@@ -243,6 +208,7 @@ public final class Notices {
                         "nothing has changed since " + since,
                         rollout,
                         failures,
+                        HistoryReader.View.EMPTY,
                         now)
                 .orElseThrow();
     }
@@ -385,6 +351,6 @@ public final class Notices {
             return "";
         }
         String begun = Character.toUpperCase(text.charAt(0)) + text.substring(1);
-        return begun.endsWith(".") ? begun : begun + ".";
+        return begun.endsWith(".") || begun.endsWith("?") ? begun : begun + ".";
     }
 }

@@ -1,11 +1,12 @@
 package dev.myriarch.delivery.notify;
 
+import dev.myriarch.delivery.history.RevisionLabels;
+import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.promotion.PromotionEvent;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.fleet.gitops.model.Fleet;
-import dev.myriarch.lib.base.names.ShortRevision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,9 @@ public final class PromotionNotices {
     private PromotionNotices() {}
 
     /** A revision that is held again for the same reason has the same key, and is sent once. */
-    public static Notification of(PromotionEvent event, Instant now) {
-        String revision = ShortRevision.compact(event.revision());
+    public static Notification of(PromotionEvent event, HistoryReader.View histories, Instant now) {
+        String revision = histories.label(event.fleet(), event.revision());
+        String text = RevisionLabels.withOwnCommits(event.text(), histories.of(event.fleet()));
         String key = String.join(" ", event.fleet(), event.revision(), event.text());
         Map<String, String> facts = Map.of("Configuration", revision);
         String path = "commits/" + event.revision();
@@ -27,8 +29,7 @@ public final class PromotionNotices {
                             NotificationEvent.PROMOTION_PROMOTED,
                             key,
                             "Revision %s was promoted to %s".formatted(revision, event.fleet()),
-                            Notices.sentence(event.text())
-                                    + " It will roll out under the fleet's policy.",
+                            Notices.sentence(text) + " It will roll out under the fleet's policy.",
                             facts,
                             path,
                             now);
@@ -37,8 +38,9 @@ public final class PromotionNotices {
                             NotificationEvent.PROMOTION_HELD,
                             key,
                             "Revision %s is held before %s".formatted(revision, event.fleet()),
-                            "%s Fleet %s keeps its revision. Fix the cause, or undo the change in Git."
-                                    .formatted(Notices.sentence(event.text()), event.fleet()),
+                            "%s Fleet %s keeps its revision."
+                                            .formatted(Notices.sentence(text), event.fleet())
+                                    + Notices.seeStatus(event.fleet()),
                             facts,
                             path,
                             now);

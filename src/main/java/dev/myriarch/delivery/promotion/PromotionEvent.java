@@ -69,12 +69,9 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
         if (revert.remedies().isEmpty()) {
             return "";
         }
-        Stage.Remedy promote = revert.remedies().getLast();
         return revert.offers(Stage.Remedy.Kind.HOTFIX)
-                ? ". To apply only the revert, run `myrctl fleet promote %s --only %s --reason revert`"
-                        .formatted(promote.fleet(), ShortRevision.argument(revert.revision()))
-                : ". To apply it now, revert the waiting commits too, or review and promote them all with `myrctl fleet promote %s --revision %s --reason revert`"
-                        .formatted(promote.fleet(), ShortRevision.argument(promote.revision()));
+                ? ". It can be promoted alone"
+                : ". It can be promoted only with the waiting commits";
     }
 
     private static PromotionEvent held(Promotion promotion, String revision, String why) {

@@ -76,7 +76,7 @@ enum Tool {
             about("branch", "Name of the branch")),
     FLEET_HISTORY(
             Operation.GET_FLEET_HISTORY,
-            "What a fleet runs, which commits wait or were stopped, and why.",
+            "What a fleet runs, which commits wait or were stopped, and why. Only next is advice; its question is for a person.",
             about("name", "Name of the fleet")),
     ROLLOUTS(
             Operation.LIST_ROLLOUTS,
@@ -187,13 +187,30 @@ enum Tool {
      * Long lists lose their end on the way to the assistant. A few releases have hundreds of
      * changes, and the one that matters must not be among those.
      */
-    Value arranged(Value answer) {
+    Value arranged(Value whole) {
+        Value answer = withoutOperations(whole);
         return switch (this) {
             case TOP_AGENT -> withLatest(answer, "history");
             case ROLLOUT -> verdictFirst(answer);
             case WHAT_BREAKS -> byConcern(answer);
             default -> answer;
         };
+    }
+
+    /** An assistant would take the possible operations beside a next step for advice. */
+    private static Value withoutOperations(Value value) {
+        if (value instanceof Value.Sequence(var elements)) {
+            return new Value.Sequence(elements.stream().map(Tool::withoutOperations).toList());
+        }
+        if (!(value instanceof Value.Mapping(var entries))) {
+            return value;
+        }
+        Map<String, Value> fields = new LinkedHashMap<>(entries);
+        if (fields.containsKey("code") && value.at("next") instanceof Value.Mapping) {
+            fields.remove("actions");
+        }
+        fields.replaceAll((_, each) -> withoutOperations(each));
+        return new Value.Mapping(fields);
     }
 
     private static Value withLatest(Value object, String list) {
@@ -218,6 +235,7 @@ enum Tool {
                 List.of(
                         "id",
                         "status",
+                        "next",
                         "analysis",
                         "stillChanged",
                         "rolledBackAfterFailure",

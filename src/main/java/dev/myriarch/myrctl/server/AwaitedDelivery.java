@@ -75,7 +75,7 @@ record AwaitedDelivery(String fleet, String revision, Value lookup, List<String>
         String text = field("reason.text");
         String name = ShortRevision.of(revision);
         if (is("ran")) {
-            return "%s has run revision %s: %s".formatted(fleet, name, text);
+            return "%s has run a revision that contains %s: %s".formatted(fleet, name, text);
         }
         if (field("reason.code").equals("promotion")) {
             return "%s: revision %s is %s: %s"

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.server;
 
+import dev.myriarch.myrctl.view.NextStepText;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
@@ -147,6 +148,13 @@ public final class WaitCommand {
                     cli.out().println(OutputText.plain(unmet));
                     cli.out().flush();
                 }
+            }
+            // The verdict of a rollout has its next step already.
+            List<String> next =
+                    NextStepText.unlessWaiting(delivery.lookup().at("reason").at("next"));
+            if (line.isEmpty() && reasons.add(String.join("\n", next))) {
+                next.forEach(cli.err()::println);
+                cli.err().flush();
             }
             return delivery.isOver()
                     ? Optional.of(new End(delivery.isReached(), line.orElse(unmet)))

@@ -39,6 +39,19 @@ public final class CommitDescription {
         out.field("Status", status(detail.at("commit")));
         out.field("Blocked by", out.text("commit.blockedBy.text"));
         out.field("Fleets", out.text("commit.fleets"));
+        List<Value> states = out.list("fleetStates");
+        out.table(
+                "State",
+                states,
+                Column.of("FLEET", "fleetName"),
+                Column.of("COMMIT", "commit.sha", ShortId::ofHash),
+                Column.of("STATE", "commitState", Terms::words),
+                Column.of("REASON", "text"));
+        states.stream()
+                .map(each -> each.at("next"))
+                .filter(next -> !NextStepText.unlessWaiting(next).isEmpty())
+                .distinct()
+                .forEach(out::next);
         out.lines(
                 "Message",
                 earlier.isPresent()

@@ -125,6 +125,14 @@ public final class DescriptionBuilder {
                 Column.of("WAITING", "waiting.text"));
     }
 
+    /** Adds a {@code NextStep}. */
+    void next(Value step) {
+        List<String> lines = NextStepText.of(step);
+        if (!lines.isEmpty()) {
+            sections.append('\n').append(String.join("\n", lines)).append('\n');
+        }
+    }
+
     void lines(String title, List<String> lines) {
         if (!lines.isEmpty()) {
             sections.append('\n').append(title).append(":\n");

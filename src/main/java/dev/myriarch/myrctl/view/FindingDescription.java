@@ -39,7 +39,7 @@ final class FindingDescription {
                     control(finding));
         }
         if (out.text("severity").equals("pause")) {
-            out.field("If intended", NextCommands.accept(rollout, finding));
+            out.field("ID", out.text("id"));
         }
         return out.toString();
     }

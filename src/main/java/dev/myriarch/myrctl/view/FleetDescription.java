@@ -22,16 +22,12 @@ public final class FleetDescription {
         HistoryDescription.addStatus(out, detail.at("status").at("revisionStatus"));
         out.field(
                 "Pinned",
-                DescriptionBuilder.around("to %s", ShortId.ofHash(out.text("status.pin.revision"))),
                 out.phrase("by %s", "status.pin.pinnedByName"),
                 Durations.ago(out.text("status.pin.pinnedAt")),
                 out.text("status.pin.reason"));
         out.field(
                 "Held back",
-                ShortId.ofHash(out.text("status.pin.heldRevision")),
-                out.phrase("still has the reverted %s", "status.pin.remaining"));
-        out.lines(
-                "To align Git", CommitLines.revert(detail.at("status").at("pin").at("gitRevert")));
+                out.phrase("a later commit still has the reverted %s", "status.pin.remaining"));
         out.field("Selector", out.text("fleet.conditions"));
         out.field("Priority", out.text("fleet.priority"));
         out.field("Blueprints", out.text("blueprintChain"));
@@ -59,13 +55,16 @@ public final class FleetDescription {
                     "After",
                     String.join(", ", after),
                     "soak " + StageText.duration(ResponseFields.text(promotion, "soak")));
-            out.field("Promoted", ShortId.ofHash(ResponseFields.text(promotion, "revision")));
         }
-        out.lines(
-                "Waiting for promotion",
-                ResponseFields.list(promotion, "waiting").stream()
-                        .map(StageText::waiting)
-                        .toList());
+        // The status says the same by the fleet's own commits, but an earlier release sends none.
+        if (out.text("status.revisionStatus.text").isEmpty()) {
+            out.field("Promoted", ShortId.ofHash(ResponseFields.text(promotion, "revision")));
+            out.lines(
+                    "Waiting for promotion",
+                    ResponseFields.list(promotion, "waiting").stream()
+                            .map(StageText::waiting)
+                            .toList());
+        }
         out.entries("Labels", "fleet.labels");
         out.table(
                 "Waves",

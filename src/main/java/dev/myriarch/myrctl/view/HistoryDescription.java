@@ -1,8 +1,11 @@
 package dev.myriarch.myrctl.view;
 
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.HashSet;
+import java.util.Set;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,34 +63,61 @@ public final class HistoryDescription {
         Value status = history.at("revisionStatus");
         addStatus(out, status);
         List<Value> entries = out.list("items");
-        int omitted = 0;
-        for (int index = 0; index < entries.size(); index++) {
-            Value entry = entries.get(index);
-            if (index >= limit && state(entry).equals("replaced")) {
-                omitted++;
-                continue;
+        List<Value> shown =
+                IntStream.range(0, entries.size())
+                        .filter(index ->
+                                index < limit || !state(entries.get(index)).equals("replaced"))
+                        .mapToObj(entries::get)
+                        .toList();
+        Set<List<String>> printed = new HashSet<>(explanation(status.at("reason")));
+        List<String> lines = new ArrayList<>();
+        for (Value entry : shown) {
+            lines.addAll(heading(entry));
+            if (!state(entry).equals("replaced") && !state(entry).equals("running")) {
+                explanation(entry.at("reason")).stream()
+                        .filter(printed::add)
+                        .flatMap(List::stream)
+                        .forEach(line -> lines.add("  " + line));
             }
-            List<String> lines = new ArrayList<>(commits(entry));
-            lines.add("Reason: " + ResponseFields.text(entry, "reason.text"));
-            if (!entry.at("reason").equals(status.at("reason"))) {
-                lines.addAll(details(entry.at("reason")));
-                lines.addAll(actions(entry.at("reason")));
-            }
-            out.lines(
-                    OutputText.plain(
-                            "%s, %s, synced %s"
-                                    .formatted(
-                                            ResponseFields.text(entry, "title.label"),
-                                            state(entry),
-                                            Durations.ago(ResponseFields.text(entry, "syncedAt")))),
-                    lines);
         }
+        out.lines("Commits", lines);
+        int omitted = entries.size() - shown.size();
         out.field(
                 "Not shown",
-                omitted == 0
-                        ? ""
-                        : Plural.of(omitted, "replaced revision") + "; -o json lists all");
+                omitted == 0 ? "" : Plural.of(omitted, "earlier revision") + "; -o json lists all");
         return out.toString();
+    }
+
+    /** One line, and one more for each commit if the entry has several. */
+    private static List<String> heading(Value entry) {
+        String label = ResponseFields.text(entry, "title.label");
+        String state = Terms.words(ResponseFields.text(entry, "commitState"));
+        String heading =
+                "%s, %s, synced %s"
+                        .formatted(
+                                label,
+                                state.isEmpty() ? state(entry) : state,
+                                Durations.ago(ResponseFields.text(entry, "syncedAt")));
+        List<String> commits = commits(entry);
+        return commits.size() == 1 && commits.getFirst().startsWith(label)
+                ? List.of(heading + ":" + commits.getFirst().substring(label.length()))
+                : Stream.concat(Stream.of(heading), commits.stream().map("  "::concat)).toList();
+    }
+
+    /** The parts of a reason, each of which the output has only once. */
+    private static List<List<String>> explanation(Value reason) {
+        Value next = reason.at("next");
+        Stream<List<String>> advice =
+                ResponseFields.text(next, "kind").equals("question")
+                        ? ResponseFields.list(next, "answers").stream().map(NextStepText::answer)
+                        : Stream.of(NextStepText.unlessWaiting(next));
+        return Stream.concat(
+                        Stream.concat(
+                                        Stream.of("Reason: " + ResponseFields.text(reason, "text")),
+                                        details(reason).stream())
+                                .map(List::of),
+                        advice)
+                .toList();
     }
 
     /** Adds a {@code RevisionStatus}; nothing if the server sent none. */
@@ -98,7 +128,7 @@ public final class HistoryDescription {
                 ResponseFields.text(status, "running.subject"),
                 DescriptionBuilder.around("by %s", ResponseFields.text(status, "running.author")));
         out.lines("Details", details(status.at("reason")));
-        out.lines("Next", actions(status.at("reason")));
+        out.next(status.at("reason").at("next"));
     }
 
     /** A revision that runs with a known problem has the code of its reason behind it. */
@@ -117,7 +147,9 @@ public final class HistoryDescription {
                         CommitLines.of(
                                 commits.stream()
                                         .filter(each ->
-                                                !ResponseFields.text(each, "author").isEmpty())
+                                                !ResponseFields.text(each, "author").isEmpty()
+                                                        || !ResponseFields.text(each, "subject")
+                                                                .isEmpty())
                                         .toList()));
         long others = ResponseFields.number(entry, "commitCount") - commits.size();
         if (others > 0 && !lines.isEmpty()) {
@@ -134,16 +166,6 @@ public final class HistoryDescription {
         lines.add(
                 DescriptionBuilder.around(
                         "time left: %s", Durations.until(ResponseFields.text(reason, "until"))));
-        lines.removeIf(String::isEmpty);
-        return lines;
-    }
-
-    private static List<String> actions(Value reason) {
-        List<String> lines = new ArrayList<>();
-        for (Value action : ResponseFields.list(reason, "actions")) {
-            lines.add("# " + ResponseFields.text(action, "text"));
-            lines.add(ResponseFields.text(action, "command"));
-        }
         lines.removeIf(String::isEmpty);
         return lines;
     }

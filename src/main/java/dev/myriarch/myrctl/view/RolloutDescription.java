@@ -46,7 +46,7 @@ public final class RolloutDescription {
         out.field(
                 "Most common error", verdict.withReferences(out.text("failures.mostCommonError")));
         out.field("Waiting", verdict.withReferences(out.text("waiting.text")));
-        out.field("Next", verdict.open().isEmpty() ? out.text("waiting.next") : "");
+        out.field("Next", out.list("next.answers").isEmpty() ? out.text("waiting.next") : "");
         out.field("Watched for regressions", watch(out.text("analysis.watchedUntil")));
         List<Value> commits = out.list("commits");
         out.lines("Commits", commits.size() > 1 ? CommitLines.of(commits) : List.of());

@@ -109,7 +109,7 @@ public final class RolloutVerdict {
         if (has("regression")) {
             lines.add("Preceded by: " + cause());
         }
-        lines.addAll(NextCommands.of(rollout, open));
+        lines.addAll(NextStepText.unlessWaiting(rollout.at("next")));
         return lines.stream()
                 .map(line -> OutputText.plain(line) + "\n")
                 .collect(Collectors.joining());
@@ -120,6 +120,7 @@ public final class RolloutVerdict {
         return List.of(
                 field(rollout, "analysis.result"),
                 findingsIdentity(),
+                NextStepText.unlessWaiting(rollout.at("next")),
                 field(rollout, "analysis.unproven"),
                 rollout.at("analysis").at("notChecked").textsOrEmpty().size(),
                 field(rollout, "stillChanged.agents"),
@@ -176,7 +177,7 @@ public final class RolloutVerdict {
         Value changed = rollout.at("stillChanged");
         // In a revert, "the change" would be read as the one that it undoes.
         boolean isRevert = RolloutDescription.kind(rollout).equals("revert");
-        if (!NextCommands.isStopped(rollout)) {
+        if (!List.of("paused", "failed", "aborted").contains(field(rollout, "status"))) {
             return (isRevert
                             ? "Failed with the earlier revision: "
                             : "Failed, and still running the change: ")

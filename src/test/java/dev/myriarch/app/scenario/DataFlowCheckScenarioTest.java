@@ -94,7 +94,8 @@ class DataFlowCheckScenarioTest {
 
     private void acceptThePrintedFinding(DevServer server) {
         String paused = myrctl(server, "wait rollout web --for=paused").out();
-        String command = paused.replaceFirst("(?s).*If intended: +myrctl ([^\\n]+).*", "$1");
+        String command =
+                paused.replaceFirst("(?s).*\\n  ID: +(\\S+).*", "rollout accept-finding web $1");
         CommandRun wrong = myrctl(server, "rollout accept-finding web vanished");
         assertThat(wrong.exitCode()).isEqualTo(1);
         assertThat(wrong.err()).contains("\n  vanished:exporter:otlp_http/gateway:logs  # ");

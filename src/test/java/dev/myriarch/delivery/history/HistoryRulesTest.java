@@ -135,7 +135,7 @@ final class HistoryRulesTest {
                                 List.of()));
 
         assertThat(decide("r1", CURRENT).text())
-                .endsWith("blocked by revision r2 (commit own), which failed in fleet staging");
+                .endsWith("blocked by revision own, which failed in fleet staging");
     }
 
     @Test

@@ -1,5 +1,11 @@
 package dev.myriarch.delivery.notify;
 
+import dev.myriarch.delivery.history.FleetHistory;
+import dev.myriarch.delivery.history.ChangeSample;
+import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.HistoryEntry;
+import dev.myriarch.delivery.history.HistoryReader;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.Rollout;
@@ -55,33 +61,41 @@ class RolloutNoticesTest {
                 .containsOnlyKeys("Configuration", "Agents");
     }
 
-    @Test
-    void aRegressionNamesTheCommitAndTheRevertCommand() {
-        Notification notice = notice("rollout.regression", TargetCounts.NONE, RolloutFailures.NONE);
+    @ParameterizedTest
+    @CsvSource({"CHANGE, commit 0e1f2a3", "REVERT, the revert to 0e1f2a3", "RESTART, a restart"})
+    void aRegressionNamesTheFleetsOwnCommitAndNoCommandThatActs(
+            RolloutPurpose purpose, String cause) {
+        Notification notice =
+                notice(purpose, "rollout.regression", TargetCounts.NONE, RolloutFailures.NONE);
 
-        assertThat(notice.title()).isEqualTo("Regression in linux after commit c0ffee");
-        assertThat(notice.summary())
-                .isEqualTo(
-                        "Text. To undo the change, run: myrctl fleet revert linux --to 0123456 --reason regression");
+        assertThat(notice.title()).isEqualTo("Regression in linux after " + cause);
+        assertThat(notice.facts()).containsEntry("Configuration", "0e1f2a3");
+        assertThat(notice.summary()).containsOnlyOnce("myrctl").contains("myrctl rollout show");
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    CHANGE  | rollout.paused      | then fix the change, roll back, retry or resume.
-                    REVERT  | rollout.paused      | then retry, resume or abort.
-                    RESTART | rollout.paused      | then retry, resume or abort.
-                    CHANGE  | rollout.failed      | has to abort it or roll it back.
-                    REVERT  | rollout.failed      | has to retry or abort it.
-                    RESTART | rollout.failed      | has to retry or abort it.
-                    CHANGE  | rollout.rolled_back | Correct the change in Git to try again.
-                    REVERT  | rollout.rolled_back | Revert the fleet again, or commit a fix.
-                    """)
-    void adviceFitsThePurpose(RolloutPurpose purpose, String event, String advice) {
-        assertThat(notice(purpose, event, TargetCounts.NONE, RolloutFailures.NONE).summary())
-                .endsWith(advice);
+    /** The sync c0ffee ends with a commit of another team. */
+    private static HistoryReader.View histories() {
+        var entry =
+                new HistoryEntry(
+                        1,
+                        new HistoryEntry.Source("c0ffee", "0e1f2a3", "c0ffee", 0, 1, Instant.EPOCH),
+                        List.of(),
+                        1,
+                        Set.of(RolloutKind.CONFIG),
+                        List.of(),
+                        new ChangeSample(Optional.empty(), List.of(), List.of(), 0),
+                        new HistoryEntry.Status(
+                                HistoryEntry.State.RUNNING,
+                                HistoryReason.Code.RUNNING.because("it runs"),
+                                true,
+                                Optional.empty(),
+                                List.of()));
+        var summary = new FleetHistory.Summary(1, 1, Optional.empty(), Optional.empty());
+        return new HistoryReader.View(
+                Optional.empty(),
+                Map.of(
+                        "linux",
+                        new FleetHistory("linux", "c0ffee", 1, List.of(entry), Map.of(), summary)));
     }
 
     private static Map<String, String> facts(
@@ -114,10 +128,10 @@ class RolloutNoticesTest {
                         new Rollout.Request(
                                 purpose, RolloutOrigin.GITOPS, "gitops", "", Instant.EPOCH),
                         Value.emptyMapping(),
-                        new Value.Mapping(Map.of("previousRevision", Value.of("0123456789abcdef"))),
+                        Value.emptyMapping(),
                         Rollout.State.created(Instant.EPOCH),
                         List.of(wave));
-        return Notices.rollout("key", event, "text", rollout, failures, Instant.EPOCH)
+        return Notices.rollout("key", event, "text", rollout, failures, histories(), Instant.EPOCH)
                 .orElseThrow();
     }
 }

@@ -804,7 +804,7 @@ final class PromotionPgTest {
     }
 
     @Test
-    void aWaitingRevertPrintsTheHotfixCommandOnlyIfThatWouldBeAccepted() {
+    void aWaitingRevertMentionsAHotfixOnlyIfThatWouldBeAccepted() {
         lab.fleets.put("production", AFTER.replace("3m", "0s"));
         lab.start();
         lab.fleets.put("production", AFTER.replace("3m", "0s") + OWN);
@@ -828,8 +828,10 @@ final class PromotionPgTest {
                                         lab.database.clock())
                                 .list())
                 .extracting(each -> each.event().text())
-                .anyMatch(text -> text.contains("--revision " + conflicting))
-                .anyMatch(text -> text.contains("--only " + alone))
-                .noneMatch(text -> text.contains("--only " + conflicting));
+                .anyMatch(text ->
+                        text.matches(
+                                "revision " + conflicting + " .*only with the waiting commits"))
+                .anyMatch(text -> text.matches("revision " + alone + " .*promoted alone"))
+                .noneMatch(text -> text.matches("revision " + conflicting + " .*promoted alone"));
     }
 }

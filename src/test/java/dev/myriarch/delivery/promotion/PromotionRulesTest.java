@@ -453,7 +453,7 @@ final class PromotionRulesTest {
                 .singleElement()
                 .extracting(PromotionEvent::text)
                 .asString()
-                .contains("revision 5", "myrctl fleet promote production --only 5");
+                .contains("revision 5", "can be promoted alone");
         assertThat(PromotionEvent.between(run.promotion, run.decide())).isEmpty();
 
         run.shared("z", 1, 0);

@@ -9,7 +9,7 @@ final class HistoryDescriptionTest {
     private static final String REASON =
             """
             {"text": "it failed in staging", "details": ["logs were dropped"], "hosts": ["web-1"],
-             "actions": [{"text": "undo it in web", "command": "git revert --no-edit c3"}]}
+             "next": {"kind": "command", "text": "undo it in web", "answers": [{"command": "git revert --no-edit c3"}]}}
             """;
 
     private static final String WEB =
@@ -17,7 +17,7 @@ final class HistoryDescriptionTest {
             {"fleet": "web", "revisionStatus": {"text": "runs c2; 1 commit behind", "reason": %1$s}, "items": [
               {"title": {"revision": "r3", "label": "c3"}, "state": "waiting", "reason": %1$s, "commitCount": 1,
                "commits": [{"sha": "c3", "subject": "Filter\\u001b[2J", "author": "Web"}]},
-              {"title": {"revision": "r2", "label": "c2"}, "state": "running", "well": false,
+              {"title": {"revision": "r2", "label": "c2"}, "state": "running", "well": false, "commitState": "in_effect",
                "reason": {"code": "regression", "actions": [{"text": "undo it", "command": "myrctl fleet revert web"}]}},
               {"title": {"revision": "r1", "label": "c1"}, "state": "replaced"}]}
             """
@@ -48,11 +48,8 @@ final class HistoryDescriptionTest {
     void fleetHasEachCommandOnceAndTheLimitHidesOnlyReplacedRevisions() {
         assertThat(HistoryDescription.ofFleet(Json.read(WEB), 1))
                 .contains(
-                        "logs were dropped",
-                        "hosts: web-1",
-                        "myrctl fleet revert web",
-                        "1 replaced revision")
-                .containsOnlyOnce("  # undo it in web\n  git revert --no-edit c3\n")
-                .doesNotContain("c1", "\033");
+                        "logs were dropped", "hosts: web-1", "c2, in effect", "1 earlier revision")
+                .containsOnlyOnce("Next: undo it in web\n  git revert --no-edit c3\n")
+                .doesNotContain("c1", "fleet revert", "\033");
     }
 }

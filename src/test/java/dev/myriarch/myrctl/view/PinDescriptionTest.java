@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class PinDescriptionTest {
     @Test
-    void aFleetNamesTheRevisionThatItsPinHoldsBack() {
+    void aFleetNamesTheSettingsThatKeepItsPin() {
         String fleet =
                 """
                 {"status": {"pin": {"heldRevision": "8409c57", "remaining": ["a::b", "a::c"]}}}\
                 """;
         assertThat(FleetDescription.of(Json.read(fleet), Json.read("{}")))
-                .containsPattern("Held back: +8409c57, still has the reverted a::b, ?a::c");
+                .containsPattern("Held back: +a later commit still has the reverted a::b, ?a::c");
         assertThat(FleetDescription.of(Json.read("{}"), Json.read("{}")))
                 .doesNotContain("Held back");
     }

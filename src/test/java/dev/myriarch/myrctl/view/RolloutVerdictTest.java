@@ -26,12 +26,10 @@ class RolloutVerdictTest {
                 """
                 {"id": "01990000-0000-7000-8000-0000aabbccdd", "fleetName": "web", "status": "%s",
                  "waves": [{"name": "canary", "status": "running"}],
-                 "actions": [{"action": "rollback", "allowed": %2$s}, {"action": "retry-failed", "allowed": %2$s},
-                             {"action": "accept-finding", "allowed": %2$s}],
-                 "analysis": {"result": "failed", "findings": [%3$s], "unproven": ["otlp/b: no traffic"],
-                              "notChecked": ["the contents"]}, %4$s}
+                 "analysis": {"result": "failed", "findings": [%s], "unproven": ["otlp/b: no traffic"],
+                              "notChecked": ["the contents"]}, %s}
                 """
-                        .formatted(status, status.equals("paused"), findings, fields));
+                        .formatted(status, findings, fields));
     }
 
     private static String text(String status, String findings, String fields) {
@@ -46,6 +44,9 @@ class RolloutVerdictTest {
                         LOSS.formatted("fail"),
                         """
                         "stillChanged": {"agents": 2, "hosts": ["web-1", "web-2"], "failedAgents": 2},
+                        "next": {"text": "is abc bad?", "answers": [
+                          {"when": "it is", "text": "undo abc", "command": "myrctl commit undo abc"},
+                          {"when": "it is not", "text": "wait"}]},
                         "failures": {"mostCommonError": "otlp: 401, 98 % of logs dropped"},
                         "waiting": {"text": "1 failed: otlp: 401, 100 % of logs dropped"}
                         """);
@@ -61,9 +62,10 @@ class RolloutVerdictTest {
                         Unproven: otlp/b: no traffic
                         Not checked: the contents
                         Still running the change: web-1, web-2 (2 failed)
-                        Next, commit a fix or run:
-                          myrctl rollout rollback aabbccdd  # undo the change on every host
-                          myrctl rollout retry aabbccdd     # try again after repairing a host or backend
+                        Next: is abc bad?
+                          If it is: undo abc
+                            myrctl commit undo abc
+                          If it is not: wait
                         """)
                 .containsOnlyOnce("logs dropped")
                 .contains("1 failed: finding 1");
@@ -81,7 +83,7 @@ class RolloutVerdictTest {
     }
 
     @Test
-    void whatAHostWroteCannotSteerTheShellOrTheTerminal() {
+    void whatAHostWroteCannotSteerTheTerminal() {
         String finding =
                 """
                 {"id": "unproven:it's $(x)", "severity": "pause", "text": "a\\u001b[2Jb\\nNext:"}
@@ -89,12 +91,12 @@ class RolloutVerdictTest {
 
         assertThat(text("paused", finding, "\"kind\": \"config\""))
                 .startsWith("Verdict: needs a decision")
-                .contains("myrctl rollout accept-finding aabbccdd 'unproven:it'\\''s $(x)'")
+                .contains("unproven:it's $(x)")
                 .doesNotContain("\u001b", "\nNext:", "retry");
     }
 
     @Test
-    void aRegressionNamesTheCommitAndTheRevertOfItsKind() {
+    void aRegressionNamesTheCommitAndTheClientAddsNoAdvice() {
         String regression = LOSS.formatted("regression");
 
         assertThat(
@@ -105,23 +107,8 @@ class RolloutVerdictTest {
                                 "kind": "config", "previousRevision": "abc1234",
                                 "causedBy": {"sha": "def5678", "subject": "Rotate the key"}
                                 """))
-                .contains(
-                        "Preceded by: commit def5678 Rotate the key",
-                        "myrctl fleet revert web --to abc1234 --reason 'regression: rollout aabbccdd'")
-                .doesNotContain("myrctl rollout");
-        assertThat(
-                        text(
-                                "completed",
-                                regression,
-                                "\"kind\": \"version\", \"origin\": \"gitops\", \"gitCommit\": \"def5678\""))
-                .contains("set the previous version in the fleet's file")
-                .doesNotContain("git revert");
-        assertThat(
-                        text(
-                                "completed",
-                                regression,
-                                "\"kind\": \"version\", \"origin\": \"ui\", \"fromRef\": \"0.149.0\""))
-                .contains("myrctl fleet set-version web 0.149.0");
+                .contains("Preceded by: commit def5678 Rotate the key")
+                .doesNotContain("myrctl");
     }
 
     @Test

@@ -1,5 +1,9 @@
 package dev.myriarch.delivery.history.api;
 
+import dev.myriarch.platform.gen.CommitFleetStateDto;
+import dev.myriarch.platform.gen.NextStepDto;
+import dev.myriarch.delivery.history.advice.NextSteps;
+import dev.myriarch.delivery.history.CommitStates;
 import dev.myriarch.delivery.history.HistoryAction;
 import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryReader;
@@ -7,7 +11,6 @@ import dev.myriarch.delivery.history.HistoryReason;
 import dev.myriarch.delivery.history.RevisionStatus;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.gitops.model.Fleet;
-import dev.myriarch.lib.base.Plural;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.CommitTitleDto;
 import dev.myriarch.platform.gen.HistoryActionDto;
@@ -17,7 +20,6 @@ import dev.myriarch.platform.gen.RevisionLookupDto;
 import dev.myriarch.platform.gen.RevisionStatusDto;
 import dev.myriarch.platform.gen.RevisionTitleDto;
 import dev.myriarch.platform.gen.RolloutSummaryDto;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,11 +28,39 @@ import java.util.Optional;
  * Turns a fleet's history into bodies of the API, without what the caller may not see of other
  * fleets.
  */
-public record HistoryBodies(HistoryReader.View view, FleetScope scope, List<String> upstreams) {
-
-    static HistoryBodies of(HistoryReader.View view, String fleet, FleetScope scope) {
+public record HistoryBodies(
+        HistoryReader.View view, FleetScope scope, String fleet, List<String> upstreams) {
+    public static HistoryBodies of(HistoryReader.View view, String fleet, FleetScope scope) {
         return new HistoryBodies(
-                view, scope, view.fleet(fleet).map(Fleet::upstreams).orElse(List.of()));
+                view, scope, fleet, view.fleet(fleet).map(Fleet::upstreams).orElse(List.of()));
+    }
+
+    /** Empty if the fleet's history has no commit with this prefix. */
+    public Optional<CommitFleetStateDto> commitState(String prefix) {
+        CommitStates commits = new CommitStates(view.of(fleet));
+        return commits.entryOfCommit(prefix)
+                .map(entry -> {
+                    HistoryEntry.OwnCommit commit =
+                            CommitStates.of(entry).stream()
+                                    .filter(each -> each.sha().startsWith(prefix))
+                                    .findFirst()
+                                    .orElseThrow();
+                    HistoryReason reason = commits.reasonOf(entry, commit);
+                    return new CommitFleetStateDto(
+                            fleet,
+                            text(commits.stateOf(entry, commit)),
+                            commit(commit, scope),
+                            reason.text(),
+                            next(reason));
+                });
+    }
+
+    private NextStepDto next(HistoryReason reason) {
+        return NextStepBodies.of(NextSteps.choose(view, scope, fleet, reason), scope);
+    }
+
+    static CommitTitleDto commit(HistoryEntry.OwnCommit commit, FleetScope scope) {
+        return new CommitTitleDto(commit.sha(), commit.subjectFor(scope), commit.author());
     }
 
     RevisionStatusDto status(RevisionStatus status) {
@@ -40,26 +70,24 @@ public record HistoryBodies(HistoryReader.View view, FleetScope scope, List<Stri
                 status.isUpToDate(),
                 status.reason().isEmpty(),
                 status.commitsBehind(),
-                status.running().map(HistoryBodies::title),
+                status.running().map(each -> title(each, scope)),
                 status.reason().map(this::reason));
     }
 
-    static RevisionTitleDto title(HistoryEntry entry) {
+    static RevisionTitleDto title(HistoryEntry entry, FleetScope scope) {
         Optional<HistoryEntry.OwnCommit> latest = entry.commits().stream().findFirst();
         return new RevisionTitleDto(
                 entry.revision(),
                 entry.label(),
-                latest.map(HistoryEntry.OwnCommit::subject).orElse(""),
+                latest.map(each -> each.subjectFor(scope)).orElse(""),
                 latest.map(HistoryEntry.OwnCommit::author).orElse(""));
     }
 
     HistoryEntryDto entry(HistoryEntry entry) {
         HistoryEntry.Status status = entry.status();
         return new HistoryEntryDto(
-                title(entry),
-                entry.commits().stream()
-                        .map(each -> new CommitTitleDto(each.sha(), each.subject(), each.author()))
-                        .toList(),
+                title(entry, scope),
+                entry.commits().stream().map(each -> commit(each, scope)).toList(),
                 entry.commitCount(),
                 entry.source().syncedAt(),
                 text(status.state()),
@@ -67,7 +95,7 @@ public record HistoryBodies(HistoryReader.View view, FleetScope scope, List<Stri
                 status.ran(),
                 reason(status.reason()),
                 status.rollouts().stream().map(RolloutId::uuid).toList(),
-                Optional.empty());
+                Optional.of(text(new CommitStates(view.of(fleet)).stateOf(entry))));
     }
 
     RevisionLookupDto lookup(HistoryReader.Lookup lookup, List<RolloutSummaryDto> rollouts) {
@@ -111,21 +139,14 @@ public record HistoryBodies(HistoryReader.View view, FleetScope scope, List<Stri
                         .map(view::withLaterFleets)
                         .map(this::action)
                         .toList(),
-                Optional.empty());
+                Optional.of(next(reason)));
     }
 
     private HistoryActionDto action(HistoryAction action) {
         List<String> visible = action.fleets().stream().filter(scope::sees).toList();
-        List<String> names = new ArrayList<>(visible);
-        if (visible.size() < action.fleets().size()) {
-            names.add(
-                    Plural.of(action.fleets().size() - visible.size(), "fleet")
-                            + " that you cannot see");
-        }
-        boolean isNamed = names.isEmpty() || action.fleets().equals(List.of(action.fleet()));
         return new HistoryActionDto(
                 text(action.kind()),
-                action.text() + (isNamed ? "" : "; this affects " + String.join(", ", names)),
+                action.textFor(scope),
                 present(action.command()),
                 visible,
                 present(action.fleet()),
@@ -133,7 +154,7 @@ public record HistoryBodies(HistoryReader.View view, FleetScope scope, List<Stri
                 action.rollout().map(RolloutId::uuid));
     }
 
-    private static Optional<String> present(String text) {
+    static Optional<String> present(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 

@@ -97,7 +97,7 @@ public record HistoryHandlers(
         List<RevisionTitleDto> columns =
                 latest.values().stream()
                         .limit(request.required(Query.class).integer("limit"))
-                        .map(HistoryBodies::title)
+                        .map(each -> HistoryBodies.title(each, scope))
                         .toList();
         List<FleetHistoryRowDto> rows = new ArrayList<>();
         for (Fleet fleet : fleets) {

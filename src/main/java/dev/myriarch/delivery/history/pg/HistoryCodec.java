@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.history.pg;
 
+import dev.myriarch.delivery.history.Circumstances;
+import java.util.List;
 import dev.myriarch.delivery.history.ChangeSample;
 import dev.myriarch.delivery.history.FleetHistory;
 import dev.myriarch.delivery.history.FleetHistory.Completed;
@@ -107,6 +109,7 @@ final class HistoryCodec {
                                                 .put("subject", each.subject())
                                                 .put("author", each.author())
                                                 .optional("reverts", each.reverts())
+                                                .optional("headSubject", each.headSubject())
                                                 .put("undone", Value.of(each.isUndone()))))
                 .put("commitCount", entry.commitCount())
                 .texts("kinds", new TreeSet<>(entry.kinds()))
@@ -139,7 +142,8 @@ final class HistoryCodec {
                                         each.text("subject"),
                                         each.text("author"),
                                         each.flag("undone"),
-                                        each.optionalText("reverts")))
+                                        each.optionalText("reverts"),
+                                        each.optionalText("headSubject")))
                         .toList(),
                 (int) number(json, "commitCount"),
                 json.texts("kinds").stream().map(RolloutKind::of).collect(Collectors.toSet()),
@@ -174,6 +178,11 @@ final class HistoryCodec {
                 .optional("until", cause.until())
                 .texts("details", reason.details())
                 .texts("upstreamDetails", reason.upstreamDetails())
+                .texts("facts", new TreeSet<>(reason.circumstances().facts()))
+                .objects(
+                        "partialUndos",
+                        reason.circumstances().partialUndos().stream()
+                                .map(HistoryCodec::writeAction))
                 .objects("actions", reason.actions().stream().map(HistoryCodec::writeAction));
     }
 
@@ -191,7 +200,18 @@ final class HistoryCodec {
                         json.optionalText("until").map(Instant::parse)),
                 json.texts("details"),
                 json.texts("upstreamDetails"),
-                json.objects("actions").stream().map(HistoryCodec::readAction).toList());
+                json.objects("actions").stream().map(HistoryCodec::readAction).toList(),
+                readCircumstances(json));
+    }
+
+    /** Ignores the facts of a later release. */
+    private static Circumstances readCircumstances(JsonObject json) {
+        List<String> names = json.texts("facts");
+        return new Circumstances(
+                Stream.of(Circumstances.Fact.values())
+                        .filter(each -> names.contains(each.name()))
+                        .collect(Collectors.toSet()),
+                json.objects("partialUndos").stream().map(HistoryCodec::readAction).toList());
     }
 
     private static Fields writeAction(HistoryAction action) {

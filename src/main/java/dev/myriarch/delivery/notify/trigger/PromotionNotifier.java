@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.notify.trigger;
 
+import dev.myriarch.delivery.history.HistoryReader;
+import java.util.function.Supplier;
 import dev.myriarch.delivery.notify.PromotionNotices;
 import dev.myriarch.delivery.notify.io.Notifier;
 import dev.myriarch.delivery.promotion.pg.PendingPromotionEvents;
@@ -8,11 +10,14 @@ import dev.myriarch.delivery.promotion.pg.PendingPromotionEvents;
  * Sends the pending notifications of promotions, including those that a leader stored and did not
  * send before it stopped. Thread-safe.
  */
-public record PromotionNotifier(PendingPromotionEvents pending, Notifier notifier) {
+public record PromotionNotifier(
+        PendingPromotionEvents pending, Supplier<HistoryReader.View> histories, Notifier notifier) {
     /** Starts sending every pending notification. */
     public void sendPending() {
         for (PendingPromotionEvents.Pending each : pending.list()) {
-            notifier.send(PromotionNotices.of(each.event(), each.at()), () -> pending.remove(each));
+            notifier.send(
+                    PromotionNotices.of(each.event(), histories.get(), each.at()),
+                    () -> pending.remove(each));
         }
     }
 }

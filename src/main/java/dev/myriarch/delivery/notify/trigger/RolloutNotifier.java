@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.notify.trigger;
 
+import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.notify.CommitNotices;
 import dev.myriarch.delivery.notify.Notices;
 import dev.myriarch.delivery.notify.Notification;
@@ -10,7 +11,6 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.pg.PendingNotices;
-import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import java.util.List;
 import java.util.Optional;
@@ -24,19 +24,19 @@ import java.util.function.Supplier;
 public final class RolloutNotifier {
     private final PendingNotices pending;
     private final RolloutStore rollouts;
-    private final Supplier<List<Fleet>> fleets;
+    private final Supplier<HistoryReader.View> histories;
     private final Function<Rollout, List<FleetCommit>> commits;
     private final Notifier notifier;
 
     public RolloutNotifier(
             PendingNotices pending,
             RolloutStore rollouts,
-            Supplier<List<Fleet>> fleets,
+            Supplier<HistoryReader.View> histories,
             Function<Rollout, List<FleetCommit>> commits,
             Notifier notifier) {
         this.pending = pending;
         this.rollouts = rollouts;
-        this.fleets = fleets;
+        this.histories = histories;
         this.commits = commits;
         this.notifier = notifier;
     }
@@ -59,6 +59,7 @@ public final class RolloutNotifier {
 
     private Optional<Notification> message(PendingNotices.Pending each) {
         Effect.Notify notice = each.notice();
+        HistoryReader.View view = histories.get();
         return rollouts.find(notice.rollout())
                 .flatMap(rollout ->
                         Notices.rollout(
@@ -67,10 +68,11 @@ public final class RolloutNotifier {
                                         notice.text(),
                                         rollout,
                                         rollouts.failures(rollout),
+                                        view,
                                         each.at())
                                 .map(message ->
                                         PromotionNotices.withNextStage(
-                                                message, rollout, fleets.get()))
+                                                message, rollout, view.fleets()))
                                 .map(message ->
                                         CommitNotices.withCommits(
                                                 message, commits.apply(rollout))));

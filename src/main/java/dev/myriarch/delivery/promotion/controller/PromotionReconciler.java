@@ -357,10 +357,7 @@ public final class PromotionReconciler {
         }
     }
 
-    /**
-     * The notification of a waiting revert prints the hotfix command only if that would be
-     * accepted.
-     */
+    /** The notification of a waiting revert mentions a hotfix only if that would be accepted. */
     private Promotion withCheckedHotfixes(Promotion before, Promotion next) {
         List<String> refused =
                 PromotionEvent.newWaitingReverts(before, next).stream()

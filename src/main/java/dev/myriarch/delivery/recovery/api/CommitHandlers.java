@@ -1,5 +1,10 @@
 package dev.myriarch.delivery.recovery.api;
 
+import dev.myriarch.delivery.history.api.HistoryBodies;
+import dev.myriarch.delivery.history.CommitStates;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.platform.gen.CommitFleetStateDto;
+import java.util.Locale;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.promotion.PromotionStore;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
@@ -127,8 +132,37 @@ public final class CommitHandlers {
                                         .map(hash -> visible.contains(commit.sha(), hash)),
                                 Optional.of(without),
                                 Optional.of(shown).filter(list -> !list.isEmpty()),
-                                Optional.empty())
+                                Optional.of(
+                                        fleetStates(
+                                                missing.histories(),
+                                                scope,
+                                                request.path("sha").toLowerCase(Locale.ROOT),
+                                                commit)))
                         .toValue());
+    }
+
+    /**
+     * @param prefix of any commit of the sync; the last one also stands for each fleet's own
+     */
+    private static List<CommitFleetStateDto> fleetStates(
+            HistoryReader.View view, FleetScope scope, String prefix, CommitSummaryDto sync) {
+        return view.fleets().stream()
+                .map(Fleet::name)
+                .filter(scope::sees)
+                .sorted()
+                .flatMap(fleet -> {
+                    String own =
+                            view.of(fleet).entries().stream()
+                                    .filter(each ->
+                                            each.revision().equals(sync.sha())
+                                                    && sync.sha().startsWith(prefix))
+                                    .map(each -> CommitStates.of(each).getFirst().sha())
+                                    .findFirst()
+                                    .orElse(prefix);
+                    return HistoryBodies.of(view, fleet, scope).commitState(own).stream();
+                })
+                .limit(MAX_EXPLAINED_FLEETS)
+                .toList();
     }
 
     private static List<MissingRolloutDto> withoutRollout(

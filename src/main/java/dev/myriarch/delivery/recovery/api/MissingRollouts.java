@@ -94,7 +94,7 @@ record MissingRollouts(HistoryReader.View histories, Map<String, HistoryStore.Sy
                             body(
                                     fleet,
                                     "pinned",
-                                    "the fleet is pinned after a revert; undo the reverted change in Git, or unpin the fleet",
+                                    "the fleet is pinned after a revert",
                                     Optional.empty()));
             case ROLLOUT, ROLLOUT_PAUSED, APPROVAL -> Optional.of(later(fleet, rollout));
             case RUNNING,

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.api;
 
+import dev.myriarch.platform.gen.NextStepDto;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.Person;
@@ -116,6 +117,7 @@ public final class RolloutBodies {
     static RolloutDto rollout(
             RolloutView view,
             RolloutWaiting waiting,
+            Optional<NextStepDto> next,
             RolloutFailures failures,
             Hosts hosts,
             Optional<Estimate> estimate,
@@ -185,7 +187,7 @@ public final class RolloutBodies {
                                         && change.kind() != RolloutKind.UPDATER),
                 DataFlowBodies.volume(rollout),
                 DataFlowBodies.declarations(declarations),
-                Optional.empty());
+                next);
     }
 
     static Optional<String> hostPackage(Rollout rollout) {

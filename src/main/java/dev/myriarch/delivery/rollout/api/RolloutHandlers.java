@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.api;
 
+import dev.myriarch.platform.gen.NextStepDto;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
@@ -69,6 +70,7 @@ public final class RolloutHandlers {
     private final RolloutChanges changes;
     private final CommitLookup commits;
     private final Actor actor;
+    private final Adviser adviser;
     private final Function<Set<String>, Map<String, String>> names;
     private final Function<FleetScope, List<RolloutSummaryDto>> live =
             new CoalescedByKey<>(this::readLive);
@@ -82,6 +84,12 @@ public final class RolloutHandlers {
         Rollout act(RolloutId id, Requested request, ActionPrecondition precondition);
     }
 
+    /** Chooses the next step, which depends on the fleet's history. */
+    @FunctionalInterface
+    public interface Adviser {
+        Optional<NextStepDto> next(Rollout rollout, Optional<Waiting> wait, FleetScope scope);
+    }
+
     /**
      * @param names of people by reference, without those who are gone
      */
@@ -93,6 +101,7 @@ public final class RolloutHandlers {
             RolloutChanges changes,
             CommitLookup commits,
             Actor actor,
+            Adviser adviser,
             Function<Set<String>, Map<String, String>> names) {
         this.rollouts = rollouts;
         this.views = views;
@@ -102,6 +111,7 @@ public final class RolloutHandlers {
         this.changes = changes;
         this.commits = commits;
         this.actor = actor;
+        this.adviser = adviser;
         this.names = names;
     }
 
@@ -247,10 +257,15 @@ public final class RolloutHandlers {
     private ApiResponse rollout(RolloutId id, ApiRequest request) {
         RolloutView view = views.shown(id, surroundings.get()).orElseThrow(() -> unknown(id));
         Instant now = clock.instant();
+        RolloutWaiting waiting = RolloutWaiting.of(view, now);
         return ApiResponse.json(
                 RolloutBodies.rollout(
                                 view,
-                                RolloutWaiting.of(view, now),
+                                waiting,
+                                adviser.next(
+                                        view.rollout(),
+                                        waiting.rollout(),
+                                        request.required(Principal.class).fleets()),
                                 rollouts.failures(view.rollout()),
                                 new RolloutBodies.Hosts(
                                         stillChanged(view.rollout()),

@@ -16,17 +16,12 @@ public final class ShortRevision {
     }
 
     /**
-     * With the fleet's own commit, if the revision ends with another one.
+     * The fleet's own commit, also if the revision ends with another one.
      *
      * @param label as in the fleet's status; empty from a server of an earlier release
      */
     public static String withLabel(String revision, String label) {
-        if (revision.startsWith(label)) {
-            return of(revision);
-        }
-        return HotfixId.parse(revision).isPresent()
-                ? label
-                : "%s (commit %s)".formatted(of(revision), label);
+        return revision.startsWith(label) ? of(revision) : label;
     }
 
     /** 12 digits also for a revision with hotfixes, for printed commands. */

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.notify.trigger;
 
+import dev.myriarch.delivery.history.HistoryReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -305,7 +306,7 @@ class NotificationsPgTest {
             new RolloutNotifier(
                             new PendingNotices(values),
                             lab.rollouts(),
-                            List::of,
+                            () -> HistoryReader.View.EMPTY,
                             _ -> List.of(),
                             notifier)
                     .sendPending();
@@ -352,13 +353,23 @@ class NotificationsPgTest {
 
         Notifier stopped = notifier();
         stopped.close();
-        new RolloutNotifier(pending, lab.rollouts(), List::of, _ -> List.of(), stopped)
+        new RolloutNotifier(
+                        pending,
+                        lab.rollouts(),
+                        () -> HistoryReader.View.EMPTY,
+                        _ -> List.of(),
+                        stopped)
                 .sendPending();
         assertThat(pending.list()).as("nobody took it").hasSize(1);
 
         for (int leader = 0; leader < 2; leader++) {
             try (Notifier notifier = notifier()) {
-                new RolloutNotifier(pending, lab.rollouts(), List::of, _ -> List.of(), notifier)
+                new RolloutNotifier(
+                                pending,
+                                lab.rollouts(),
+                                () -> HistoryReader.View.EMPTY,
+                                _ -> List.of(),
+                                notifier)
                         .sendPending();
             }
         }
@@ -387,7 +398,7 @@ class NotificationsPgTest {
                     new RolloutNotifier(
                             pending,
                             lab.rollouts(),
-                            List::of,
+                            () -> HistoryReader.View.EMPTY,
                             rollout -> {
                                 built.add(rollout);
                                 return List.of();

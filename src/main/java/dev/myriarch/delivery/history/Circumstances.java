@@ -1,0 +1,114 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.rollout.marks.RolloutMarks;
+import dev.myriarch.fleet.assignment.Mark;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.Rollout;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.List;
+
+/**
+ * What the leader knows about a {@link HistoryReason} beyond its text. A replica chooses the next
+ * step from it.
+ *
+ * @param partialUndos of a pin that undoes several entries, the {@code git revert} of each one
+ */
+public record Circumstances(Set<Fact> facts, List<HistoryAction> partialUndos) {
+    static final Circumstances NONE = of();
+
+    public Circumstances {
+        facts = Set.copyOf(facts);
+        partialUndos = List.copyOf(partialUndos);
+    }
+
+    /** Those up to {@link #RESTART} say what the rollout changes. Earlier releases stored none. */
+    public enum Fact {
+        CONFIGURATION,
+        VERSION_IN_GIT,
+        CHOSEN_VERSION,
+        SECRETS,
+        CONNECTION,
+        REVERT,
+        RESTART,
+        FAILED_HOSTS,
+        /** A finding pauses the rollout until an operator accepts it. */
+        PAUSING_FINDING,
+        /** An exporter cannot reach its destination, which an outage would explain too. */
+        RETRYABLE_EXPORT,
+        /**
+         * The fault has not shown since a later change, and ends if the collectors keep running.
+         */
+        AWAITS_UPTIME,
+        /** Besides this reason, the server applies no commits. */
+        BLOCKED_SYNC,
+        /** Everything that awaits a confirmation or an approval is a change of this fleet. */
+        OWN_HELD_CHANGE
+    }
+
+    static Circumstances of(Fact... facts) {
+        return new Circumstances(Set.of(facts), List.of());
+    }
+
+    static Circumstances of(Rollout rollout) {
+        return of(subject(rollout))
+                .plus(Fact.FAILED_HOSTS, rollout.counts().of(TargetStatus.FAILED) > 0)
+                .plus(Fact.PAUSING_FINDING, !DataFlowNotes.pausing(rollout).isEmpty())
+                .plus(
+                        Fact.RETRYABLE_EXPORT,
+                        DataFlowNotes.findings(rollout).stream()
+                                .filter(CheckFinding::isOpen)
+                                .anyMatch(CheckFinding::isRetryableExport));
+    }
+
+    /**
+     * @param recent the fleet's rollouts, which may no longer include that of the first mark
+     */
+    static Circumstances of(List<Mark> marks, List<Rollout> recent) {
+        Mark first = marks.getFirst();
+        Fact subject =
+                recent.stream()
+                        .filter(each -> each.id().uuid().equals(first.rollout()))
+                        .findFirst()
+                        .map(Circumstances::subject)
+                        .orElse(
+                                switch (first.origin().trigger()) {
+                                    case CONFIGURATION -> Fact.CONFIGURATION;
+                                    case VERSION -> Fact.VERSION_IN_GIT;
+                                    case RESTART -> Fact.RESTART;
+                                });
+        return of(subject)
+                .plus(
+                        Fact.RETRYABLE_EXPORT,
+                        marks.stream()
+                                .flatMap(each -> RolloutMarks.findingOf(each).stream())
+                                .anyMatch(CheckFinding::isRetryableExport));
+    }
+
+    private static Fact subject(Rollout rollout) {
+        return switch (rollout.purpose()) {
+            case REVERT -> Fact.REVERT;
+            case RESTART -> Fact.RESTART;
+            case CHANGE ->
+                    switch (rollout.change().kind()) {
+                        case CONFIG -> Fact.CONFIGURATION;
+                        case SECRETS -> Fact.SECRETS;
+                        case CONNECTION -> Fact.CONNECTION;
+                        case SUPERVISOR, UPDATER -> Fact.VERSION_IN_GIT;
+                        case VERSION ->
+                                rollout.request().origin() == RolloutOrigin.GITOPS
+                                        ? Fact.VERSION_IN_GIT
+                                        : Fact.CHOSEN_VERSION;
+                    };
+        };
+    }
+
+    Circumstances plus(Fact fact, boolean applies) {
+        return applies
+                ? new Circumstances(EnumSet.of(fact, facts.toArray(Fact[]::new)), partialUndos)
+                : this;
+    }
+}

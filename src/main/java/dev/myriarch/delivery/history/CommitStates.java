@@ -1,0 +1,250 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.rollout.RolloutId;
+import java.util.HashMap;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import java.util.stream.Stream;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.Map;
+import java.util.List;
+
+/** Reads a history by commit: the state of each one, and which ones undo others. Immutable. */
+public final class CommitStates {
+    /** How {@code git revert} begins a subject. */
+    private static final String REVERT = "Revert \"";
+
+    private final FleetHistory history;
+
+    /** By revert, the earlier commit that it reverts. */
+    private final Map<OwnCommit, OwnCommit> targets = new HashMap<>();
+
+    private final Set<OwnCommit> undos = new HashSet<>();
+    private final Set<OwnCommit> revertedInGit;
+    private final Set<OwnCommit> revertedOnHosts;
+
+    public CommitStates(FleetHistory history) {
+        this.history = history;
+        Map<String, OwnCommit> byHash = new HashMap<>();
+        Map<String, OwnCommit> byRevertSubject = new HashMap<>();
+        for (OwnCommit commit : newestFirst(history.entries().stream()).reversed()) {
+            // After another commit to the same file, only the subject identifies a revert.
+            Optional<OwnCommit> target =
+                    commit.reverts()
+                            .map(byHash::get)
+                            .or(() -> Optional.ofNullable(byRevertSubject.get(commit.subject())));
+            target.ifPresent(each -> targets.put(commit, each));
+            boolean isRevert = commit.reverts().isPresent() || commit.subject().startsWith(REVERT);
+            if (isRevert && target.filter(undos::contains).isEmpty()) {
+                undos.add(commit);
+            }
+            byHash.put(commit.sha(), commit);
+            byRevertSubject.put(REVERT + commit.subject() + '"', commit);
+        }
+        revertedInGit = revertedIn(history.entries().stream());
+        revertedOnHosts = revertedIn(history.entries().stream().filter(this::isOnHosts));
+    }
+
+    /** The words that users see; {@link HistoryEntry.State} is the released form. */
+    public enum State {
+        WAITING,
+        ROLLING_OUT,
+        STOPPED,
+        /** The hosts' revision contains it, although a later commit may override its values. */
+        IN_EFFECT,
+        UNDONE
+    }
+
+    /** The newest first. The revision itself stands for commits that are not known. */
+    public static List<OwnCommit> of(HistoryEntry entry) {
+        return entry.commits().isEmpty()
+                ? List.of(
+                        new OwnCommit(
+                                entry.revision(),
+                                "",
+                                "",
+                                false,
+                                Optional.empty(),
+                                Optional.empty()))
+                : entry.commits();
+    }
+
+    /** An entry is undone when all its commits are. */
+    public State stateOf(HistoryEntry entry) {
+        return of(entry).stream()
+                .map(each -> stateOf(entry, each))
+                .filter(each -> each != State.UNDONE)
+                .findFirst()
+                .orElse(State.UNDONE);
+    }
+
+    public State stateOf(HistoryEntry entry, OwnCommit commit) {
+        HistoryEntry.Status status = entry.status();
+        if (entry.isHotfix() && status.state() == HistoryEntry.State.REPLACED) {
+            return entryOfCommit(commit.sha())
+                    .map(own -> stateOf(own, commit))
+                    .orElse(State.UNDONE);
+        }
+        if (status.reason().code() == Code.UNDONE
+                || (commit.isUndone() && commit.reverts().isEmpty())) {
+            return State.UNDONE;
+        }
+        if (isOnHosts(entry)) {
+            return revertedOnHosts.contains(commit) ? State.UNDONE : State.IN_EFFECT;
+        }
+        if (status.reason().code() == Code.REVERTED) {
+            return State.UNDONE;
+        }
+        if (status.state() == HistoryEntry.State.ROLLING_OUT) {
+            return State.ROLLING_OUT;
+        }
+        return status.state() == HistoryEntry.State.STOPPED
+                        || status.reason().outlook() != HistoryReason.Outlook.COMING
+                ? State.STOPPED
+                : State.WAITING;
+    }
+
+    /**
+     * The reason of a completed entry says only that the fleet has moved on; this one is about the
+     * commit.
+     */
+    public HistoryReason reasonOf(HistoryEntry entry, OwnCommit commit) {
+        HistoryReason own = entry.status().reason();
+        State state = stateOf(entry, commit);
+        if (state == State.UNDONE && own.code() != Code.REVERTED && own.code() != Code.UNDONE) {
+            return Code.UNDONE.because("a later commit has undone it");
+        }
+        if (state == State.IN_EFFECT && own.code() == Code.LATER_COMMIT) {
+            return entry.status()
+                    .failure()
+                    .orElse(
+                            Code.RUNNING.because(
+                                    "the fleet runs a later revision that contains it"));
+        }
+        return own;
+    }
+
+    /** During a revert, the hosts still have the open entries that had completed before. */
+    private boolean isOnHosts(HistoryEntry entry) {
+        HistoryEntry.Status status = entry.status();
+        return !status.state().isOpen()
+                || (status.ran()
+                        && entry.kinds().equals(Set.of(RolloutKind.CONFIG))
+                        && indexOf(entry) <= history.indexOf(history.summary().running()));
+    }
+
+    /**
+     * @param prefix of a commit's hash
+     */
+    public Optional<HistoryEntry> entryOfCommit(String prefix) {
+        return history.at(
+                history.lastIndex(entry ->
+                        !entry.isHotfix()
+                                && of(entry).stream()
+                                        .anyMatch(each -> each.sha().startsWith(prefix))));
+    }
+
+    public Optional<HistoryEntry> entryOfRevision(String revision) {
+        return history.at(history.indexOf(revision, Instant.MAX, Map.of()));
+    }
+
+    /** The entries that the rollout or revision of this cause brings, the oldest first. */
+    public List<HistoryEntry> broughtBy(HistoryReason.Cause cause) {
+        long named = entryOfRevision(cause.revision()).map(HistoryEntry::number).orElse(0L);
+        return history.entries().stream()
+                .filter(each ->
+                        each.number() == named
+                                || cause.rollout()
+                                        .filter(rollout -> isBroughtBy(each.status(), rollout))
+                                        .isPresent())
+                .toList();
+    }
+
+    /**
+     * An entry that completed without a rollout names the next one, but does not get its failure.
+     */
+    private static boolean isBroughtBy(HistoryEntry.Status status, RolloutId rollout) {
+        return status.rollouts().contains(rollout)
+                && (status.state().isOpen() || status.failure().isPresent());
+    }
+
+    /** The oldest first. */
+    public List<HistoryEntry> withReason(Code code) {
+        return history.entries().stream()
+                .filter(each -> each.status().reason().code() == code)
+                .toList();
+    }
+
+    /** The commits of these entries that Git has not undone, the newest first. */
+    public List<OwnCommit> standing(List<HistoryEntry> entries) {
+        return entries.reversed().stream()
+                .filter(each -> each.status().reason().code() != Code.UNDONE)
+                .flatMap(each -> of(each).stream())
+                .distinct()
+                .filter(each -> !each.isUndone() && !revertedInGit.contains(each))
+                .toList();
+    }
+
+    /**
+     * Whether it reverts a change. The revert of a revert applies the change again, and is no undo.
+     */
+    public boolean isUndo(OwnCommit commit) {
+        return undos.contains(commit);
+    }
+
+    /** Whether it reverts a commit that the hosts still have. */
+    public boolean undoesCommitInEffect(OwnCommit commit) {
+        return isUndo(commit)
+                && revertedBy(commit)
+                        .flatMap(target ->
+                                entryOfCommit(target.sha()).map(entry -> stateOf(entry, target)))
+                        .equals(Optional.of(State.IN_EFFECT));
+    }
+
+    /**
+     * False if there is no revision before this entry, or if that has a change which Git has since
+     * undone.
+     */
+    public boolean canReturnToBefore(HistoryEntry entry) {
+        int index = indexOf(entry);
+        return index > 0
+                && newestFirst(history.entries().stream().skip(index)).stream()
+                        .filter(this::isUndo)
+                        .allMatch(undo ->
+                                revertedBy(undo)
+                                        .flatMap(each -> entryOfCommit(each.sha()))
+                                        .filter(target ->
+                                                indexOf(target) >= index || !target.status().ran())
+                                        .isPresent());
+    }
+
+    private Set<OwnCommit> revertedIn(Stream<HistoryEntry> entries) {
+        Set<OwnCommit> reverted = new HashSet<>();
+        for (OwnCommit each : newestFirst(entries)) {
+            if (!reverted.contains(each)) {
+                revertedBy(each).ifPresent(reverted::add);
+            }
+        }
+        return reverted;
+    }
+
+    private Optional<OwnCommit> revertedBy(OwnCommit revert) {
+        return Optional.ofNullable(targets.get(revert));
+    }
+
+    private static List<OwnCommit> newestFirst(Stream<HistoryEntry> entries) {
+        return entries.filter(each -> !each.isHotfix())
+                .flatMap(each -> each.commits().reversed().stream())
+                .distinct()
+                .toList()
+                .reversed();
+    }
+
+    private int indexOf(HistoryEntry entry) {
+        return history.indexOf(entry.number());
+    }
+}

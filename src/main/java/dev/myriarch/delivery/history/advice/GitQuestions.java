@@ -1,0 +1,183 @@
+package dev.myriarch.delivery.history.advice;
+
+import java.util.stream.Stream;
+import dev.myriarch.delivery.history.HistoryReader.View;
+import dev.myriarch.delivery.history.CommitStates;
+import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
+import dev.myriarch.delivery.history.Circumstances.Fact;
+import dev.myriarch.delivery.history.HistoryAction;
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import dev.myriarch.delivery.history.HistoryEntry;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The next step when Git needs a repair: after an undo or a rollback, or while it is blocked. Pure.
+ */
+final class GitQuestions {
+    private GitQuestions() {}
+
+    /**
+     * An unpin assigns the promoted revision, so it is no answer while the fix awaits its
+     * promotion.
+     */
+    static NextStep ofPin(Situation at) {
+        CommitStates commits = at.commits();
+        List<HistoryEntry> undone = commits.withReason(Code.REVERTED);
+        List<OwnCommit> inGit = commits.standing(undone);
+        List<OwnCommit> promoted = commits.standing(commits.withReason(Code.PINNED));
+        List<HistoryEntry> waiting = commits.withReason(Code.PROMOTION);
+        if (inGit.isEmpty() && promoted.isEmpty() && !waiting.isEmpty()) {
+            return at.stepFor(waiting.getLast().status().reason());
+        }
+        List<NextAnswer> answers = new ArrayList<>();
+        if (!promoted.isEmpty()) {
+            answers.add(
+                    at.onFleet(
+                                    Kind.UNPIN,
+                                    "unpin",
+                                    "unpin fleet %s, which then gets %s"
+                                            .formatted(at.fleet(), promoted.getFirst().label()))
+                            .about(promoted.getFirst())
+                            .onlyIf(Situation.names(promoted) + " fixes the fault"));
+        }
+        awaitFix(at, "wait for its promotion; if the pin is still there then, unpin")
+                .ifPresent(answers::add);
+        boolean hasLater = !answers.isEmpty();
+        Optional<NextAnswer> revert = at.gitRevert(inGit);
+        if (!hasLater && revert.isPresent() && isOwnSingleCommit(at, inGit)) {
+            return NextStep.only(revert.get());
+        }
+        String unfixed = hasLater ? "there is no fix yet, and " : "";
+        if (inGit.size() > 1) {
+            for (HistoryAction part : at.reason().circumstances().partialUndos()) {
+                List<OwnCommit> own =
+                        commits.standing(
+                                commits.entryOfRevision(part.revision()).stream().toList());
+                if (own.size() == 1 && !commits.isUndo(own.getFirst())) {
+                    answers.add(
+                            at.of(part, Kind.GIT_REVERT)
+                                    .about(own.getFirst())
+                                    .onlyIf(
+                                            unfixed
+                                                    + "only %s is bad"
+                                                            .formatted(own.getFirst().label())));
+                }
+            }
+        }
+        revert.ifPresent(each -> answers.add(each.onlyIf(unfixed + allBad(inGit))));
+        answers.add(
+                fix(at, inGit, "; if that does not end the pin, unpin after its promotion")
+                        .onlyIf(unfixed + "you can correct the fault"));
+        return NextStep.ask(
+                hasLater ? "does a later commit fix the fault?" : "what should change in Git?",
+                answers);
+    }
+
+    /**
+     * @param entries those of a rollout that was rolled back or aborted, or that failed on every
+     *     host
+     */
+    static NextStep ofEndedRollout(Situation at, List<HistoryEntry> entries) {
+        HistoryReason reason = at.reason();
+        List<OwnCommit> inGit = at.commits().standing(entries);
+        List<HistoryEntry> waiting = at.commits().withReason(Code.PROMOTION);
+        if (inGit.isEmpty() && !entries.isEmpty() && !waiting.isEmpty()) {
+            return at.stepFor(waiting.getLast().status().reason());
+        }
+        Optional<NextAnswer> revert = at.gitRevert(inGit);
+        boolean isKnownBad =
+                reason.cause().detailCode().equals("rolled_back")
+                        && !reason.has(Fact.RETRYABLE_EXPORT);
+        if (isKnownBad && waiting.isEmpty() && revert.isPresent() && isOwnSingleCommit(at, inGit)) {
+            return NextStep.only(revert.get());
+        }
+        List<NextAnswer> answers = new ArrayList<>();
+        awaitFix(at, "wait for its promotion").ifPresent(answers::add);
+        at.offer(HistoryAction.Kind.REVERT, Kind.REVERT)
+                .ifPresent(each ->
+                        answers.add(each.onlyIf("the hosts should still lose the undone change")));
+        revert.ifPresent(each -> answers.add(each.onlyIf(allBad(inGit))));
+        at.offer(HistoryAction.Kind.RETRY, Kind.RETRY)
+                .ifPresent(each ->
+                        answers.add(each.onlyIf("you have repaired the hosts or the destination")));
+        answers.add(
+                fix(at, inGit, ", which starts a new rollout").onlyIf("you can correct the fault"));
+        return NextStep.ask("what should become of %s?".formatted(Situation.names(inGit)), answers);
+    }
+
+    /** An approval can delete a fleet, so only that fleet's own status mentions it. */
+    static NextStep ofBlockedSync(Situation at) {
+        HistoryReason reason = at.reason();
+        if (reason.outlook() == HistoryReason.Outlook.NEVER) {
+            return NextStep.NOTHING;
+        }
+        Optional<NextAnswer> revert = at.offer(HistoryAction.Kind.GIT_REVERT, Kind.GIT_REVERT);
+        if (reason.has(Fact.OWN_HELD_CHANGE)) {
+            return NextStep.ask(
+                    "is the held change of fleet %s intended?".formatted(at.fleet()),
+                    List.of(
+                            revert.orElseGet(() -> at.plain(Kind.FIX, "undo it in Git"))
+                                    .onlyIf("it is a mistake"),
+                            at.plain(
+                                            Kind.MANUAL,
+                                            "have it confirmed or approved on the GitOps page")
+                                    .onlyIf("it is intended")));
+        }
+        NextAnswer owner =
+                reason.code() == Code.HELD_BACK
+                        ? at.plain(
+                                Kind.WAIT,
+                                "ask the team that made the held change to decide on it, and wait")
+                        : at.plain(
+                                Kind.FIX,
+                                "fix the invalid file, or ask its team to; myrctl validate shows the error");
+        return NextStep.ask(
+                "can your commits wait for the owner of that file?",
+                Stream.concat(
+                                Stream.of(owner.onlyIf("they can")),
+                                revert.map(each -> each.onlyIf("they cannot")).stream())
+                        .toList());
+    }
+
+    private static NextAnswer fix(Situation at, List<OwnCommit> commits, String then) {
+        NextAnswer fix = at.plain(Kind.FIX, "commit a fix of " + Situation.names(commits) + then);
+        return commits.stream().findFirst().map(fix::about).orElse(fix);
+    }
+
+    private static Optional<NextAnswer> awaitFix(Situation at, String text) {
+        List<OwnCommit> later = at.commits().standing(at.commits().withReason(Code.PROMOTION));
+        return later.stream()
+                .findFirst()
+                .map(newest ->
+                        at.plain(Kind.WAIT, text)
+                                .about(newest)
+                                .onlyIf(Situation.names(later) + " fixes the fault"));
+    }
+
+    static String allBad(List<OwnCommit> commits) {
+        return commits.size() == 1
+                ? commits.getFirst().label() + " is bad"
+                : "all %d commits are bad".formatted(commits.size());
+    }
+
+    /**
+     * Whether the {@code git revert} takes one commit from only this fleet and its adjacent stages.
+     */
+    private static boolean isOwnSingleCommit(Situation at, List<OwnCommit> commits) {
+        return commits.size() == 1
+                && at.reason().action(HistoryAction.Kind.GIT_REVERT).stream()
+                        .flatMap(each -> each.fleets().stream())
+                        .allMatch(other ->
+                                other.equals(at.fleet())
+                                        || follows(at.view(), other, at.fleet())
+                                        || follows(at.view(), at.fleet(), other));
+    }
+
+    private static boolean follows(View view, String fleet, String upstream) {
+        return view.fleet(fleet).filter(each -> each.upstreams().contains(upstream)).isPresent();
+    }
+}

@@ -1,0 +1,148 @@
+package dev.myriarch.delivery.history.advice;
+
+import dev.myriarch.delivery.history.RevisionStatus;
+import java.util.stream.Stream;
+import dev.myriarch.delivery.history.CommitStates;
+import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
+import dev.myriarch.delivery.history.HistoryAction;
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import dev.myriarch.delivery.history.HistoryEntry;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The next step for a commit that waits for an upstream fleet. Pure. */
+final class PromotionQuestions {
+    private PromotionQuestions() {}
+
+    static NextStep of(Situation at) {
+        return switch (at.reason().cause().detailCode()) {
+            case "soaking", "rolling_out" -> ofSoak(at);
+            case "no_evidence", "no_agents" -> withoutEvidence(at);
+            case "failing", "failed", "reverted" ->
+                    ofUpstream(at).map(step -> withHotfix(at, step)).orElseGet(() -> ofFailure(at));
+            default -> NextStep.NOTHING;
+        };
+    }
+
+    /** It needs an operator only if it delays the revert of a change that the hosts still have. */
+    private static NextStep ofSoak(Situation at) {
+        CommitStates commits = at.commits();
+        List<HistoryEntry> behindOthers =
+                commits.withReason(Code.PROMOTION).stream().skip(1).toList();
+        return commits.standing(behindOthers).stream()
+                .filter(commits::undoesCommitInEffect)
+                .findFirst()
+                .map(revert ->
+                        NextStep.ask(
+                                "can the revert %s wait for the commits before it?"
+                                        .formatted(revert.label()),
+                                List.of(
+                                        at.plain(Kind.WAIT, "wait for the soak").onlyIf("it can"),
+                                        at.onCommit(Kind.PROMOTE, revert).onlyIf("it is urgent"))))
+                .orElseGet(() ->
+                        at.reason().cause().detailCode().equals("soaking")
+                                ? NextStep.NOTHING
+                                : NextStep.waiting(
+                                        "wait for the rollout in fleet "
+                                                + at.reason().cause().fleet()));
+    }
+
+    private static NextStep withoutEvidence(Situation at) {
+        String upstream = at.reason().cause().fleet();
+        List<NextAnswer> answers = new ArrayList<>();
+        answers.add(
+                at.plain(
+                                Kind.WAIT,
+                                "wait; the soak continues when fleet %s has hosts and data for the change"
+                                        .formatted(upstream))
+                        .onlyIf("it can"));
+        at.offer(HistoryAction.Kind.OTHER, Kind.MANUAL)
+                .ifPresent(each -> answers.add(each.onlyIf("only its offline hosts prevent that")));
+        promote(at, HistoryAction.Kind.PROMOTE)
+                .ifPresent(each ->
+                        answers.add(
+                                each.onlyIf(
+                                        "it cannot, and you have checked the change yourself")));
+        return NextStep.ask("can fleet %s still test the change?".formatted(upstream), answers);
+    }
+
+    /** The fleet that shows the failure has the question, so both fleets give the same advice. */
+    private static Optional<NextStep> ofUpstream(Situation at) {
+        String upstream = at.reason().cause().fleet();
+        if (!at.scope().sees(upstream) || !at.view().isCurrent(upstream)) {
+            return Optional.empty();
+        }
+        RevisionStatus status = at.view().status(upstream);
+        return status.reason()
+                .filter(each ->
+                        status.state() == HistoryEntry.State.STOPPED || each.code() == Code.PINNED)
+                .or(() -> status.running().flatMap(each -> each.status().failure()))
+                .map(reason -> NextSteps.choose(at.view(), at.scope(), upstream, reason));
+    }
+
+    private static NextStep withHotfix(Situation at, NextStep step) {
+        return step.kind() == NextStep.Kind.QUESTION
+                ? new NextStep(
+                        step.text(),
+                        Stream.concat(step.answers().stream(), hotfix(at).stream()).toList())
+                : step;
+    }
+
+    /** The upstream fleet has no failure to decide on, or the caller cannot see it. */
+    private static NextStep ofFailure(Situation at) {
+        HistoryReason reason = at.reason();
+        String upstream = reason.cause().fleet();
+        NextAnswer wait = at.plain(Kind.WAIT, "wait for fleet %s to recover".formatted(upstream));
+        Optional<HistoryAction> undo =
+                reason.action(HistoryAction.Kind.GIT_REVERT)
+                        .or(() -> reason.action(HistoryAction.Kind.COMMIT));
+        boolean canRecover =
+                reason.outlook() == HistoryReason.Outlook.HELD || !at.scope().sees(upstream);
+        if (undo.isEmpty() && canRecover) {
+            return NextStep.only(wait);
+        }
+        List<OwnCommit> suspects =
+                at.commits()
+                        .standing(
+                                undo
+                                        .flatMap(each ->
+                                                at.commits().entryOfRevision(each.revision()))
+                                        .stream()
+                                        .toList());
+        List<NextAnswer> answers = new ArrayList<>();
+        if (canRecover) {
+            answers.add(wait.onlyIf("the fault has another cause, such as an outage"));
+        }
+        at.gitRevert(suspects)
+                .ifPresent(each -> answers.add(each.onlyIf(GitQuestions.allBad(suspects))));
+        NextAnswer fix =
+                at.plain(Kind.FIX, "commit a fix for both fleets")
+                        .onlyIf("you can correct the fault");
+        answers.add(suspects.stream().findFirst().map(fix::about).orElse(fix));
+        hotfix(at)
+                .or(() ->
+                        promote(at, HistoryAction.Kind.PROMOTE)
+                                .map(each ->
+                                        each.onlyIf(
+                                                "you know that the waiting commits are fine for this fleet")))
+                .ifPresent(answers::add);
+        return NextStep.ask("is %s bad?".formatted(Situation.names(suspects)), answers);
+    }
+
+    private static Optional<NextAnswer> hotfix(Situation at) {
+        return promote(at, HistoryAction.Kind.HOTFIX)
+                .map(each ->
+                        each.onlyIf(
+                                each.arguments().commit().orElseThrow().label() + " is urgent"));
+    }
+
+    private static Optional<NextAnswer> promote(Situation at, HistoryAction.Kind operation) {
+        return at.reason()
+                .action(operation)
+                .flatMap(each -> at.commits().entryOfRevision(each.revision()))
+                .map(entry -> at.onCommit(Kind.PROMOTE, CommitStates.of(entry).getFirst()));
+    }
+}

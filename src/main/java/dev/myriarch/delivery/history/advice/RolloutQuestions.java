@@ -1,0 +1,249 @@
+package dev.myriarch.delivery.history.advice;
+
+import java.util.stream.Stream;
+import dev.myriarch.delivery.history.CommitStates;
+import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
+import dev.myriarch.delivery.history.Circumstances.Fact;
+import dev.myriarch.delivery.history.HistoryAction;
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import dev.myriarch.delivery.history.HistoryEntry;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The next step for a rollout, and for a failure that is open after it. Immutable. */
+final class RolloutQuestions {
+    private static final int MAX_UNDOS = 5;
+
+    private final Situation at;
+    private final HistoryReason reason;
+
+    /** Whether the rollout is over, so that it cannot be rolled back. */
+    private final boolean isOver;
+
+    private final List<HistoryEntry> entries;
+
+    /** The commits that may be at fault, the newest first. */
+    private final List<OwnCommit> suspects;
+
+    RolloutQuestions(Situation at) {
+        this.at = at;
+        reason = at.reason();
+        isOver = reason.code() == Code.REGRESSION;
+        boolean isFromGit = reason.has(Fact.CONFIGURATION) || reason.has(Fact.VERSION_IN_GIT);
+        // A rollout that only lets hosts catch up names an entry that has long completed.
+        entries =
+                at.commits().broughtBy(reason.cause()).stream()
+                        .filter(each -> isFromGit && (isOver || each.status().state().isOpen()))
+                        .toList();
+        suspects = at.commits().standing(entries);
+    }
+
+    static boolean needsDecision(HistoryReason reason) {
+        return List.of("waiting_approval", "paused", "failed")
+                .contains(reason.cause().detailCode());
+    }
+
+    NextStep ofRollout() {
+        return switch (reason.cause().detailCode()) {
+            case "waiting_approval" -> ofApproval();
+            case "paused" -> ofStop(true);
+            case "failed" -> ofStop(false);
+            case "aborted", "rolled_back", "completed" -> GitQuestions.ofEndedRollout(at, entries);
+            case "freeze" ->
+                    canItWait(
+                            "the end of the freeze",
+                            at.onRollout(Kind.OVERRIDE_FREEZE, "roll out despite the freeze")
+                                    .onlyIf("it is urgent"));
+            case "backlog" ->
+                    canItWait(
+                            "the queues to drain",
+                            at.onRollout(
+                                            Kind.OVERRIDE_BACKLOG,
+                                            "restart now and lose the queued data")
+                                    .onlyIf("it matters more than the queued data"));
+            case "merge" ->
+                    NextStep.only(at.plain(Kind.MANUAL, "review the rollout's merge request"));
+            case "secret" ->
+                    NextStep.waiting(
+                            "wait until the hosts have the secret; the rollout says what they lack");
+            default -> NextStep.waiting("wait for the rollout");
+        };
+    }
+
+    private NextStep canItWait(String event, NextAnswer override) {
+        return NextStep.ask(
+                "can the change wait for %s?".formatted(event),
+                List.of(
+                        at.plain(Kind.WAIT, "wait; the rollout continues automatically")
+                                .onlyIf("it can"),
+                        override));
+    }
+
+    private NextStep ofApproval() {
+        return NextStep.ask(
+                "should the next wave start?",
+                Stream.concat(
+                                Stream.of(
+                                        at.onRollout(Kind.APPROVE, "approve the next wave")
+                                                .onlyIf("it should")),
+                                ifBad().stream())
+                        .toList());
+    }
+
+    private NextStep ofStop(boolean isPaused) {
+        List<NextAnswer> answers = new ArrayList<>(ifOutageOrBad());
+        boolean hasFailedHosts = reason.has(Fact.FAILED_HOSTS);
+        if (hasFailedHosts) {
+            answers.add(
+                    at.onRollout(Kind.RETRY, "try the failed hosts again")
+                            .onlyIf("you have repaired the hosts or the destination"));
+        }
+        if (isPaused && reason.has(Fact.PAUSING_FINDING)) {
+            accept().or(() -> at.offer(HistoryAction.Kind.OTHER, Kind.ACCEPT_FINDING))
+                    .ifPresent(each -> answers.add(each.onlyIf("the effect is intended")));
+        } else if (isPaused) {
+            answers.add(
+                    at.onRollout(Kind.RESUME, "continue with the remaining hosts")
+                            .onlyIf(
+                                    hasFailedHosts
+                                            ? "the change is fine, and the failed hosts can stay behind"
+                                            : "the change is fine"));
+        }
+        if (!isPaused || reason.has(Fact.RESTART) || reason.has(Fact.REVERT)) {
+            answers.add(
+                    at.onRollout(Kind.ABORT, "end the rollout")
+                            .onlyIf(
+                                    reason.has(Fact.REVERT)
+                                            ? "the remaining hosts can keep the undone change"
+                                            : "the remaining hosts can stay as they are"));
+        }
+        return NextStep.ask(question(), answers);
+    }
+
+    NextStep ofOpenFailure() {
+        if (reason.has(Fact.AWAITS_UPTIME)) {
+            return NextStep.waiting(
+                    "nothing to do; the failure ends automatically unless the fault returns");
+        }
+        Optional<HistoryEntry> pinned =
+                entries.stream()
+                        .filter(each -> each.status().reason().code() == Code.REVERTED)
+                        .findFirst();
+        if (pinned.isPresent()) {
+            return at.stepFor(pinned.get().status().reason());
+        }
+        NextAnswer wait = at.plain(Kind.WAIT, "wait; the failure ends when its check passes");
+        NextAnswer accept =
+                accept().orElseGet(() ->
+                        at.onFleet(
+                                Kind.ACCEPT_FAILURES,
+                                "accept",
+                                "accept the failures of fleet " + at.fleet()));
+        if (suspects.isEmpty() && !entries.isEmpty()) {
+            return NextStep.ask(
+                    "the change is undone in Git; can the failed check still pass?",
+                    List.of(
+                            wait.onlyIf("it can"),
+                            accept.onlyIf("it cannot, and the fault is gone")));
+        }
+        List<NextAnswer> answers = new ArrayList<>(ifOutageOrBad());
+        answers.add(accept.onlyIf("the effect is intended or harmless"));
+        List<HistoryEntry> all = at.view().of(at.fleet()).entries();
+        if (!entries.isEmpty() && !entries.contains(all.getLast())) {
+            answers.add(
+                    wait.onlyIf("a later commit fixes it")
+                            .about(CommitStates.of(all.getLast()).getFirst()));
+        }
+        return NextStep.ask(question(), answers);
+    }
+
+    private String question() {
+        return reason.has(Fact.RETRYABLE_EXPORT)
+                ? "is the destination down?"
+                : "is %s bad?".formatted(subject());
+    }
+
+    private String subject() {
+        if (reason.has(Fact.RESTART)) {
+            return "a file or secret on the hosts";
+        }
+        return reason.has(Fact.REVERT) ? "the earlier revision" : Situation.names(suspects);
+    }
+
+    private Optional<NextAnswer> accept() {
+        return suspects.stream().findFirst().map(each -> at.onCommit(Kind.ACCEPT, each));
+    }
+
+    private List<NextAnswer> ifOutageOrBad() {
+        if (!reason.has(Fact.RETRYABLE_EXPORT)) {
+            return ifBad();
+        }
+        return Stream.concat(
+                        Stream.of(
+                                at.plain(
+                                                Kind.WAIT,
+                                                "wait for it to recover; changing the collectors would not help")
+                                        .onlyIf("it is down")),
+                        ifBad().stream().map(each -> each.onlyIf("it is up, and " + each.when())))
+                .toList();
+    }
+
+    /** Never empty. */
+    private List<NextAnswer> ifBad() {
+        boolean canReturn =
+                !suspects.isEmpty() && at.commits().canReturnToBefore(entries.getFirst());
+        if (canReturn && reason.has(Fact.CONFIGURATION)) {
+            List<NextAnswer> undos =
+                    suspects.stream()
+                            .filter(each -> !at.commits().isUndo(each))
+                            .limit(MAX_UNDOS)
+                            .map(each ->
+                                    at.onCommit(Kind.UNDO, each).onlyIf(each.label() + " is bad"))
+                            .toList();
+            if (!undos.isEmpty()) {
+                return undos;
+            }
+        }
+        boolean canRollBack =
+                !isOver
+                        && (reason.has(Fact.VERSION_IN_GIT)
+                                ? suspects.stream().noneMatch(at.commits()::isUndo)
+                                : Stream.of(Fact.CHOSEN_VERSION, Fact.SECRETS, Fact.CONNECTION)
+                                        .anyMatch(reason::has));
+        NextAnswer answer =
+                canRollBack
+                        ? at.onRollout(
+                                Kind.ROLLBACK, "return the changed hosts, then " + repair().text())
+                        : repair();
+        return List.of(
+                suspects.stream()
+                        .findFirst()
+                        .map(answer::about)
+                        .orElse(answer)
+                        .onlyIf(subject() + " is bad"));
+    }
+
+    private NextAnswer repair() {
+        if (reason.has(Fact.RESTART)) {
+            return at.plain(Kind.MANUAL, "repair what the collectors read at startup");
+        }
+        if (reason.has(Fact.SECRETS)) {
+            return at.plain(Kind.MANUAL, "restore the previous value in the secret's file");
+        }
+        if (reason.has(Fact.CONNECTION)) {
+            return at.plain(Kind.MANUAL, "request a connection change with working settings");
+        }
+        if (reason.has(Fact.CHOSEN_VERSION)) {
+            return at.plain(Kind.MANUAL, "choose a working version with myrctl fleet set-version");
+        }
+        if (reason.has(Fact.REVERT)) {
+            return at.plain(Kind.FIX, "undo an earlier commit too, or commit a fix");
+        }
+        return at.plain(
+                Kind.FIX,
+                reason.has(Fact.VERSION_IN_GIT) ? "set a working version in Git" : "commit a fix");
+    }
+}

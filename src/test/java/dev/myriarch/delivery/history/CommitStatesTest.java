@@ -1,0 +1,171 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.testing.Seeds;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.delivery.history.advice.NextAnswer;
+import dev.myriarch.delivery.history.advice.NextStep;
+import dev.myriarch.delivery.history.advice.NextSteps;
+import dev.myriarch.delivery.history.Circumstances.Fact;
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import java.util.UUID;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import java.time.Instant;
+import java.util.Random;
+import java.util.Optional;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class CommitStatesTest {
+    private static final RolloutId ROLLOUT = new RolloutId(new UUID(1, 1));
+    private final List<HistoryEntry> entries = new ArrayList<>();
+
+    /** Each commit adds a setting, or reverts the last commit that touched one. */
+    @Test
+    void noAnswerReturnsToARevisionWithASettingThatGitHasUndone() {
+        Random random = Seeds.random();
+        int offered = 0;
+        for (int round = 0; round < 200; round++) {
+            entries.clear();
+            List<OwnCommit> latest = new ArrayList<>();
+            List<Set<Integer>> trees = new ArrayList<>();
+            Set<Integer> tree = new HashSet<>();
+            for (int step = 0; step < 8; step++) {
+                int setting =
+                        random.nextBoolean() ? latest.size() : random.nextInt(latest.size() + 1);
+                if (setting == latest.size()) {
+                    latest.add(commit("add " + setting, Optional.empty()));
+                } else {
+                    OwnCommit target = latest.get(setting);
+                    latest.set(
+                            setting,
+                            random.nextBoolean()
+                                    ? commit("back " + step, Optional.of(target.sha()))
+                                    : commit(
+                                            "Revert \"" + target.subject() + "\"",
+                                            Optional.empty()));
+                }
+                if (!tree.remove(setting)) {
+                    tree.add(setting);
+                }
+                trees.add(Set.copyOf(tree));
+            }
+            for (int index = 1; index < entries.size(); index++) {
+                HistoryEntry entry = entries.get(index);
+                if (kinds(choose(Code.REGRESSION, "", entry.revision(), Fact.CONFIGURATION))
+                        .contains(NextAnswer.Kind.UNDO)) {
+                    offered++;
+                    assertThat(trees.get(index - 1))
+                            .as("before %s of %s", index, trees)
+                            .isSubsetOf(tree);
+                }
+                String subject = entry.commits().getFirst().subject();
+                if (subject.startsWith("add ")) {
+                    assertThat(new CommitStates(history()).stateOf(entry))
+                            .isEqualTo(
+                                    tree.contains(Integer.valueOf(subject.substring(4)))
+                                            ? CommitStates.State.IN_EFFECT
+                                            : CommitStates.State.UNDONE);
+                }
+            }
+        }
+        assertThat(offered).isPositive();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REVERT", "RESTART"})
+    void aPausedRevertOrRestartIsNeitherUndoneNorRolledBack(Fact purpose) {
+        commit("first", Optional.empty());
+        String revision = commit("second", Optional.empty()).sha();
+
+        assertThat(
+                        kinds(
+                                choose(
+                                        Code.ROLLOUT_PAUSED,
+                                        "paused",
+                                        revision,
+                                        purpose,
+                                        Fact.FAILED_HOSTS)))
+                .contains(NextAnswer.Kind.RETRY, NextAnswer.Kind.ABORT)
+                .doesNotContain(NextAnswer.Kind.UNDO, NextAnswer.Kind.ROLLBACK);
+    }
+
+    @Test
+    void aRetryableExportErrorAsksAboutTheDestinationFirst() {
+        commit("first", Optional.empty());
+        String revision = commit("second", Optional.empty()).sha();
+
+        NextStep step =
+                choose(Code.REGRESSION, "", revision, Fact.CONFIGURATION, Fact.RETRYABLE_EXPORT);
+
+        assertThat(step.text()).isEqualTo("is the destination down?");
+        assertThat(kinds(step)).startsWith(NextAnswer.Kind.WAIT, NextAnswer.Kind.UNDO);
+        assertThat(step.answers().get(1).when()).isEqualTo("it is up, and c1 is bad");
+    }
+
+    @Test
+    void onlyTheFleetOfAHeldChangeIsToldToHaveItApproved() {
+        assertThat(choose(Code.HELD_BACK, "", "").kind()).isEqualTo(NextStep.Kind.WAIT);
+        assertThat(choose(Code.HELD_BACK, "", "", Fact.OWN_HELD_CHANGE).answers())
+                .anyMatch(each -> each.text().contains("approved"));
+    }
+
+    @Test
+    void aTeamDoesNotSeeTheSubjectOfAForcePushThatMayBeAnothers() {
+        var pushed =
+                new OwnCommit("c1", "", "", false, Optional.empty(), Optional.of("pay: new key"));
+
+        assertThat(pushed.subjectFor(FleetScope.EVERYTHING)).isEqualTo("pay: new key");
+        assertThat(pushed.subjectFor(new FleetScope(Optional.of(Set.of("f")), Optional.empty())))
+                .isEqualTo("(a force push, or several commits)");
+    }
+
+    private static List<NextAnswer.Kind> kinds(NextStep step) {
+        return step.answers().stream().map(NextAnswer::kind).toList();
+    }
+
+    private NextStep choose(Code code, String detail, String revision, Fact... facts) {
+        var cause =
+                new HistoryReason.Cause(
+                        detail, revision, "", List.of(), Optional.of(ROLLOUT), Optional.empty());
+        return NextSteps.choose(
+                new HistoryReader.View(Optional.empty(), Map.of("f", history())),
+                FleetScope.EVERYTHING,
+                "f",
+                code.because("why").with(cause).with(Circumstances.of(facts)));
+    }
+
+    private FleetHistory history() {
+        return FleetHistory.empty("f").with(entries);
+    }
+
+    private OwnCommit commit(String subject, Optional<String> reverts) {
+        int index = entries.size();
+        String sha = "c" + index;
+        var commit = new OwnCommit(sha, subject, "Ada", false, reverts, Optional.empty());
+        entries.add(
+                new HistoryEntry(
+                        index + 1L,
+                        new HistoryEntry.Source(sha, sha, sha, index, index + 1L, Instant.EPOCH),
+                        List.of(commit),
+                        1,
+                        Set.of(RolloutKind.CONFIG),
+                        List.of(),
+                        ChangeSample.NONE,
+                        new HistoryEntry.Status(
+                                HistoryEntry.State.RUNNING,
+                                FleetReasons.RUNNING,
+                                true,
+                                Optional.empty(),
+                                List.of())));
+        return commit;
+    }
+}
