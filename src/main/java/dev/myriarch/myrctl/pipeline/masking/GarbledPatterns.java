@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.pipeline.masking;
 
+import dev.myriarch.delivery.catalogue.MaskingProcessor;
 import dev.myriarch.lib.base.Value;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class GarbledPatterns {
 
     /** Each fault with its repair. It quotes no pattern, because one can contain a value. */
     public static List<String> in(Value settings) {
-        return RecordTexts.ofSettings(settings)
+        return MaskingProcessor.texts(settings)
                 .flatMap(each -> fault(each).stream())
                 .distinct()
                 .toList();

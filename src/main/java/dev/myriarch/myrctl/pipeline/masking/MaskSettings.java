@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.pipeline.masking;
 
+import dev.myriarch.delivery.catalogue.MaskingProcessor;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,29 +21,8 @@ import java.util.stream.Stream;
  * @param fields the parameter of the catalogue entry {@code mask}
  */
 public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String> fields) {
-    /** The usual replacements. */
-    static final Pattern USUAL =
-            Pattern.compile(
-                    "(?i:[\\[<*]{0,8}(?<!un)(?:redacted|masked)[\\]>*]{0,8}|[*#]{3,}+(?:[-.][*#]{2,}+)*+|x{3,}+(?:[-.]x{2,}+)*+)");
-
     private static final String HASH = "[0-9a-f]{32,}+";
     private static final int MIN_REPLACEMENT_LENGTH = 3;
-    private static final Pattern NAME =
-            Pattern.compile(
-                    "(?i)(?<![a-z])(mask|redact|pii|scrub|anonymi|obfuscat|remove-secrets)");
-    private static final Pattern PLACEHOLDER = Pattern.compile("<[\\w -]++>|\\[[\\w -]++]");
-    private static final String CHARACTERS = "(?:[^\"\\\\]|\\\\.)*+";
-    private static final String LITERAL = '"' + CHARACTERS + '"';
-
-    /** The groups are the function, the target, and the arguments after a pattern. */
-    private static final Pattern CALL =
-            Pattern.compile(
-                    "(?s)\\s*(set|replace_\\w+)\\(\\s*((?:[^\",]|%s)++),(?:\\s*%1$s\\s*,(?=\\s*\"))*+\\s*(.*)"
-                            .formatted(LITERAL));
-
-    private static final Pattern REPLACEMENT = Pattern.compile("\"(" + CHARACTERS + ")\"");
-    private static final Pattern HASH_CALL =
-            Pattern.compile("(?:" + LITERAL + "\\s*,\\s*)?(?:SHA\\d+|MD5)");
 
     /** The step keyedBoolean of mask-patterns.yaml, which lists only the fields. */
     private static final Pattern FIELD_LIST =
@@ -57,83 +36,26 @@ public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String>
 
     /** Empty for a processor that does not mask, such as one that only normalizes URLs. */
     public static Optional<MaskSettings> of(String id, Value settings) {
-        return switch (id.replaceFirst("/.*", "")) {
-            case "redaction" ->
-                    Optional.of(
-                            of(
-                                    Set.of(),
-                                    !RecordTexts.text(settings.at("hash_function")).isEmpty(),
-                                    List.of()));
-            case "attributes", "resource" -> ofActions(settings);
-            case "transform" ->
-                    ofStatements(
-                            NAME.matcher(id).find(), RecordTexts.ofSettings(settings).toList());
-            default -> Optional.empty();
-        };
-    }
-
-    private static Optional<MaskSettings> ofActions(Value settings) {
-        List<Value> actions =
-                Stream.of("actions", "attributes")
-                        .flatMap(key -> settings.at(key).elementsOrEmpty().stream())
-                        .toList();
-        boolean hashes =
-                actions.stream().anyMatch(each -> each.at("action").equals(Value.of("hash")));
-        return hashes
-                        || actions.stream()
-                                .anyMatch(each ->
-                                        USUAL.matcher(RecordTexts.text(each.at("value"))).matches())
-                ? Optional.of(of(Set.of(), hashes, List.of()))
-                : Optional.empty();
-    }
-
-    private static Optional<MaskSettings> ofStatements(
-            boolean isNamedMask, List<String> statements) {
-        Set<String> replacements = new TreeSet<>();
-        boolean hashes = false;
-        for (String statement : statements) {
-            Matcher call = CALL.matcher(statement);
-            if (!call.matches()) {
-                continue;
-            }
-            boolean replaces = !call.group(1).equals("set");
-            boolean writesRecord = !call.group(2).contains("cache[");
-            Matcher literal = REPLACEMENT.matcher(call.group(3));
-            if (HASH_CALL.matcher(call.group(3)).lookingAt()) {
-                hashes |=
-                        writesRecord
-                                && (replaces || call.group(3).contains("(" + call.group(2) + ")"));
-            } else if (literal.lookingAt()) {
-                String text = literal.group(1).replaceAll("\\\\([\"\\\\])", "$1");
-                if (USUAL.matcher(text).find()
-                        || (writesRecord
-                                && (isNamedMask
-                                        || (replaces && PLACEHOLDER.matcher(text).find())))) {
-                    replacements.add(text);
-                }
-            }
-        }
-        return hashes || !replacements.isEmpty()
-                ? Optional.of(of(replacements, hashes, fields(statements)))
-                : Optional.empty();
+        return MaskingProcessor.of(id, settings)
+                .map(each -> of(each.replacements(), each.hashes(), fields(each.statements())));
     }
 
     private static MaskSettings of(Set<String> replacements, boolean hashes, List<String> fields) {
         List<String> patterns = new ArrayList<>();
         boolean isUnmarked = false;
         for (String text : replacements) {
-            Matcher placeholder = PLACEHOLDER.matcher(text);
+            Matcher placeholder = MaskingProcessor.PLACEHOLDER.matcher(text);
             if (placeholder.find()) {
                 patterns.add(Pattern.quote(placeholder.group()));
             } else if (text.length() >= MIN_REPLACEMENT_LENGTH && !text.matches("(?s).*[$=:].*")) {
                 // Not password=***, whose name is no part of the value.
                 patterns.add(Pattern.quote(text));
             } else {
-                isUnmarked |= !USUAL.matcher(text).find();
+                isUnmarked |= !MaskingProcessor.USUAL.matcher(text).find();
             }
         }
         patterns.sort(Comparator.comparingInt(String::length).reversed());
-        patterns.add(USUAL.pattern());
+        patterns.add(MaskingProcessor.USUAL.pattern());
         if (hashes) {
             patterns.add(HASH);
         }

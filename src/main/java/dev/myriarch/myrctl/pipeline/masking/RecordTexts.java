@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** The keys and values of a record as texts, also those in lists and in strings of JSON. */
 public final class RecordTexts {
@@ -73,15 +72,5 @@ public final class RecordTexts {
             case Value.Bool(boolean truth) -> Boolean.toString(truth);
             case Value.Null _, Value.Mapping _, Value.Sequence _ -> "";
         };
-    }
-
-    /** All strings of a component's settings. */
-    static Stream<String> ofSettings(Value settings) {
-        return settings instanceof Value.Text(String text)
-                ? Stream.of(text)
-                : Stream.concat(
-                                settings.entriesOrEmpty().values().stream(),
-                                settings.elementsOrEmpty().stream())
-                        .flatMap(RecordTexts::ofSettings);
     }
 }

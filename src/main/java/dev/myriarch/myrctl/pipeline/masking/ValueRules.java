@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.pipeline.masking;
 
+import dev.myriarch.delivery.catalogue.MaskingProcessor;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import java.net.URLEncoder;
@@ -69,7 +70,7 @@ public final class ValueRules {
     static boolean isValue(String text) {
         return !text.isEmpty()
                 && !text.equals("-")
-                && !MaskSettings.USUAL.matcher(text).matches()
+                && !MaskingProcessor.USUAL.matcher(text).matches()
                 && !SAVED_SECRET.matcher(text).matches();
     }
 
