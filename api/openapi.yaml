@@ -1494,6 +1494,24 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/AcceptedFailures"}
         default: {$ref: "#/components/responses/Problem"}
+  /fleets/{name}/unpin-plan:
+    get:
+      operationId: getFleetUnpinPlan
+      x-permission: read
+      x-fleet-scoped: true
+      tags: [fleets]
+      summary: Get the commits and the diff that unpinning a fleet would bring
+      description: |
+        Changes nothing. Errors: precondition_failed when the fleet is not pinned.
+      parameters:
+        - {$ref: "#/components/parameters/fleetName"}
+      responses:
+        "200":
+          description: What the action would do
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ActionPlan"}
+        default: {$ref: "#/components/responses/Problem"}
   /fleets/{name}/actions/unpin:
     post:
       operationId: unpinFleet
@@ -1503,8 +1521,9 @@ paths:
       tags: [fleets]
       summary: Let a reverted fleet follow Git again
       description: |
-        What Git has rolls out under the fleet's policy, including the reverted change if it is still there.
-        Errors: precondition_failed when the fleet is not pinned.
+        The revision that the fleet follows rolls out under its policy. With `rollout.after` that is the promoted revision,
+        which can have a reverted change that Git no longer has; see the unpin plan.
+        Errors: precondition_failed when the fleet is not pinned, conflict when the plan is no longer that of planId.
       parameters:
         - {$ref: "#/components/parameters/fleetName"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -2284,6 +2303,145 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/CommitDetail"}
+        default: {$ref: "#/components/responses/Problem"}
+  /commits/{sha}/undo-plan:
+    get:
+      operationId: getCommitUndoPlan
+      x-permission: read
+      x-fleet-scoped: true
+      tags: [gitops]
+      summary: Get what undoing a commit would do in each fleet
+      description: |
+        Changes nothing.
+      parameters:
+        - {$ref: "#/components/parameters/commitSha"}
+        - {$ref: "#/components/parameters/commitFleets"}
+        - {name: expedite, in: query, description: As in the action, schema: {type: boolean}}
+      responses:
+        "200":
+          description: What the action would do
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CommitActionPlan"}
+        default: {$ref: "#/components/responses/Problem"}
+  /commits/{sha}/actions/undo:
+    post:
+      operationId: undoCommit
+      x-permission: rollouts:operate
+      x-fleet-scoped: true
+      x-max-body: 16384
+      tags: [gitops]
+      summary: Revert the fleets whose agents have a commit to their latest good revision without it
+      description: |
+        Each revert is checked and audited like that of a single fleet.
+        An error in one fleet does not stop the others. Errors: precondition_failed when the plan changes no fleet,
+        conflict when the plan is no longer that of planId.
+      parameters:
+        - {$ref: "#/components/parameters/commitSha"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/CommitActionRequest"}
+      responses:
+        "200":
+          description: The result for each fleet
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CommitActionResult"}
+        default: {$ref: "#/components/responses/Problem"}
+  /commits/{sha}/accept-plan:
+    get:
+      operationId: getCommitAcceptPlan
+      x-permission: read
+      x-fleet-scoped: true
+      tags: [gitops]
+      summary: Get what accepting a commit would accept in each fleet
+      description: |
+        Changes nothing.
+      parameters:
+        - {$ref: "#/components/parameters/commitSha"}
+        - {$ref: "#/components/parameters/commitFleets"}
+      responses:
+        "200":
+          description: What the action would do
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CommitActionPlan"}
+        default: {$ref: "#/components/responses/Problem"}
+  /commits/{sha}/actions/accept:
+    post:
+      operationId: acceptCommit
+      x-permission: rollouts:operate
+      x-fleet-scoped: true
+      x-max-body: 16384
+      tags: [gitops]
+      summary: Accept the failures and findings of a commit as intended or harmless
+      description: |
+        Ends no manual pause. Findings about volume and pipelines are also accepted in later stages that the caller may operate.
+        An error in one fleet does not stop the others. Errors: precondition_failed when the plan changes no fleet,
+        conflict when the plan is no longer that of planId.
+      parameters:
+        - {$ref: "#/components/parameters/commitSha"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/CommitActionRequest"}
+      responses:
+        "200":
+          description: The result for each fleet
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CommitActionResult"}
+        default: {$ref: "#/components/responses/Problem"}
+  /commits/{sha}/promote-plan:
+    get:
+      operationId: getCommitPromotePlan
+      x-permission: read
+      x-fleet-scoped: true
+      tags: [gitops]
+      summary: Get what promoting a commit now would bring to the named fleets
+      description: |
+        Changes nothing.
+      parameters:
+        - {$ref: "#/components/parameters/commitSha"}
+        - {$ref: "#/components/parameters/commitFleets"}
+      responses:
+        "200":
+          description: What the action would do
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CommitActionPlan"}
+        default: {$ref: "#/components/responses/Problem"}
+  /commits/{sha}/actions/promote:
+    post:
+      operationId: promoteCommit
+      x-permission: rollouts:operate
+      x-fleet-scoped: true
+      x-max-body: 16384
+      tags: [gitops]
+      summary: Give the named fleets a commit without waiting for their upstream fleets
+      description: |
+        As a hotfix where that is possible, and otherwise with the commits before it.
+        An error in one fleet does not stop the others. Errors: precondition_failed when the plan changes no fleet,
+        conflict when the plan is no longer that of planId.
+      parameters:
+        - {$ref: "#/components/parameters/commitSha"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/CommitActionRequest"}
+      responses:
+        "200":
+          description: The result for each fleet
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CommitActionResult"}
         default: {$ref: "#/components/responses/Problem"}
   /commits/{sha}/actions/approve:
     post:
@@ -3103,6 +3261,24 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Rollout"}
         default: {$ref: "#/components/responses/Problem"}
+  /rollouts/{id}/rollback-plan:
+    get:
+      operationId: getRolloutRollbackPlan
+      x-permission: read
+      x-fleet-scoped: true
+      tags: [rollouts]
+      summary: Get the commits and the diff that a rollback would take back
+      description: |
+        Changes nothing.
+      parameters:
+        - {$ref: "#/components/parameters/rolloutId"}
+      responses:
+        "200":
+          description: What the action would do
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ActionPlan"}
+        default: {$ref: "#/components/responses/Problem"}
   /rollouts/{id}/actions/rollback:
     post:
       operationId: rollbackRollout
@@ -3871,6 +4047,11 @@ components:
       in: path
       required: true
       schema: {type: string}
+    commitFleets:
+      name: fleet
+      in: query
+      description: As `fleets` in the action
+      schema: {type: array, items: {type: string, maxLength: 253}}
     commitSha:
       name: sha
       in: path
@@ -5986,6 +6167,7 @@ components:
       required: [revision, revertedRevision, pinnedBy, pinnedAt, reason, expedited, remaining]
       properties:
         revision: {type: string, description: The revision that the fleet's agents get while it is pinned}
+        label: {type: string, description: "The name of `revision` in the fleet's status, after the fleet's own commits"}
         revertedRevision: {type: string, description: The active revision at the time of the revert}
         pinnedBy: {type: string, description: Principal reference}
         pinnedByName: {type: string, description: Name of a person or token that still exists}
@@ -6008,6 +6190,7 @@ components:
         replacedBy: {$ref: "#/components/schemas/GitOpsCommit"}
         replacedAt: {type: string, format: date-time}
         label: {type: string, description: "The name of `commit` in the fleet's status, after the fleet's own commits"}
+        replacedByLabel: {type: string, description: The same for `replacedBy`}
     ActionPlan:
       type: object
       description: What a rollback, revert, unpin or promotion changes in one fleet
@@ -6140,7 +6323,7 @@ components:
           maxLength: 100
           description: |
             A revision of the revert plan, or at least its first four digits. Default: the revision before the
-            latest commit that reached the fleet, or the pinned one
+            latest commit that reached the fleet or before its open failure, or the pinned one
         reason: {type: string, maxLength: 1000, description: For the rollout and the audit log}
         expedite:
           type: boolean

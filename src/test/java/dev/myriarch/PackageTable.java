@@ -338,6 +338,9 @@ final class PackageTable {
                         "blueprint, blueprint.render: quotes input, and the result of rendering",
                         "gitops.model, gitops.parse: fleets, commits and the files of a hotfix",
                         "promotion: what waits",
+                        "catalogue: recognizes masking",
+                        "gitops.sync, history: the commits that a fleet loses and gains, and the names of revisions",
+                        "rollout.check, rollout.decision, rollout.engine, rollout.marks: what a rollback takes back, and what an operator accepts",
                         "rollout, rollout.controller, rollout.policy: reverts and restarts are rollouts"),
                 adapter(
                         "recovery.pg",

@@ -3,7 +3,6 @@ package dev.myriarch.app.module;
 import dev.myriarch.delivery.promotion.HotfixCheck;
 import dev.myriarch.delivery.promotion.PromotionEvent;
 import dev.myriarch.delivery.promotion.PromotionStore;
-import dev.myriarch.delivery.promotion.SoakSkips;
 import dev.myriarch.delivery.promotion.Stage;
 import dev.myriarch.delivery.promotion.Stages;
 import dev.myriarch.delivery.promotion.controller.PromotionReconciler;
@@ -11,22 +10,15 @@ import dev.myriarch.delivery.promotion.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.promotion.pg.PromotionStorePg;
 import dev.myriarch.delivery.promotion.upstream.SoakWatches;
 import dev.myriarch.delivery.promotion.upstream.UpstreamObserver;
-import dev.myriarch.delivery.recovery.PromotionPlanner;
-import dev.myriarch.delivery.recovery.api.PromotionHandlers;
-import dev.myriarch.delivery.recovery.api.PromotionPlanBodies;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.fleet.assignment.FleetComparison;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.RevisionCache;
-import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
-import dev.myriarch.lib.http.rest.ApiHandler;
-import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.domain.FleetScope;
-import dev.myriarch.platform.gen.Operation;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -42,10 +34,9 @@ final class PromotionWiring {
     private final PromotionStore store;
     private final HotfixCheck hotfixes;
     private final PromotionReconciler reconciler;
-    private final PromotionHandlers handlers;
     private volatile Consumer<PromotionEvent> listener = _ -> {};
 
-    PromotionWiring(Core core, SoakWatches watches, SecretRedactor redactor) {
+    PromotionWiring(Core core, SoakWatches watches) {
         this.store = store(core);
         RevisionCache revisions = core.repository().revisions();
         FleetRenderer renderer = new FleetRenderer(core.stores().inventory().agents(), revisions);
@@ -72,20 +63,6 @@ final class PromotionWiring {
                                                 Level.ERROR,
                                                 "could not check the promotion of fleet " + fleet,
                                                 e)),
-                        core.clock());
-        this.handlers =
-                new PromotionHandlers(
-                        core.repository().snapshot(),
-                        new SoakSkips(store, revisions.store(), hotfixes),
-                        new PromotionPlanner(revisions, renderer, hotfixes),
-                        new PromotionPlanBodies(
-                                new CommitHistoryPg(core.database()),
-                                HistoryWiring.labels(core),
-                                core.stores().repository().rendered(),
-                                redactor,
-                                olderReplicas),
-                        core.repository().renderings(),
-                        core.bus(),
                         core.clock());
     }
 
@@ -129,9 +106,5 @@ final class PromotionWiring {
 
     PromotionReconciler reconciler() {
         return reconciler;
-    }
-
-    Map<Operation, ApiHandler> handlers() {
-        return handlers.handlers();
     }
 }

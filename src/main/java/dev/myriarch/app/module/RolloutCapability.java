@@ -119,7 +119,7 @@ public final class RolloutCapability implements Capability {
     private final VersionWiring versions;
     private final HostPackages hostPackages;
     private final HostRolloutWiring hosts;
-    private final RevertWiring reverts;
+    private final RecoveryWiring recovery;
     private final MarkWiring marks;
     private final PromotionWiring promotions;
     private final HistoryWiring history;
@@ -274,8 +274,18 @@ public final class RolloutCapability implements Capability {
                         new StoppedChanges(
                                 core.stores().inventory().agents(), core.repository().revisions()));
         this.marks = MarkWiring.of(core, rounds::source, lookup);
-        this.reverts = new RevertWiring(core, runner, redactor, readOnly, gitops);
-        this.promotions = new PromotionWiring(core, new AnalysisSoakWatches(rounds), redactor);
+        this.promotions = new PromotionWiring(core, new AnalysisSoakWatches(rounds));
+        this.recovery =
+                new RecoveryWiring(
+                        core,
+                        new RecoveryWiring.Mechanisms(
+                                runner,
+                                rollout -> views.listed(rollout, seen()),
+                                promotions,
+                                marks.handlers().acceptance()),
+                        redactor,
+                        readOnly,
+                        lookup);
         this.history =
                 new HistoryWiring(
                         core,
@@ -432,11 +442,11 @@ public final class RolloutCapability implements Capability {
                 .reconciler()
                 .reconcile(
                         active,
-                        each -> marks.reconciler().reconcile(each, reverts.reconciler()::record))
+                        each -> marks.reconciler().reconcile(each, recovery.reconciler()::record))
                 .ifPresent(promoted -> {
                     history.planned(promoted);
                     try {
-                        reverts.reconciler().reconcilePins(promoted);
+                        recovery.reconciler().reconcilePins(promoted);
                     } finally {
                         runner.plan();
                     }
@@ -474,7 +484,7 @@ public final class RolloutCapability implements Capability {
     }
 
     Map<String, FleetPinDto> pins(Snapshot active, FleetScope scope) {
-        return reverts.pins(active, scope);
+        return recovery.pins(active, scope);
     }
 
     Map<String, String> heldRevisions(FleetScope scope) {
@@ -556,9 +566,8 @@ public final class RolloutCapability implements Capability {
         all.putAll(policies.handlers());
         all.putAll(windows.handlers());
         all.putAll(versions.handlers());
-        all.putAll(reverts.handlers());
+        all.putAll(recovery.handlers());
         all.putAll(marks.handlers().handlers());
-        all.putAll(promotions.handlers());
         all.putAll(history.handlers().handlers());
         return all;
     }

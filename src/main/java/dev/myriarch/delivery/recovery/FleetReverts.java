@@ -7,7 +7,6 @@ import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionStore;
-import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.ErrorCode;
@@ -53,7 +52,7 @@ public final class FleetReverts {
         RevertTargets targets =
                 new RevertTargets(name, context.store().earlier(own.replacements()), pin);
         Optional<String> revision =
-                to.isEmpty() ? targets.byDefault() : Optional.of(targets.resolve(to, labels));
+                to.isEmpty() ? targets.byDefault(own) : Optional.of(targets.resolve(to, labels));
         Optional<FleetSource> source =
                 revision.flatMap(each ->
                         history.pinned(
@@ -64,20 +63,20 @@ public final class FleetReverts {
                                         context.clock().instant()),
                                 each,
                                 own.nameIn(each)));
-        RevertDiff diff =
+        FleetDiff diff =
                 source.map(each ->
-                                RevertDiff.of(
+                                FleetDiff.of(
                                         context.renderer().members(name).iterator(),
                                         agent -> context.renderer().render(each, agent),
                                         isOver))
-                        .orElse(RevertDiff.NONE);
+                        .orElse(FleetDiff.NONE);
         Optional<String> refusal;
         if (revision.isEmpty()
                 && targets.earlier().stream()
                         .anyMatch(each -> !own.marksOn(each.revision()).isEmpty())) {
             refusal =
                     Optional.of(
-                            "every earlier revision of fleet %s has failed or was reverted; choose one with --to, or fix the change in Git"
+                            "the previous revision of fleet %s has failed or was reverted; choose one with --to, or fix the change in Git"
                                     .formatted(name));
         } else if (revision.isEmpty()) {
             refusal =
@@ -102,20 +101,10 @@ public final class FleetReverts {
                         .map(each -> targets.gitRange(each, active.revisionOf(name)))
                         .orElse(""),
                 context.rollouts().findLive(name, RolloutKind.CONFIG).map(Rollout::id),
-                source.map(each -> unenforced(active.requiredProcessors(fleet), each))
-                        .orElse(List.of()));
+                source.map(each -> LostMasking.unenforced(active, fleet, each)).orElse(List.of()));
     }
 
-    private static List<String> unenforced(List<RequiredProcessor> required, FleetSource target) {
-        List<RequiredProcessor> earlier = target.revision().requiredProcessors(target.fleet());
-        return required.stream()
-                .filter(now -> earlier.stream().noneMatch(each -> each.covers(now)))
-                .map(RequiredProcessor::id)
-                .distinct()
-                .toList();
-    }
-
-    private static Optional<String> refusal(String revision, RevertDiff diff, Optional<Pin> pin) {
+    private static Optional<String> refusal(String revision, FleetDiff diff, Optional<Pin> pin) {
         String name = ShortRevision.of(revision);
         if (diff.agents() > 0 && diff.errors() == diff.agents()) {
             return Optional.of(
@@ -192,20 +181,14 @@ public final class FleetReverts {
     }
 
     /**
-     * Lets the fleet follow the active revision again, under its policy.
+     * Lets the fleet follow the active or the promoted revision again, under its policy.
      *
      * @throws MyriarchException when it is not pinned
      */
     public Pin unpin(String fleet, String by, String reason) {
         // The leader changes the state of a new pin once, so one retry is enough.
         for (int attempt = 0; attempt < 2; attempt++) {
-            Pin pin =
-                    context.pin(fleet)
-                            .filter(Pin::holds)
-                            .orElseThrow(() ->
-                                    new MyriarchException(
-                                            ErrorCode.PRECONDITION_FAILED,
-                                            "fleet %s is not pinned".formatted(fleet)));
+            Pin pin = requirePin(fleet);
             AuditEvent record = context.unpinned(pin, by, reason);
             if (context.update(pin, pin.with(Pin.State.RELEASING), List.of(record))) {
                 return pin;
@@ -215,11 +198,20 @@ public final class FleetReverts {
                 ErrorCode.CONFLICT, "the pin of fleet %s has changed meanwhile".formatted(fleet));
     }
 
-    /** Those that the fleet can be reverted to. */
-    public List<String> earlierRevisions(String fleet) {
-        FleetRevisions own = context.revisions().store().read().of(fleet);
-        return context.store().earlier(own.replacements()).stream()
-                .map(EarlierRevision::revision)
-                .toList();
+    /**
+     * @throws MyriarchException when the fleet is not pinned
+     */
+    public Pin requirePin(String fleet) {
+        return context.pin(fleet)
+                .filter(Pin::holds)
+                .orElseThrow(() ->
+                        new MyriarchException(
+                                ErrorCode.PRECONDITION_FAILED,
+                                "fleet %s is not pinned".formatted(fleet)));
+    }
+
+    /** Those that the fleet can be reverted to, the latest first. */
+    public List<EarlierRevision> earlierRevisions(String fleet) {
+        return context.store().earlier(context.revisions().store().read().of(fleet).replacements());
     }
 }

@@ -19,7 +19,7 @@ public record RevertPlan(
         List<EarlierRevision> revisions,
         Optional<String> to,
         Optional<String> refusal,
-        RevertDiff diff,
+        FleetDiff diff,
         PolicySnapshot policy,
         String gitRange,
         Optional<RolloutId> replaces,

@@ -1,7 +1,8 @@
 /**
  * What an operator does to a whole fleet outside of Git: revert, unpin or restart it, or promote a
- * revision early. Start with {@link FleetReverts}. {@link FleetRestarts} restarts collectors, and
- * {@link PromotionPlanner} shows what an early promotion would change.
+ * revision early. Start with {@link FleetReverts}. {@link FleetRestarts} restarts collectors. The
+ * package {@code plan} says what an action would change, and {@code commit} chooses the actions
+ * that undo, accept or promote a commit.
  *
  * <p>Example: a fleet ran commit A, and has completed commit B, whose new filter drops logs that a
  * team needs. An operator reverts the fleet.

@@ -7,15 +7,14 @@ import dev.myriarch.delivery.promotion.SoakSkips;
 import dev.myriarch.delivery.promotion.Stage;
 import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.delivery.promotion.api.PromotionBodies;
-import dev.myriarch.delivery.recovery.PromotionPlan;
-import dev.myriarch.delivery.recovery.PromotionPlanner;
+import dev.myriarch.delivery.recovery.plan.ActionPlan;
+import dev.myriarch.delivery.recovery.plan.PromotionPlan;
+import dev.myriarch.delivery.recovery.plan.PromotionPlanner;
 import dev.myriarch.fleet.gitops.model.Fleet;
-import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
-import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.http.rest.ApiRequest;
 import dev.myriarch.lib.http.rest.ApiResponse;
@@ -57,7 +56,7 @@ public record PromotionHandlers(
     }
 
     private ApiResponse show(ApiRequest request) {
-        Fleet fleet = find(request).fleet();
+        Fleet fleet = RequestedFleet.of(snapshot, request).fleet();
         Optional<Promotion> promotion =
                 fleet.updates().after().flatMap(_ -> skips.store().find(fleet.name()));
         return ApiResponse.json(
@@ -67,77 +66,71 @@ public record PromotionHandlers(
     }
 
     private ApiResponse showPlan(ApiRequest request) {
-        Found found = find(request);
+        RequestedFleet found = RequestedFleet.of(snapshot, request);
         Query query = request.required(Query.class);
-        PromotionChoice choice =
-                preview(
+        PromotionPlan plan =
+                plan(
                         found,
                         wanted(query.text("revision").orElse(""), query.text("only").orElse(null)));
-        PromotionPlan plan =
-                renderings.take(
-                        isOver -> planner.plan(found.active(), found.fleet(), choice, isOver));
-        return ApiResponse.json(bodies.plan(plan, found.refusals(request)).toValue());
+        return ApiResponse.json(bodies.plan(plan, found.refusals()).toValue());
+    }
+
+    private PromotionPlan plan(RequestedFleet found, PromotionChoice.Request wanted) {
+        // A hotfix is validated, which renders the sample agents.
+        PromotionChoice choice = renderings.take(_ -> skips.preview(found.name(), wanted));
+        return renderings.take(
+                isOver -> planner.plan(found.active(), found.fleet(), choice, List.of(), isOver));
     }
 
     private ApiResponse promote(ApiRequest request) throws IOException {
-        Principal caller = request.required(Principal.class);
-        caller.fleets().requireChange(request.path("name"));
+        Principal caller = ActionChecks.operator(request);
         PromoteFleetRequestDto body = PromoteFleetRequestDto.read(request.json());
-        if (body.reason().isBlank()) {
-            throw new MyriarchException(
-                    ErrorCode.BAD_REQUEST, "give a reason; it goes into the audit log");
-        }
-        Found found = find(request);
-        String fleet = found.fleet().name();
-        PromotionChoice.Request wanted =
-                wanted(body.revision().orElse(""), body.only().orElse(null));
-        PromotionRefusals refusals = found.refusals(request);
-        require(preview(found, wanted), refusals);
-        PromotionChoice choice =
-                skips.skip(
-                        fleet,
-                        wanted,
-                        body.planId().orElse(""),
-                        new Step.Skip(caller.reference(), body.reason().strip(), clock.instant()));
-        require(choice, refusals);
-        bus.publish(new BusEvent.FleetVersionChanged(fleet));
-        List<String> warnings = new ArrayList<>(planner.warnings(found.active(), choice));
+        String reason = ActionChecks.reason(body.reason());
+        RequestedFleet found = RequestedFleet.of(snapshot, request);
+        PromotionPlan plan =
+                plan(found, wanted(body.revision().orElse(""), body.only().orElse(null)));
+        PromotionChoice choice = plan.choice();
+        require(choice, found);
+        ActionChecks.requireShown(body.planId().orElse(""), choice.id());
+        ActionPlan action = plan.action().orElseThrow();
+        String message = promote(found, choice, action, reason);
+        List<String> warnings = new ArrayList<>(action.warnings());
         if (choice.isHotfix()
                 ? choice.carried().getFirst().hasFailed()
                 : choice.stage().state() == Stage.State.HELD) {
             warnings.addFirst(
                     "it was held: "
                             + bodies.labels()
-                                    .inTexts(fleet)
+                                    .inTexts(found.name())
                                     .apply(choice.stage().message(caller.fleets())));
         }
-        String revision =
-                choice.isHotfix() ? choice.target().orElseThrow().revision() : choice.revision();
-        String name = ShortRevision.withLabel(revision, bodies.labels().label(fleet, revision));
         return ApiResponse.json(
-                new FleetActionResultDto(
-                                "fleet %s will get revision %s without waiting, under its own policy"
-                                        .formatted(fleet, name),
-                                Optional.empty(),
-                                Optional.empty(),
-                                warnings)
+                new FleetActionResultDto(message, Optional.empty(), Optional.empty(), warnings)
                         .toValue());
     }
 
-    /** A hotfix is validated, which renders the sample agents. */
-    private PromotionChoice preview(Found found, PromotionChoice.Request wanted) {
-        String fleet = found.fleet().name();
-        return wanted.isHotfix()
-                ? renderings.take(_ -> skips.preview(fleet, wanted))
-                : skips.preview(fleet, wanted);
+    /**
+     * Stores the choice, and says what the fleet will get.
+     *
+     * @throws MyriarchException if the promotion would now carry something else
+     */
+    String promote(RequestedFleet found, PromotionChoice choice, ActionPlan plan, String reason) {
+        require(
+                skips.skip(
+                        found.name(),
+                        new PromotionChoice.Request(choice.revision(), choice.isHotfix()),
+                        choice.id(),
+                        new Step.Skip(found.caller().reference(), reason, clock.instant())),
+                found);
+        bus.publish(new BusEvent.FleetVersionChanged(found.name()));
+        return "fleet %s will get revision %s without waiting, under its own policy%s"
+                .formatted(found.name(), plan.revisionName(), plan.consequences());
     }
 
-    private void require(PromotionChoice choice, PromotionRefusals refusals) {
-        Optional<String> refusal = refusals.of(choice);
+    private void require(PromotionChoice choice, RequestedFleet found) {
+        Optional<String> refusal = bodies.refusal(choice, found.refusals());
         if (refusal.isPresent()) {
-            throw new MyriarchException(
-                    ErrorCode.PRECONDITION_FAILED,
-                    bodies.labels().inTexts(refusals.fleet().name()).apply(refusal.get()));
+            throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, refusal.get());
         }
     }
 
@@ -155,21 +148,5 @@ public record PromotionHandlers(
         return new PromotionChoice.Request(
                 synced.size() == 1 ? synced.getFirst().appliedWith().orElse(name) : name,
                 only != null);
-    }
-
-    private record Found(Snapshot active, Fleet fleet) {
-        PromotionRefusals refusals(ApiRequest request) {
-            return new PromotionRefusals(active, fleet, request.required(Principal.class));
-        }
-    }
-
-    private Found find(ApiRequest request) {
-        String name = request.path("name");
-        return snapshot.reload()
-                .filter(_ -> request.required(Principal.class).fleets().sees(name))
-                .flatMap(active -> active.fleet(name).map(fleet -> new Found(active, fleet)))
-                .orElseThrow(() ->
-                        new MyriarchException(
-                                ErrorCode.NOT_FOUND, "the active revision has no fleet " + name));
     }
 }

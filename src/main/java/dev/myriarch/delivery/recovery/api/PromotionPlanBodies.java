@@ -2,16 +2,12 @@ package dev.myriarch.delivery.recovery.api;
 
 import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.promotion.PromotionChoice;
-import dev.myriarch.delivery.recovery.PromotionPlan;
-import dev.myriarch.delivery.recovery.RevertDiff;
-import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.delivery.rollout.api.RolloutChanges;
-import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.delivery.recovery.plan.PromotionPlan;
 import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
-import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.ActionPlanDto;
 import dev.myriarch.platform.gen.CommitTitleDto;
 import dev.myriarch.platform.gen.PromotionPlanDto;
 import dev.myriarch.platform.gen.PromotionPlanRevisionDto;
@@ -32,16 +28,16 @@ import java.util.stream.Stream;
 public record PromotionPlanBodies(
         CommitHistory commits,
         RevisionLabels labels,
-        RenderedConfigs rendered,
-        SecretRedactor redactor,
+        ActionPlanBodies actions,
         Supplier<List<String>> olderReplicas) {
     PromotionPlanDto plan(PromotionPlan plan, PromotionRefusals refusals) {
         PromotionChoice choice = plan.choice();
         UnaryOperator<String> labelled = labels.inTexts(choice.promotion().fleet());
-        Optional<String> refusal = refusals.of(choice).map(labelled);
+        Optional<String> refusal = refusal(choice, refusals);
         Optional<String> to =
                 choice.target().filter(_ -> refusal.isEmpty()).map(PromotedRevision::revision);
-        RevertDiff diff = plan.diff();
+        Optional<ActionPlanDto> action =
+                plan.action().map(each -> actions.plan(each, choice.id(), refusal.orElse("")));
         return new PromotionPlanDto(
                 choice.promotion().fleet(),
                 Optional.of(choice.id())
@@ -54,14 +50,9 @@ public record PromotionPlanBodies(
                 refusal,
                 revisions(choice, refusals.caller().fleets(), labelled),
                 choice.staysWaiting(),
-                diff.agents(),
-                diff.changed(),
-                new RolloutChanges(
-                                hash ->
-                                        Optional.ofNullable(diff.texts().get(hash))
-                                                .or(() -> rendered.find(hash)),
-                                redactor)
-                        .compare(RolloutKind.CONFIG, diff.changes()),
+                action.map(ActionPlanDto::agents).orElse(0),
+                action.map(ActionPlanDto::changed).orElse(0),
+                action.map(ActionPlanDto::changes).orElse(List.of()),
                 plan.versions().stream()
                         .map(each ->
                                 new PromotionPlanVersionDto(
@@ -70,8 +61,12 @@ public record PromotionPlanBodies(
                                         each.to()))
                         .toList(),
                 refusals.fleet().updates().configPolicy(),
-                plan.warnings(),
-                Optional.empty());
+                action.map(ActionPlanDto::warnings).orElse(List.of()),
+                action);
+    }
+
+    Optional<String> refusal(PromotionChoice choice, PromotionRefusals refusals) {
+        return refusals.of(choice).map(text -> labels.inTexts(refusals.fleet().name()).apply(text));
     }
 
     private List<PromotionPlanRevisionDto> revisions(

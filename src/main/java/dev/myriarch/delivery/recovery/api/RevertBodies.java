@@ -2,13 +2,11 @@ package dev.myriarch.delivery.recovery.api;
 
 import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
 import dev.myriarch.delivery.history.RevisionLabels;
-import dev.myriarch.delivery.recovery.RevertDiff;
+import dev.myriarch.delivery.recovery.FleetDiff;
 import dev.myriarch.delivery.recovery.RevertPlan;
-import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.delivery.rollout.api.RolloutChanges;
+import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.fleet.assignment.GitRevertGuard;
 import dev.myriarch.fleet.assignment.Pin;
-import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.gitops.api.CommitBodies;
 import dev.myriarch.fleet.gitops.model.Commit;
@@ -17,16 +15,14 @@ import dev.myriarch.fleet.gitops.model.FleetEffects;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
-import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
-import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.ActionPlanDto;
 import dev.myriarch.platform.gen.EarlierRevisionDto;
 import dev.myriarch.platform.gen.FleetPinDto;
 import dev.myriarch.platform.gen.GitOpsCommitDto;
 import dev.myriarch.platform.gen.GitRevertDto;
 import dev.myriarch.platform.gen.RevertPlanDto;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,8 +39,7 @@ import java.util.stream.Stream;
  * @param visible returns a commit without what a caller may not see
  */
 public record RevertBodies(
-        RenderedConfigs rendered,
-        SecretRedactor redactor,
+        ActionPlanBodies actions,
         Function<Set<String>, Map<String, String>> names,
         BiFunction<Commit, FleetScope, Commit> visible,
         CommitHistory history,
@@ -81,12 +76,12 @@ public record RevertBodies(
                                                         scope))));
     }
 
-    private static FleetPinDto pin(
-            Pin pin, Map<String, String> people, Optional<GitRevertDto> git) {
+    private FleetPinDto pin(Pin pin, Map<String, String> people, Optional<GitRevertDto> git) {
         Pin.Request request = pin.request();
         Pin.Reverted reverted = pin.reverted();
         return new FleetPinDto(
                 pin.revision(),
+                Optional.of(labels.label(pin.fleet(), pin.revision())),
                 reverted.revision(),
                 request.by(),
                 Optional.ofNullable(people.get(request.by())),
@@ -132,12 +127,19 @@ public record RevertBodies(
         return range.isEmpty() ? List.of() : List.of(range.split("\\.\\.", -1));
     }
 
-    RevertPlanDto plan(
-            String fleet,
-            RevertPlan plan,
-            Snapshot active,
-            FleetScope scope,
-            List<String> warnings) {
+    /**
+     * @param action empty if the revert has no target
+     */
+    record Plans(RevertPlan revert, Optional<ActionPlan> action) {}
+
+    RevertPlanDto plan(RequestedFleet found, Plans plans, List<String> warnings) {
+        String fleet = found.name();
+        Snapshot active = found.active();
+        FleetScope scope = found.caller().fleets();
+        RevertPlan plan = plans.revert();
+        Optional<ActionPlanDto> action =
+                plans.action()
+                        .map(each -> actions.plan(each, each.id(), plan.refusal().orElse("")));
         GitRevertGuard guard = guard(active);
         CommitLog log = log(guard, ends(plan.gitRange()).stream());
         Map<String, OwnCommit> own =
@@ -148,7 +150,7 @@ public record RevertBodies(
                                         Stream.of(each.commit().sha(), each.replacedBy().sha()))
                                 .toList());
         Optional<GitRevertDto> git = gitRevert(guard, log, fleet, plan.gitRange(), active, scope);
-        RevertDiff diff = plan.diff();
+        FleetDiff diff = plan.diff();
         return new RevertPlanDto(
                 plan.revisions().stream()
                         .map(each ->
@@ -156,26 +158,22 @@ public record RevertBodies(
                                         commit(each.commit(), own, scope),
                                         commit(each.replacedBy(), own, scope),
                                         each.replacedAt(),
-                                        Optional.of(labels.label(fleet, each.commit().sha()))))
+                                        Optional.of(labels.label(fleet, each.commit().sha())),
+                                        Optional.of(labels.label(fleet, each.replacedBy().sha()))))
                         .toList(),
                 plan.to(),
-                plan.to().map(to -> labels.label(fleet, to)),
+                action.flatMap(ActionPlanDto::toLabel),
                 plan.refusal(),
                 diff.agents(),
                 diff.changed(),
-                new RolloutChanges(
-                                hash ->
-                                        Optional.ofNullable(diff.texts().get(hash))
-                                                .or(() -> rendered.find(hash)),
-                                redactor)
-                        .compare(RolloutKind.CONFIG, diff.changes()),
+                action.map(ActionPlanDto::changes).orElse(List.of()),
                 plan.policy().source().name(),
                 plan.policy().waves().stream().anyMatch(RolloutPolicy.Wave::requireApproval),
                 !plan.policy().windows().windows().isEmpty(),
                 git.flatMap(GitRevertDto::command),
                 git,
                 warnings,
-                Optional.empty());
+                action);
     }
 
     /**
@@ -197,34 +195,6 @@ public record RevertBodies(
                                         commit.time()))
                         .orElseGet(() -> visible.apply(commit, scope));
         return new GitOpsCommitDto(shown.sha(), shown.author(), shown.message(), shown.time());
-    }
-
-    /** What an operator should know before the revert, one sentence each. */
-    static List<String> warnings(RevertPlan plan) {
-        List<String> warnings = new ArrayList<>();
-        RevertDiff diff = plan.diff();
-        plan.replaces()
-                .ifPresent(_ -> warnings.add("the revert ends the fleet's rollout in progress"));
-        for (String processor : plan.unenforced()) {
-            warnings.add(
-                    "the revision is older than a boundary's requirement of the processor %s, so data may be exported without it; check the diff"
-                            .formatted(processor));
-        }
-        if (diff.errors() > 0) {
-            warnings.add(
-                    "the revision does not render for %s, which the revert leaves out: %s"
-                            .formatted(Plural.of(diff.errors(), "agent"), diff.error()));
-        }
-        if (!diff.complete()) {
-            warnings.add(
-                    "the fleet is too large to compare in time; the diff covers "
-                            + Plural.of(diff.agents(), "agent"));
-        }
-        if (!plan.policy().gates().freezes().isEmpty()) {
-            warnings.add(
-                    "the policy's freezes also hold an expedited revert; override them on the rollout");
-        }
-        return warnings;
     }
 
     /**

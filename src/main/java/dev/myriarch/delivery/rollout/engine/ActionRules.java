@@ -106,6 +106,11 @@ public final class ActionRules {
                                 : Optional.empty());
     }
 
+    /** Whether a paused rollout continues by itself once its findings are accepted. */
+    public static boolean resumesOnAcceptance(Rollout rollout) {
+        return AnalysisSteps.isPausedForFindings(rollout);
+    }
+
     /** Why the action takes a reason; empty when it does not. */
     private static Optional<String> whyReason(RolloutView view, OperatorAction action) {
         if (action == OperatorAction.OVERRIDE_FREEZE) {

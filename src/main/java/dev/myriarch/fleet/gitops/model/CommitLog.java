@@ -3,6 +3,7 @@ package dev.myriarch.fleet.gitops.model;
 import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,53 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
                 .toList();
     }
 
+    /**
+     * The commits of this log that a revision contains and that change one of these parts of the
+     * fleet, the oldest first. Unlike {@link #between}, it lets a caller compare revisions in
+     * either order.
+     *
+     * @return empty if the log lacks the revision
+     */
+    public Optional<List<FleetCommit>> commitsOf(String fleet, Set<Part> parts, String revision) {
+        return contents(revision, syncs.size() - 1)
+                .map(this::syncsOf)
+                .map(contained -> {
+                    List<FleetCommit> commits = new ArrayList<>();
+                    String name = fleet;
+                    for (int index = syncs.size() - 1; index >= 0; index--) {
+                        for (CommitChange change : syncs.get(index).commits().reversed()) {
+                            if (contained.contains(index)
+                                    && change.effects().changes(name, parts)) {
+                                commits.add(change.in(syncs.get(index).revision()));
+                            }
+                            name = change.effects().formerNames().getOrDefault(name, name);
+                        }
+                    }
+                    return commits.reversed();
+                });
+    }
+
+    /** A force push or a directory can return to a revision, which drops the syncs since then. */
+    private Set<Integer> syncsOf(Contents contents) {
+        Map<String, Integer> first = new HashMap<>();
+        IntStream.range(0, syncs.size())
+                .forEach(index -> first.putIfAbsent(syncs.get(index).revision(), index));
+        Set<Integer> contained = new HashSet<>(contents.picked());
+        int index = contents.last();
+        while (index >= 0) {
+            index = first.getOrDefault(syncs.get(index).revision(), index);
+            contained.add(index--);
+        }
+        return contained;
+    }
+
+    /** Whether the log has the revision, and every commit since. */
+    public boolean isCompleteSince(String revision) {
+        return contents(revision, syncs.size() - 1)
+                .filter(each -> syncs.stream().skip(each.last() + 1L).noneMatch(Sync::followsGap))
+                .isPresent();
+    }
+
     /** Whether later commits of its sync leave nothing of this one in the fleet. */
     public boolean isOverwritten(FleetCommit commit, String fleet) {
         return syncs.stream()
@@ -142,7 +190,37 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
     /** The same for the commits that change one of these parts. */
     public GitRevert revert(
             String fleet, Set<Part> parts, String from, String to, Snapshot active) {
-        Walk walk = walk(fleet, parts, from, to);
+        return revert(walk(fleet, parts, from, to), fleet, parts, active);
+    }
+
+    /** How to undo one commit in Git, in all its fleets. */
+    public GitRevert revert(CommitChange commit, String revision, Snapshot active) {
+        // The planner gives no command that would delete this fleet.
+        String created =
+                commit.effects().parts().keySet().stream()
+                        .filter(each -> commit.effects().changes(each, Set.of(Part.CREATION)))
+                        .findFirst()
+                        .orElse("");
+        List<Item> items =
+                syncs.stream()
+                        .flatMap(sync ->
+                                sync.commits().stream()
+                                        .map(each ->
+                                                new Item(
+                                                        each,
+                                                        sync.revision(),
+                                                        created,
+                                                        each.equals(commit))))
+                        .dropWhile(each -> !each.isOwn())
+                        .toList();
+        return revert(
+                new Walk(items.reversed(), isCompleteSince(revision)),
+                created,
+                Set.of(Part.values()),
+                active);
+    }
+
+    private GitRevert revert(Walk walk, String fleet, Set<Part> parts, Snapshot active) {
         // The command runs on the head of the branch, whether or not the server has applied it.
         Stream<Item> later =
                 unapplied.stream()

@@ -1,23 +1,19 @@
-package dev.myriarch.delivery.recovery;
+package dev.myriarch.delivery.recovery.plan;
 
 import dev.myriarch.delivery.promotion.PromotionChoice;
 import dev.myriarch.fleet.assignment.FleetChange;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What an operator sees before a promotion.
  *
- * @param diff from what the agents are offered now
- * @param warnings one sentence each
+ * @param action empty if the promotion is refused
  */
 public record PromotionPlan(
-        PromotionChoice choice,
-        RevertDiff diff,
-        List<VersionChange> versions,
-        List<String> warnings) {
+        PromotionChoice choice, Optional<ActionPlan> action, List<VersionChange> versions) {
     public PromotionPlan {
         versions = List.copyOf(versions);
-        warnings = List.copyOf(warnings);
     }
 
     /** A version is empty text where the fleet does not manage it. */

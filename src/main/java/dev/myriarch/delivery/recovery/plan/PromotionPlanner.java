@@ -1,17 +1,16 @@
-package dev.myriarch.delivery.recovery;
+package dev.myriarch.delivery.recovery.plan;
 
 import dev.myriarch.delivery.promotion.HotfixCheck;
 import dev.myriarch.delivery.promotion.PromotionChoice;
+import dev.myriarch.delivery.recovery.FleetDiff;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetChange;
-import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
-import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetEffects;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
-import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,50 +20,83 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Renders what a promotion would give the agents of a fleet. Stores nothing. Thread-safe. */
-public record PromotionPlanner(
-        RevisionCache revisions, FleetRenderer renderer, HotfixCheck hotfixes) {
+public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
     /**
+     * @param notes further warnings
      * @param isOver ends the comparison of a large fleet
      */
     public PromotionPlan plan(
-            Snapshot active, Fleet fleet, PromotionChoice choice, BooleanSupplier isOver) {
+            Snapshot active,
+            Fleet fleet,
+            PromotionChoice choice,
+            List<String> notes,
+            BooleanSupplier isOver) {
         if (choice.target().isEmpty()) {
-            return new PromotionPlan(choice, RevertDiff.NONE, List.of(), List.of());
+            return new PromotionPlan(choice, Optional.empty(), List.of());
         }
-        PromotedRevision target = choice.target().get();
-        Snapshot then = active.withPromoted(Map.of(fleet.name(), target));
-        Optional<RevertDiff> diff =
-                history(then, choice, target.revision())
+        PromotedRevision promoted = choice.target().get();
+        Snapshot then = active.withPromoted(Map.of(fleet.name(), promoted));
+        Optional<FleetDiff> diff =
+                history(then, choice, promoted.revision())
                         .assigned(fleet)
-                        .map(source ->
-                                RevertDiff.of(
-                                        renderer.members(fleet.name()).iterator(),
-                                        agent -> renderer.render(source, agent),
-                                        isOver));
+                        .map(source -> planner.diff(fleet, source, isOver));
+        FleetRevisions own = planner.context().revisions().before(active).of(fleet.name());
+        List<String> warnings = new ArrayList<>(notes);
+        warnings.addAll(warnings(own, choice));
+        if (diff.isEmpty()) {
+            warnings.add(ActionTarget.UNREADABLE);
+        }
         Fleet next = then.fleet(fleet.name()).orElseThrow();
-        return new PromotionPlan(
-                choice,
-                diff.orElse(RevertDiff.NONE),
+        List<PromotionPlan.VersionChange> versions =
                 Stream.of(FleetChange.Program.values())
                         .map(program ->
                                 new PromotionPlan.VersionChange(
                                         program, program.in(fleet), program.in(next)))
                         .filter(each -> !each.from().equals(each.to()))
-                        .toList(),
-                Stream.concat(
-                                warnings(active, choice).stream(),
-                                diff
-                                        .map(PromotionPlanner::warnings)
-                                        .orElse(
-                                                List.of(
-                                                        "the server cannot read that revision, so there is no diff"))
-                                        .stream())
-                        .toList());
+                        .toList();
+        List<String> delays = ActionDelays.ofCommit(planner.context(), active, fleet);
+        if (!versions.isEmpty()) {
+            delays.add("its policy for versions");
+        }
+        CommitDelta commits = commits(choice, promoted.revision());
+        if (own.pin().isPresent()) {
+            // The pin holds for as long as the revision would bring the reverted change back.
+            delays.addFirst("the end of its pin");
+            commits =
+                    new CommitDelta(commits.loses(), commits.gains(), List.of(), commits.isKnown());
+        }
+        var target =
+                new ActionTarget(
+                        fleet.name(),
+                        Optional.of(promoted.revision()),
+                        commits,
+                        diff.orElse(FleetDiff.NONE),
+                        List.of(),
+                        delays,
+                        warnings);
+        return new PromotionPlan(choice, Optional.of(planner.plan(active, target)), versions);
+    }
+
+    /** The log has no revision for a hotfix until the leader has composed it. */
+    private CommitDelta commits(PromotionChoice choice, String target) {
+        String fleet = choice.promotion().fleet();
+        String base = choice.isHotfix() ? choice.promotion().promoted().revision() : target;
+        FleetCommits commits = planner.commits(fleet, FleetEffects.CONTENT, base);
+        return commits.to(
+                base,
+                choice.isHotfix()
+                        ? commits.log()
+                                .between(
+                                        fleet,
+                                        choice.carried().getFirst().parent(),
+                                        choice.revision())
+                                .reversed()
+                        : List.of());
     }
 
     /** As the leader will have it, but without pins, which would hide the change. */
     private AssignmentHistory history(Snapshot then, PromotionChoice choice, String target) {
-        AssignmentHistory stored = revisions.before(then);
+        AssignmentHistory stored = planner.context().revisions().before(then);
         return new AssignmentHistory(
                 then,
                 Map.of(),
@@ -79,8 +111,7 @@ public record PromotionPlanner(
     }
 
     /** What the fleet's own state means for the promotion. */
-    public List<String> warnings(Snapshot active, PromotionChoice choice) {
-        FleetRevisions own = revisions.before(active).of(choice.promotion().fleet());
+    private static List<String> warnings(FleetRevisions own, PromotionChoice choice) {
         List<String> warnings = new ArrayList<>();
         own.pin()
                 .ifPresent(pin ->
@@ -104,21 +135,6 @@ public record PromotionPlanner(
                         warnings.add(
                                 "the rollout of %s was stopped in this fleet; its change comes back unless the promotion undoes it"
                                         .formatted(ShortRevision.of(stop.revision()))));
-        return warnings;
-    }
-
-    private static List<String> warnings(RevertDiff diff) {
-        List<String> warnings = new ArrayList<>();
-        if (diff.errors() > 0) {
-            warnings.add(
-                    "the revision does not render for %s, which the rollout leaves out: %s"
-                            .formatted(Plural.of(diff.errors(), "agent"), diff.error()));
-        }
-        if (!diff.complete()) {
-            warnings.add(
-                    "the fleet is too large to compare in time; the diff covers "
-                            + Plural.of(diff.agents(), "agent"));
-        }
         return warnings;
     }
 }

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.recovery;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Comparator;
@@ -16,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * What a revert or a promotion changes on the agents of a fleet.
+ * What an action changes on the agents of a fleet.
  *
  * @param agents how many were compared
  * @param complete false when the time limit ended the comparison
@@ -27,7 +28,7 @@ import java.util.function.Function;
  * @param changes the most common first
  * @param texts the new configurations of {@code changes}
  */
-public record RevertDiff(
+public record FleetDiff(
         int agents,
         boolean complete,
         int changed,
@@ -36,15 +37,13 @@ public record RevertDiff(
         String error,
         List<RolloutStore.RefChange> changes,
         Map<ConfigHash, byte[]> texts) {
-    public static final RevertDiff NONE =
-            new RevertDiff(0, true, 0, false, 0, "", List.of(), Map.of());
+    public static final FleetDiff NONE =
+            new FleetDiff(0, true, 0, false, 0, "", List.of(), Map.of());
 
     /** Where each host has its own configuration, the first ones stand for the others. */
-    private static final int MAX_GROUPS = 200;
+    public static final int MAX_GROUPS = 200;
 
-    private static final int MAX_SHOWN = 10;
-
-    public static RevertDiff of(
+    public static FleetDiff of(
             Iterator<Agent> members, Function<Agent, RenderResult> render, BooleanSupplier isOver) {
         Map<RolloutTarget.Refs, RolloutStore.RefChange> groups = new LinkedHashMap<>();
         Map<ConfigHash, byte[]> texts = new HashMap<>();
@@ -68,13 +67,17 @@ public record RevertDiff(
                 }
             }
         }
-        List<RolloutStore.RefChange> shown =
+        List<RolloutStore.RefChange> changes =
                 groups.values().stream()
                         .sorted(Comparator.comparingInt(RolloutStore.RefChange::agents).reversed())
-                        .limit(MAX_SHOWN)
                         .toList();
-        return new RevertDiff(
-                agents, !members.hasNext(), changed, differs, errors, error, shown, texts);
+        return new FleetDiff(
+                agents, !members.hasNext(), changed, differs, errors, error, changes, texts);
+    }
+
+    /** The text of a configuration in {@link #changes}, which may not be stored yet. */
+    public Optional<byte[]> text(ConfigHash hash, RenderedConfigs stored) {
+        return Optional.ofNullable(texts.get(hash)).or(() -> stored.find(hash));
     }
 
     private static void group(

@@ -1,0 +1,71 @@
+package dev.myriarch.delivery.recovery.api;
+
+import dev.myriarch.delivery.recovery.FleetDiff;
+import dev.myriarch.delivery.recovery.plan.ActionPlan;
+import dev.myriarch.delivery.recovery.plan.ActionTarget;
+import dev.myriarch.delivery.recovery.plan.CommitDelta;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.api.RolloutChanges;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.platform.gen.ActionPlanCommitDto;
+import dev.myriarch.platform.gen.ActionPlanDto;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Action plans as the API shows them. They list only commits that change the fleet, which every
+ * user of the fleet may see. Thread-safe.
+ *
+ * @param isUpgrading whether a live replica of another version could reject a request with a plan
+ *     ID
+ */
+public record ActionPlanBodies(
+        RenderedConfigs rendered, SecretRedactor redactor, BooleanSupplier isUpgrading) {
+    private static final int MAX_CHANGES = 10;
+
+    /**
+     * @param id empty if the action takes none
+     * @param refusal empty for none
+     */
+    ActionPlanDto plan(ActionPlan plan, String id, String refusal) {
+        ActionTarget target = plan.target();
+        CommitDelta commits = target.commits();
+        FleetDiff diff = target.diff();
+        return new ActionPlanDto(
+                target.fleet(),
+                Optional.of(id)
+                        .filter(_ ->
+                                !id.isEmpty() && refusal.isEmpty() && !isUpgrading.getAsBoolean()),
+                refusal.isEmpty() ? plan.summary() : refusal,
+                Optional.of(refusal).filter(each -> !each.isEmpty()),
+                target.revision(),
+                plan.label(),
+                commits(commits.loses(), commits),
+                commits(commits.gains(), commits),
+                commits.isKnown(),
+                diff.agents(),
+                diff.changed(),
+                new RolloutChanges(hash -> diff.text(hash, rendered), redactor)
+                        .compare(
+                                RolloutKind.CONFIG,
+                                diff.changes().stream().limit(MAX_CHANGES).toList()),
+                plan.delays(),
+                plan.warnings(),
+                plan.lostMasks(),
+                plan.lostRequired());
+    }
+
+    private static List<ActionPlanCommitDto> commits(List<FleetCommit> commits, CommitDelta delta) {
+        return commits.stream()
+                .map(each ->
+                        new ActionPlanCommitDto(
+                                each.sha(),
+                                each.subject(),
+                                each.author(),
+                                delta.restored().contains(each)))
+                .toList();
+    }
+}

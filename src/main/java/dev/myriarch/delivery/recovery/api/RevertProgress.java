@@ -1,0 +1,55 @@
+package dev.myriarch.delivery.recovery.api;
+
+import dev.myriarch.delivery.recovery.FleetContext;
+import dev.myriarch.delivery.recovery.plan.ActionPlan;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.lib.base.Plural;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+
+/** Waits for the leader to start reverts, and says how far it got. Thread-safe. */
+record RevertProgress(FleetContext context) {
+    /** How long a request waits for the leader to create the rollouts. */
+    private static final Duration PLAN_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    record Result(String message, Optional<RolloutId> rollout) {}
+
+    /** Polls the database, because the leader may be another replica and its event may be lost. */
+    void await(Collection<Pin> pins) {
+        long end = System.nanoTime() + PLAN_TIMEOUT.toNanos();
+        while (pins.stream().anyMatch(this::isRequested) && System.nanoTime() - end < 0) {
+            try {
+                Thread.sleep(POLL_INTERVAL);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+        }
+    }
+
+    private boolean isRequested(Pin pin) {
+        return context.pin(pin.fleet())
+                .filter(each -> each.id().equals(pin.id()) && each.state() == Pin.State.REQUESTED)
+                .isPresent();
+    }
+
+    Result of(Pin pin, ActionPlan plan) {
+        boolean isRequested = isRequested(pin);
+        Optional<Rollout> rollout = context.rollouts().find(new RolloutId(pin.id()));
+        String outcome =
+                rollout.map(each -> "reverting " + Plural.of(each.counts().total(), "agent"))
+                        .orElse(
+                                isRequested
+                                        ? "the rollout will start once the leader has planned it"
+                                        : "no agent has to change");
+        return new Result(
+                "fleet %s is pinned to %s; %s%s"
+                        .formatted(pin.fleet(), plan.revisionName(), outcome, plan.consequences()),
+                rollout.map(Rollout::id));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.myriarch.delivery.recovery.commit;
+
+import dev.myriarch.delivery.promotion.PromotionChoice;
+import dev.myriarch.delivery.promotion.SoakSkips;
+import dev.myriarch.delivery.recovery.plan.PromotionPlanner;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * Chooses how a waiting commit reaches a fleet with as few others as possible. Stores nothing.
+ * Thread-safe.
+ */
+public record CommitPromotion(SoakSkips skips, PromotionPlanner planner) {
+    /**
+     * @param refusals says why the caller cannot have a choice
+     * @param isOver ends the comparison of a large fleet
+     */
+    public FleetAction plan(
+            Snapshot active,
+            AppliedCommit commit,
+            String fleet,
+            Function<PromotionChoice, Optional<String>> refusals,
+            BooleanSupplier isOver) {
+        String revision = commit.revision();
+        // A revision that the fleet has as a hotfix is still pending, but no promotion carries it.
+        Optional<PromotionChoice> whole =
+                active.fleet(fleet)
+                        .flatMap(_ -> skips.store().find(fleet))
+                        .filter(each ->
+                                each.pending().stream()
+                                        .anyMatch(step -> step.revision().equals(revision)))
+                        .map(_ ->
+                                skips.preview(fleet, new PromotionChoice.Request(revision, false)))
+                        .filter(each ->
+                                each.carried().stream()
+                                        .anyMatch(carried ->
+                                                carried.stage().revision().equals(revision)));
+        if (whole.isEmpty()) {
+            return new FleetAction.Skip(
+                    fleet,
+                    FleetAction.Reason.NONE,
+                    "the commit does not await promotion to fleet " + fleet);
+        }
+        PromotionChoice choice = whole.get();
+        List<String> notes = new ArrayList<>();
+        if (choice.carried().size() > 1 || choice.target().isEmpty()) {
+            PromotionChoice hotfix =
+                    skips.preview(fleet, new PromotionChoice.Request(revision, true));
+            Optional<String> refusal = refusals.apply(hotfix);
+            refusal.ifPresent(why -> notes.add("other commits are promoted too, because " + why));
+            choice = refusal.isEmpty() ? hotfix : choice;
+        }
+        Optional<String> refusal = refusals.apply(choice);
+        if (refusal.isPresent()) {
+            return new FleetAction.Skip(
+                    fleet,
+                    FleetAction.Reason.REFUSED,
+                    "fleet %s: %s".formatted(fleet, refusal.get()));
+        }
+        choice.carried().stream()
+                .filter(PromotionChoice.Carried::hasFailed)
+                .map(each -> planner.planner().labels().label(fleet, each.stage().revision()))
+                .forEach(label ->
+                        notes.add(
+                                "this promotes %s, which has failed or was reverted in an upstream fleet"
+                                        .formatted(label)));
+        return new FleetAction.Promote(
+                fleet,
+                choice,
+                planner.plan(active, active.fleet(fleet).orElseThrow(), choice, notes, isOver)
+                        .action()
+                        .orElseThrow());
+    }
+}

@@ -1,0 +1,183 @@
+package dev.myriarch.delivery.recovery.commit;
+
+import dev.myriarch.delivery.recovery.EarlierRevision;
+import dev.myriarch.delivery.recovery.FleetReverts;
+import dev.myriarch.delivery.recovery.RevertPlan;
+import dev.myriarch.delivery.recovery.plan.ActionPlanner;
+import dev.myriarch.delivery.recovery.plan.CommitDelta;
+import dev.myriarch.delivery.recovery.plan.FleetCommits;
+import dev.myriarch.delivery.recovery.plan.PinPlanner;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.fleet.assignment.GitRevertGuard;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.gitops.model.CommitLog;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
+import dev.myriarch.fleet.gitops.model.GitRevert;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** Chooses the revert that takes a commit out of a fleet. Stores nothing. Thread-safe. */
+public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
+    /**
+     * @param isOver ends the comparison of a large fleet
+     */
+    public FleetAction plan(
+            Snapshot active,
+            AppliedCommit commit,
+            String fleet,
+            boolean isExpedited,
+            BooleanSupplier isOver) {
+        Set<Part> parts = commit.fleets().getOrDefault(fleet, Set.of());
+        Optional<Fleet> declared = active.fleet(fleet);
+        if (declared.isEmpty()) {
+            return onlyInGit(fleet, "the fleet is deleted");
+        }
+        if (parts.contains(Part.CREATION)) {
+            return onlyInGit(fleet, "the commit has created the fleet");
+        }
+        if (!parts.contains(Part.CONFIG)) {
+            return onlyInGit(
+                    fleet,
+                    parts.isEmpty()
+                            ? "selectors, names and policies always follow Git"
+                            : "versions always follow Git");
+        }
+        FleetCommits commits = planner.commits(fleet, ActionPlanner.CONFIG, commit.revision());
+        if (!commits.runs(commit.commit()) || commits.log().isOverwritten(commit.commit(), fleet)) {
+            return commits.isKnown()
+                    ? new FleetAction.Skip(
+                            fleet,
+                            FleetAction.Reason.NONE,
+                            "fleet %s does not run the commit".formatted(fleet))
+                    : onlyInGit(fleet, "the server does not know whether the fleet runs it");
+        }
+        List<String> notes = new ArrayList<>();
+        Optional<String> to = target(commits, commit.commit(), notes);
+        if (to.isEmpty()) {
+            return onlyInGit(fleet, "the server has kept no good revision without it");
+        }
+        RevertPlan revert =
+                reverts.plan(
+                        active,
+                        declared.get(),
+                        to.get(),
+                        each -> planner.labels().label(fleet, each),
+                        isOver);
+        if (revert.refusal().isPresent()) {
+            return new FleetAction.Skip(
+                    fleet,
+                    FleetAction.Reason.REFUSED,
+                    "fleet %s: %s".formatted(fleet, revert.refusal().get()));
+        }
+        List<FleetCommit> others =
+                commits.to(to.get()).loses().stream()
+                        .filter(each -> !each.equals(commit.commit()))
+                        .toList();
+        if (!others.isEmpty()) {
+            notes.addFirst(
+                    "this also takes back %s; undoing only the commit in Git keeps the rest"
+                            .formatted(CommitDelta.titles(others)));
+        }
+        if (parts.size() > 1) {
+            notes.add("the versions that the commit sets stay until you undo it in Git");
+        }
+        return new FleetAction.Revert(
+                fleet,
+                revert,
+                new PinPlanner(planner).revert(active, fleet, revert, isExpedited, notes),
+                revert.replaces().filter(id -> canRollBack(id, commits, commit.commit())));
+    }
+
+    /** The latest good revision without the commit. Adds a note if a later one had a failure. */
+    private Optional<String> target(FleetCommits commits, FleetCommit commit, List<String> notes) {
+        Optional<String> pinned =
+                planner.context()
+                        .pin(commits.fleet())
+                        .filter(Pin::holds)
+                        .map(Pin::revision)
+                        .filter(each -> !commits.of(each).contains(commit));
+        if (pinned.isPresent()) {
+            return pinned;
+        }
+        List<EarlierRevision> candidates =
+                reverts.earlierRevisions(commits.fleet()).stream()
+                        .filter(each -> undoes(commits, each.revision(), commit))
+                        .toList();
+        candidates.stream()
+                .findFirst()
+                .filter(each -> !each.good())
+                .ifPresent(each ->
+                        notes.add(
+                                "this goes back further than %s, which had a failure or was reverted; a revert of the fleet can choose that revision"
+                                        .formatted(
+                                                planner.labels()
+                                                        .label(commits.fleet(), each.revision()))));
+        return candidates.stream()
+                .filter(EarlierRevision::good)
+                .findFirst()
+                .map(EarlierRevision::revision);
+    }
+
+    /**
+     * Whether the revision lacks the commit, and brings back nothing but what the commit has
+     * reverted.
+     */
+    private static boolean undoes(FleetCommits commits, String revision, FleetCommit commit) {
+        Optional<String> reverted = commits.log().revertedBy(commit);
+        return commits.log()
+                        .commitsOf(commits.fleet(), commits.parts(), revision)
+                        .filter(all -> !all.contains(commit))
+                        .isPresent()
+                && commits.to(revision).restored().stream()
+                        .allMatch(each -> reverted.equals(Optional.of(each.sha())));
+    }
+
+    /** Only if no earlier rollout has given agents the commit, since they would keep it. */
+    private boolean canRollBack(RolloutId id, FleetCommits commits, FleetCommit commit) {
+        List<String> having =
+                commits.current().stream()
+                        .filter(each -> commits.of(each).contains(commit))
+                        .toList();
+        return planner.context()
+                .rollouts()
+                .find(id)
+                .filter(each ->
+                        each.purpose() == RolloutPurpose.CHANGE
+                                && having.equals(List.of(each.change().to())))
+                .map(each -> each.state().status())
+                .filter(status ->
+                        status != RolloutStatus.PENDING && status != RolloutStatus.ROLLING_BACK)
+                .isPresent();
+    }
+
+    private static FleetAction onlyInGit(String fleet, String why) {
+        return new FleetAction.Skip(
+                fleet,
+                FleetAction.Reason.GIT,
+                "in fleet %s, only Git can undo the commit: %s".formatted(fleet, why));
+    }
+
+    /** The command that undoes only this commit, in all its fleets; empty for a directory. */
+    public Optional<GitRevert> inGit(Snapshot active, AppliedCommit commit) {
+        if (!planner.context().store().isGit()) {
+            return Optional.empty();
+        }
+        GitRevertGuard guard = new GitRevertGuard(planner.context().revisions().store().read());
+        CommitLog log =
+                planner.history()
+                        .log(
+                                Stream.concat(Stream.of(commit.revision()), guard.failedRevisions())
+                                        .toList());
+        return Optional.of(
+                guard.checked(log.revert(commit.change(), commit.revision(), active), log));
+    }
+}

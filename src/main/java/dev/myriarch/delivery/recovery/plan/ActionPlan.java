@@ -1,0 +1,88 @@
+package dev.myriarch.delivery.recovery.plan;
+
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What an action changes in one fleet.
+ *
+ * @param label the name of the target revision in the fleet's status
+ * @param lostMasks the masking processors that agents lose, or that change
+ * @param lostRequired the processors that a boundary requires, and that agents may lose
+ * @param delays as in {@link ActionDelays}
+ * @param warnings one sentence each
+ */
+public record ActionPlan(
+        ActionTarget target,
+        Optional<String> label,
+        List<String> lostMasks,
+        List<String> lostRequired,
+        List<String> delays,
+        List<String> warnings) {
+    private static final int ID_DIGITS = 16;
+
+    /** One sentence for a question. */
+    public String summary() {
+        return label.map(each -> "fleet %s gets %s".formatted(target.fleet(), each))
+                        .orElseGet(() ->
+                                "the action changes %s of fleet %s"
+                                        .formatted(
+                                                Plural.of(target.diff().changed(), "agent"),
+                                                target.fleet()))
+                + consequences();
+    }
+
+    /**
+     * The commits and delays, as clauses that continue a sentence about the fleet; may be empty.
+     */
+    public String consequences() {
+        CommitDelta commits = target.commits();
+        return clause("it loses", CommitDelta.titles(commits.loses()))
+                + clause(
+                        "it gains",
+                        CommitDelta.titles(
+                                commits.gains().stream()
+                                        .filter(each -> !commits.restored().contains(each))
+                                        .toList()))
+                + clause("it gets back the undone", CommitDelta.titles(commits.restored()))
+                + clause("it can wait for", String.join(", ", delays));
+    }
+
+    private static String clause(String start, String rest) {
+        return rest.isEmpty() ? "" : "; " + start + " " + rest;
+    }
+
+    /** The target as messages name it, with the fleet's own commit. */
+    public String revisionName() {
+        return ShortRevision.withLabel(target.revision().orElse(""), label.orElse(""));
+    }
+
+    /**
+     * Changes with the commits, but not with the progress of a rollout or with commits for other
+     * fleets.
+     */
+    public String id() {
+        CommitDelta commits = target.commits();
+        return idOf(
+                Stream.of(
+                        target.fleet(),
+                        label.orElse(""),
+                        hashes(commits.loses()),
+                        hashes(commits.gains()),
+                        String.join(" ", lostRequired)));
+    }
+
+    public static String idOf(Stream<String> facts) {
+        return Sha256.hex(facts.collect(Collectors.joining("\n"))).substring(0, ID_DIGITS);
+    }
+
+    private static String hashes(List<FleetCommit> commits) {
+        return commits.stream().map(FleetCommit::sha).collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,216 @@
+package dev.myriarch.delivery.recovery.plan;
+
+import dev.myriarch.delivery.history.RevisionLabels;
+import dev.myriarch.delivery.recovery.FleetContext;
+import dev.myriarch.delivery.recovery.FleetDiff;
+import dev.myriarch.delivery.recovery.LostMasking;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.gitops.model.CommitLog;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.sync.CommitHistory;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Says which commits and which masking a fleet loses or gains by an action. Thread-safe.
+ *
+ * @param readOnly whether an administrator has stopped all changes
+ */
+public record ActionPlanner(
+        FleetContext context,
+        CommitHistory history,
+        RevisionLabels labels,
+        RenderedConfigs rendered,
+        BooleanSupplier readOnly) {
+    /** A pin and a rollback of a configuration leave versions alone. */
+    public static final Set<Part> CONFIG = Set.of(Part.CONFIG);
+
+    /** Bytes of configurations that one plan searches for masks. */
+    private static final int MAX_SEARCHED_BYTES = 32 << 20;
+
+    ActionPlan plan(Snapshot active, ActionTarget target) {
+        List<String> warnings = new ArrayList<>(warnings(target.commits()));
+        Set<String> masks = lostMasks(target.diff(), warnings);
+        if (!masks.isEmpty()) {
+            warnings.add(
+                    "this removes or changes the masking of %s, so data may be exported unmasked; check the diff"
+                            .formatted(String.join(", ", masks)));
+        }
+        for (String processor : target.unenforced()) {
+            warnings.add(
+                    "the revision is older than a boundary's requirement of the processor %s, so data may be exported without it; check the diff"
+                            .formatted(processor));
+        }
+        warnings.addAll(target.warnings());
+        warnings.addAll(warnings(target.diff()));
+        Stream<String> requiredMasks =
+                active.fleet(target.fleet()).stream()
+                        .flatMap(fleet -> active.requiredProcessors(fleet).stream())
+                        .flatMap(each -> each.ids().stream())
+                        .filter(masks::contains);
+        List<String> delays = new ArrayList<>(target.delays());
+        if (readOnly.getAsBoolean()) {
+            delays.addFirst("an administrator to allow changes again");
+        }
+        return new ActionPlan(
+                target,
+                target.revision().map(each -> labels.label(target.fleet(), each)),
+                List.copyOf(masks),
+                Stream.concat(target.unenforced().stream(), requiredMasks).distinct().toList(),
+                delays,
+                warnings);
+    }
+
+    private static List<String> warnings(CommitDelta commits) {
+        List<String> warnings = new ArrayList<>();
+        if (!commits.restored().isEmpty()) {
+            warnings.add(
+                    "this brings back what was undone: "
+                            + CommitDelta.titles(commits.restored())
+                            + (commits.restored().containsAll(commits.gains())
+                                    ? ""
+                                    : "; check in the diff whether the other commits fix it"));
+        }
+        if (!commits.isKnown()) {
+            warnings.add(
+                    "the server does not know exactly which commits the fleet loses and gains; check the diff");
+        }
+        return warnings;
+    }
+
+    private static List<String> warnings(FleetDiff diff) {
+        List<String> warnings = new ArrayList<>();
+        if (diff.errors() > 0) {
+            warnings.add(
+                    "the revision does not render for %s, which the rollout leaves out: %s"
+                            .formatted(Plural.of(diff.errors(), "agent"), diff.error()));
+        }
+        if (!diff.complete()) {
+            warnings.add(
+                    "the fleet is too large to compare in time; the diff covers "
+                            + Plural.of(diff.agents(), "agent"));
+        }
+        return warnings;
+    }
+
+    /** Adds a warning if it could not search the configuration of every agent that changes. */
+    private Set<String> lostMasks(FleetDiff diff, List<String> warnings) {
+        Set<String> lost = new TreeSet<>();
+        long room = MAX_SEARCHED_BYTES;
+        int searched = 0;
+        for (RolloutStore.RefChange change : diff.changes()) {
+            RolloutTarget.Refs refs = change.refs();
+            if (refs.from().isEmpty()) {
+                searched += change.agents();
+            } else if (room > 0) {
+                Optional<byte[]> before = diff.text(new ConfigHash(refs.from()), rendered);
+                Optional<byte[]> after = diff.text(new ConfigHash(refs.to()), rendered);
+                if (before.isPresent() && after.isPresent()) {
+                    lost.addAll(LostMasking.between(tree(before.get()), tree(after.get())));
+                    room -= before.get().length + after.get().length;
+                    searched += change.agents();
+                }
+            }
+        }
+        if (!diff.changes().isEmpty() && searched < diff.changed()) {
+            warnings.add(
+                    "the check for lost masking covers %d of the %s that change"
+                            .formatted(searched, Plural.of(diff.changed(), "agent")));
+        }
+        return lost;
+    }
+
+    private static Value tree(byte[] config) {
+        return YamlReader.read(config, YamlLimits.defaults()).getFirst().toValue();
+    }
+
+    /**
+     * @param revisions those that the caller will ask about, besides the fleet's own
+     */
+    public FleetCommits commits(String fleet, Set<Part> parts, String... revisions) {
+        FleetRevisions own = context.revisions().store().read().of(fleet);
+        // The pin covers a rollout that the revert has replaced before it completed.
+        List<String> undone =
+                Stream.concat(
+                                own.entries().stream()
+                                        .filter(each ->
+                                                each.state() == FleetRevisions.State.REVERTED
+                                                        || each.state()
+                                                                == FleetRevisions.State.STOPPED)
+                                        .map(FleetRevisions.Entry::revision),
+                                own.pin().map(pin -> pin.reverted().revision()).stream())
+                        .toList();
+        CommitLog log =
+                history.log(
+                        Stream.of(
+                                        own.entries().stream().map(FleetRevisions.Entry::revision),
+                                        undone.stream(),
+                                        Stream.of(revisions))
+                                .flatMap(each -> each)
+                                .toList());
+        return new FleetCommits(log, fleet, parts, current(own), undone);
+    }
+
+    /** The last revision whose rollout has completed, and those that have started since. */
+    private List<String> current(FleetRevisions own) {
+        List<String> revisions = new ArrayList<>();
+        for (FleetRevisions.Entry entry : own.entries().reversed()) {
+            boolean isOnlyWithheld =
+                    entry.state() == FleetRevisions.State.STOPPED && entry.rollout().isEmpty();
+            if (!entry.revision().isEmpty()
+                    && !isOnlyWithheld
+                    && !context.renderer().isRolledBack(entry)) {
+                revisions.addFirst(entry.revision());
+            }
+            if (hasCompleted(own, entry)) {
+                break;
+            }
+        }
+        return revisions;
+    }
+
+    /**
+     * A revert is recorded as good when it is requested, and has no rollout if no agent changes.
+     */
+    private boolean hasCompleted(FleetRevisions own, FleetRevisions.Entry entry) {
+        if (!entry.byRevert()) {
+            return entry.state() == FleetRevisions.State.GOOD
+                    || entry.state() == FleetRevisions.State.REVERTED;
+        }
+        // Repeating a revert gives the pin another rollout, but adds no entry.
+        Optional<Pin> pin = own.pin().filter(each -> each.revision().equals(entry.revision()));
+        return pin.map(Pin::id)
+                .or(entry::rollout)
+                .flatMap(id -> context.rollouts().find(new RolloutId(id)))
+                .map(each -> each.state().status() == RolloutStatus.COMPLETED)
+                .orElseGet(() -> pin.filter(each -> each.state() == Pin.State.REQUESTED).isEmpty());
+    }
+
+    FleetDiff diff(Fleet fleet, FleetSource source, BooleanSupplier isOver) {
+        FleetRenderer renderer = context.renderer();
+        return FleetDiff.of(
+                renderer.members(fleet.name()).iterator(),
+                agent -> renderer.render(source, agent),
+                isOver);
+    }
+}

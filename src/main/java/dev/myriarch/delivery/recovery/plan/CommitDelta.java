@@ -1,0 +1,38 @@
+package dev.myriarch.delivery.recovery.plan;
+
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.names.ShortRevision;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The commits that a fleet loses and gains, the oldest first. A commit and its exact revert cancel
+ * each other. Pure.
+ *
+ * @param restored the commits that were undone, in the fleet or in Git, and that take effect again
+ * @param isKnown false if the lists may be incomplete
+ */
+public record CommitDelta(
+        List<FleetCommit> loses,
+        List<FleetCommit> gains,
+        List<FleetCommit> restored,
+        boolean isKnown) {
+    static final CommitDelta UNKNOWN = new CommitDelta(List.of(), List.of(), List.of(), false);
+    private static final int MAX_NAMED = 3;
+
+    /** Such as {@code a1b2c3d (Add a filter), 9f8e7d6 (Raise the limit)}. */
+    public static String titles(List<FleetCommit> commits) {
+        return commits.stream()
+                        .limit(MAX_NAMED)
+                        .map(each ->
+                                ShortRevision.compact(each.sha())
+                                        + (each.subject().isEmpty()
+                                                ? ""
+                                                : " (" + each.subject() + ")"))
+                        .collect(Collectors.joining(", "))
+                + (commits.size() > MAX_NAMED
+                        ? " and " + Plural.of(commits.size() - MAX_NAMED, "more commit")
+                        : "");
+    }
+}

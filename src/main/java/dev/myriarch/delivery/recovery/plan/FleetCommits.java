@@ -1,0 +1,97 @@
+package dev.myriarch.delivery.recovery.plan;
+
+import dev.myriarch.fleet.gitops.model.CommitLog;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Compares revisions by the commits of one fleet. Pure.
+ *
+ * @param parts only commits that change one of these count
+ * @param current the revisions that its agents may run; several until a rollout has completed
+ * @param undone the revisions that were reverted or stopped in the fleet
+ */
+public record FleetCommits(
+        CommitLog log, String fleet, Set<Part> parts, List<String> current, List<String> undone) {
+    /** Whether agents may run the commit, without a later one that reverts it. */
+    public boolean runs(FleetCommit commit) {
+        return current.stream()
+                .map(each ->
+                        of(each).stream().dropWhile(earlier -> !earlier.equals(commit)).toList())
+                .anyMatch(since -> withoutReverted(since).contains(commit));
+    }
+
+    public boolean isKnown() {
+        return current.stream().allMatch(log::isCompleteSince);
+    }
+
+    /** Empty for a revision that the log lacks. */
+    public List<FleetCommit> of(String revision) {
+        return log.commitsOf(fleet, parts, revision).orElse(List.of());
+    }
+
+    public CommitDelta to(String revision) {
+        return to(revision, List.of());
+    }
+
+    /**
+     * @param added the commits that a planned hotfix puts on top of the revision
+     */
+    CommitDelta to(String revision, List<FleetCommit> added) {
+        if (Stream.concat(current.stream(), Stream.of(revision))
+                .anyMatch(each -> log.commitsOf(fleet, parts, each).isEmpty())) {
+            return CommitDelta.UNKNOWN;
+        }
+        List<FleetCommit> target = Stream.concat(of(revision).stream(), added.stream()).toList();
+        List<FleetCommit> inEffect = withoutReverted(target);
+        Set<FleetCommit> loses = new LinkedHashSet<>();
+        Set<FleetCommit> gains = new LinkedHashSet<>(current.isEmpty() ? inEffect : List.of());
+        Set<FleetCommit> seen = new HashSet<>();
+        Set<FleetCommit> running = new HashSet<>();
+        for (String each : current) {
+            List<FleetCommit> own = of(each);
+            loses.addAll(withoutReverted(minus(own, target)));
+            gains.addAll(withoutReverted(minus(target, own)));
+            seen.addAll(own);
+            running.addAll(withoutReverted(own));
+        }
+        undone.forEach(each -> seen.addAll(of(each)));
+        return new CommitDelta(
+                List.copyOf(loses),
+                List.copyOf(gains),
+                minus(inEffect, running).stream().filter(seen::contains).toList(),
+                isKnown() && log.isCompleteSince(revision));
+    }
+
+    /** The same for agents that run this revision. */
+    FleetCommits from(String revision) {
+        return new FleetCommits(log, fleet, parts, List.of(revision), undone);
+    }
+
+    private static List<FleetCommit> minus(List<FleetCommit> all, Collection<FleetCommit> others) {
+        Set<FleetCommit> excluded = Set.copyOf(others);
+        return all.stream().filter(each -> !excluded.contains(each)).toList();
+    }
+
+    /** Goes from the latest commit back, so that the revert of a revert leaves the original. */
+    private List<FleetCommit> withoutReverted(List<FleetCommit> commits) {
+        List<FleetCommit> open = new ArrayList<>(commits);
+        List<FleetCommit> standing = new ArrayList<>();
+        while (!open.isEmpty()) {
+            FleetCommit latest = open.removeLast();
+            Optional<String> reverted = log.revertedBy(latest);
+            if (reverted.isEmpty() || !open.removeIf(each -> each.sha().equals(reverted.get()))) {
+                standing.add(latest);
+            }
+        }
+        return standing.reversed();
+    }
+}

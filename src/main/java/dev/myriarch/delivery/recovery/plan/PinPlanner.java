@@ -1,0 +1,95 @@
+package dev.myriarch.delivery.recovery.plan;
+
+import dev.myriarch.delivery.recovery.FleetDiff;
+import dev.myriarch.delivery.recovery.RevertPlan;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.names.HotfixId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Plans the revert that pins a fleet, and the unpin. Thread-safe. */
+public record PinPlanner(ActionPlanner planner) {
+    /**
+     * @param revert must have a target
+     * @param notes further warnings
+     */
+    public ActionPlan revert(
+            Snapshot active,
+            String fleet,
+            RevertPlan revert,
+            boolean isExpedited,
+            List<String> notes) {
+        String to = revert.to().orElseThrow();
+        List<String> warnings = new ArrayList<>(notes);
+        revert.replaces()
+                .ifPresent(_ -> warnings.add("the revert ends the fleet's rollout in progress"));
+        if (!revert.policy().gates().freezes().isEmpty()) {
+            warnings.add(
+                    "the policy's freezes also hold an expedited revert; override them on the rollout");
+        }
+        HotfixId.parse(active.revisionOf(fleet)).stream()
+                .flatMap(id -> id.fixes().stream())
+                .filter(fix -> HotfixId.parse(to).filter(id -> id.hasFix(fix)).isEmpty())
+                .forEach(fix ->
+                        warnings.add(
+                                "the revert drops hotfix %s, and can undo a version that it sets; later commits wait until you revert it in Git too"
+                                        .formatted(fix)));
+        return planner.plan(
+                active,
+                new ActionTarget(
+                        fleet,
+                        revert.to(),
+                        planner.commits(fleet, ActionPlanner.CONFIG, to).to(to),
+                        revert.diff(),
+                        revert.unenforced(),
+                        ActionDelays.ofPolicy(
+                                isExpedited ? revert.policy().expedited() : revert.policy(),
+                                planner.context().clock().instant()),
+                        warnings));
+    }
+
+    /**
+     * A fleet with upstream fleets gets its promoted revision, which can be older than Git's head.
+     *
+     * @param isOver ends the comparison of a large fleet
+     */
+    public ActionPlan unpin(Snapshot active, Fleet fleet, Pin pin, BooleanSupplier isOver) {
+        String to = active.revisionOf(fleet.name());
+        AssignmentHistory stored = planner.context().revisions().before(active);
+        Optional<FleetSource> source =
+                new AssignmentHistory(
+                                active, Map.of(), stored.state(), stored.kept(), stored.replaced())
+                        .assigned(fleet);
+        FleetCommits commits =
+                planner.commits(fleet.name(), ActionPlanner.CONFIG, to, active.revision());
+        List<FleetCommit> waiting = commits.from(to).to(active.revision()).gains();
+        List<String> warnings = new ArrayList<>();
+        if (!waiting.isEmpty()) {
+            warnings.add(
+                    "the fleet gets its promoted revision, without what still awaits promotion: %s; if that has the fix, unpin after its promotion"
+                            .formatted(CommitDelta.titles(waiting)));
+        }
+        if (source.isEmpty()) {
+            warnings.add(ActionTarget.UNREADABLE);
+        }
+        return planner.plan(
+                active,
+                new ActionTarget(
+                        fleet.name(),
+                        Optional.of(to).filter(each -> !each.isEmpty()),
+                        commits.from(pin.revision()).to(to),
+                        source.map(each -> planner.diff(fleet, each, isOver))
+                                .orElse(FleetDiff.NONE),
+                        List.of(),
+                        ActionDelays.ofCommit(planner.context(), active, fleet),
+                        warnings));
+    }
+}

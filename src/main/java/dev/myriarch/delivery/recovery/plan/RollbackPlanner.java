@@ -1,0 +1,139 @@
+package dev.myriarch.delivery.recovery.plan;
+
+import dev.myriarch.delivery.recovery.FleetDiff;
+import dev.myriarch.delivery.recovery.LostMasking;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.controller.OwnCommits;
+import dev.myriarch.delivery.rollout.controller.RolloutCommits;
+import dev.myriarch.delivery.rollout.engine.RollbackRules;
+import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.platform.domain.AgentId;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Plans the rollback of a rollout, in which each agent returns to what it had before. Thread-safe.
+ */
+public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
+    /**
+     * @param isOver ends the comparison of a large fleet
+     */
+    public ActionPlan plan(Snapshot active, Rollout rollout, BooleanSupplier isOver) {
+        List<RolloutTarget> due =
+                planner.context().rollouts().outcomes(rollout.id()).stream()
+                        .filter(each -> RollbackRules.isDue(each) || RollbackRules.isLost(each))
+                        .toList();
+        return planner.plan(
+                active,
+                rollout.change().kind() == RolloutKind.CONFIG && !rollout.isRestart()
+                        ? ofConfiguration(active, rollout, due, isOver)
+                        : ofOtherKind(rollout, due));
+    }
+
+    private ActionTarget ofOtherKind(Rollout rollout, List<RolloutTarget> due) {
+        List<FleetCommit> own =
+                OwnCommits.read(planner.history(), links, List.of(rollout)).of(rollout.id());
+        return new ActionTarget(
+                rollout.change().fleet(),
+                Optional.empty(),
+                new CommitDelta(own.reversed(), List.of(), List.of(), true),
+                diff(rollout, due.size(), List.of()),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    private ActionTarget ofConfiguration(
+            Snapshot active, Rollout rollout, List<RolloutTarget> due, BooleanSupplier isOver) {
+        String fleet = rollout.change().fleet();
+        List<RolloutTarget> returning =
+                due.stream().filter(each -> !each.refs().from().isEmpty()).toList();
+        Optional<String> previous = RolloutPurpose.previousRevision(rollout);
+        AssignmentHistory history = planner.context().revisions().before(active);
+        Optional<FleetSource> source =
+                previous.flatMap(each -> history.source(each, history.of(fleet).nameIn(each)));
+        // After a replaced or aborted rollout, agents had something else than the last good
+        // revision.
+        Optional<String> to =
+                previous.filter(_ ->
+                        source.filter(each -> renders(each, fleet, returning, isOver)).isPresent());
+        String from = rollout.change().to();
+        return new ActionTarget(
+                fleet,
+                to,
+                to.map(each ->
+                                planner.commits(fleet, ActionPlanner.CONFIG, from, each)
+                                        .from(from)
+                                        .to(each))
+                        .orElse(CommitDelta.UNKNOWN),
+                diff(rollout, returning.size(), changes(returning)),
+                source.flatMap(each ->
+                                active.fleet(fleet)
+                                        .map(now -> LostMasking.unenforced(active, now, each)))
+                        .orElse(List.of()),
+                List.of(),
+                returning.size() == due.size()
+                        ? List.of()
+                        : List.of(
+                                Plural.of(due.size() - returning.size(), "agent")
+                                        + " had no earlier configuration to return to"));
+    }
+
+    /** Whether the source renders what these targets return to; false when the time is over. */
+    private boolean renders(
+            FleetSource source, String fleet, List<RolloutTarget> targets, BooleanSupplier isOver) {
+        FleetRenderer renderer = planner.context().renderer();
+        Map<AgentId, String> earlier =
+                targets.stream()
+                        .collect(
+                                Collectors.toMap(RolloutTarget::agent, each -> each.refs().from()));
+        return renderer.members(fleet)
+                .filter(agent -> earlier.containsKey(agent.id()))
+                .allMatch(agent ->
+                        !isOver.getAsBoolean()
+                                && renderer.hash(source, agent)
+                                        .filter(hash -> hash.hex().equals(earlier.get(agent.id())))
+                                        .isPresent());
+    }
+
+    private static List<RolloutStore.RefChange> changes(List<RolloutTarget> targets) {
+        Map<RolloutTarget.Refs, List<RolloutTarget>> groups =
+                targets.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        each ->
+                                                new RolloutTarget.Refs(
+                                                        each.refs().to(), each.refs().from()),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        return groups.entrySet().stream()
+                .map(each ->
+                        new RolloutStore.RefChange(
+                                each.getKey(),
+                                each.getValue().size(),
+                                each.getValue().getFirst().agent()))
+                .sorted(Comparator.comparingInt(RolloutStore.RefChange::agents).reversed())
+                .limit(FleetDiff.MAX_GROUPS)
+                .toList();
+    }
+
+    private static FleetDiff diff(
+            Rollout rollout, int changed, List<RolloutStore.RefChange> changes) {
+        return new FleetDiff(
+                rollout.counts().total(), true, changed, true, 0, "", changes, Map.of());
+    }
+}
