@@ -7,6 +7,8 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.recovery.ActionPlanText;
+import dev.myriarch.myrctl.recovery.CommitActionOptions;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.ChangeIssues;
@@ -17,13 +19,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** Approves the waiting waves of all rollouts of a commit. */
+/** Undoes, accepts or promotes a commit, or approves the waiting waves of its rollouts. */
 @Command(
         name = "commit",
-        description = "Acts on all rollouts of a commit.",
+        description = "Undoes, accepts, promotes or approves a commit.",
         footer = {"", ActionOptions.EXIT_CODES},
         synopsisSubcommandLabel = "ACTION",
         scope = ScopeType.INHERIT,
@@ -34,6 +37,71 @@ public final class CommitCommand {
 
     public CommitCommand(CliContext cli) {
         this.cli = cli;
+    }
+
+    @Command(
+            name = "undo",
+            description =
+                    "Shows the plan, then reverts each fleet that runs a bad commit to its latest good revision without it. Works without Git.")
+    int undo(
+            @Option(
+                            names = "--allow-unmasked",
+                            description =
+                                    "Consents to removing a processor that a boundary requires, such as masking.")
+                    boolean allowUnmasked,
+            @Option(names = "--expedite", description = FleetCommand.EXPEDITE) boolean expedite,
+            @Mixin CommitActionOptions commit,
+            @Mixin ReasonOption reason,
+            @Mixin ActionOptions options) {
+        Map<String, Value> fields = reason.body();
+        fields.put("allowUnmasked", Value.of(allowUnmasked));
+        fields.put("expedite", Value.of(expedite));
+        return run(
+                commit,
+                new CommitActionOptions.Action(
+                        Operation.GET_COMMIT_UNDO_PLAN, Operation.UNDO_COMMIT, fields),
+                options);
+    }
+
+    @Command(
+            name = "accept",
+            description =
+                    "Shows the failures of a commit, then accepts them as intended or harmless. Findings about volume and pipelines are also accepted in later stages.")
+    int accept(
+            @Mixin CommitActionOptions commit,
+            @Mixin ReasonOption reason,
+            @Mixin ActionOptions options) {
+        return run(
+                commit,
+                new CommitActionOptions.Action(
+                        Operation.GET_COMMIT_ACCEPT_PLAN, Operation.ACCEPT_COMMIT, reason.body()),
+                options);
+    }
+
+    @Command(
+            name = "promote",
+            description =
+                    "Shows the plan, then gives fleets an urgent commit without its soak: alone where possible, and otherwise with the commits before it.")
+    int promote(
+            @Mixin CommitActionOptions commit,
+            @Mixin ReasonOption reason,
+            @Mixin ActionOptions options) {
+        return run(
+                commit,
+                new CommitActionOptions.Action(
+                        Operation.GET_COMMIT_PROMOTE_PLAN, Operation.PROMOTE_COMMIT, reason.body()),
+                options);
+    }
+
+    private int run(
+            CommitActionOptions commit, CommitActionOptions.Action action, ActionOptions options) {
+        commit.check(action);
+        try (RestClient server = options.connect(cli)) {
+            CommitActionOptions.Outcome outcome =
+                    commit.run(cli, server, action, new ActionPlanText(PlanFormatter::diff));
+            options.print(cli, outcome.response(), _ -> outcome.text());
+            return outcome.isComplete() ? 0 : CommandException.NEGATIVE;
+        }
     }
 
     @Command(

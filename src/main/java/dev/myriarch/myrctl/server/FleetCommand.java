@@ -7,8 +7,10 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.promote.PromoteOptions;
-import dev.myriarch.myrctl.promote.PromotionPlanText;
+import dev.myriarch.myrctl.recovery.ActionPlanText;
+import dev.myriarch.myrctl.recovery.PlanRequests;
+import dev.myriarch.myrctl.recovery.PromoteOptions;
+import dev.myriarch.myrctl.recovery.PromotionPlanText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.FailureFormatter;
@@ -33,6 +35,9 @@ import picocli.CommandLine.ScopeType;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 public final class FleetCommand {
+    static final String EXPEDITE =
+            "Skips approvals and maintenance windows, but not waves, checks or freezes. For administrators.";
+
     private final CliContext cli;
 
     public FleetCommand(CliContext cli) {
@@ -52,11 +57,7 @@ public final class FleetCommand {
                             description =
                                     "A revision that the fleet ran. Default: the one before the latest commit that reached it.")
                     String to,
-            @Option(
-                            names = "--expedite",
-                            description =
-                                    "Skips approvals and maintenance windows, but not waves, checks or freezes. For administrators.")
-                    boolean expedite,
+            @Option(names = "--expedite", description = EXPEDITE) boolean expedite,
             @Option(
                             names = "--dry-run",
                             description = "Shows the revisions and the diff, and changes nothing.")
@@ -72,7 +73,6 @@ public final class FleetCommand {
                             Operation.GET_FLEET_REVERT_PLAN,
                             path,
                             to.isEmpty() ? List.of() : List.of(new RestClient.Parameter("to", to)));
-            String refusal = OutputText.plain(ResponseFields.text(plan, "refusal"));
             if (dryRun) {
                 options.print(
                         cli,
@@ -81,15 +81,14 @@ public final class FleetCommand {
                                 RevertFormatter.revisions(each)
                                         + RevertFormatter.plan(fleet, each, expedite));
             }
-            if (!refusal.isEmpty()) {
-                throw CommandException.negative(refusal);
-            }
+            PlanRequests.requireAccepted(plan);
             if (!dryRun) {
                 // With the prompt, so that the output is only the result.
                 cli.err().print(RevertFormatter.plan(fleet, plan, expedite));
                 cli.err().flush();
                 confirmation.ask(cli, "Revert fleet " + fleet);
                 body.put("to", plan.at("to"));
+                body.putAll(PlanRequests.id(plan.at("plan")));
                 body.put("expedite", Value.of(expedite));
                 options.print(
                         cli,
@@ -160,12 +159,36 @@ public final class FleetCommand {
     @Command(
             name = "unpin",
             description =
-                    "Lets a reverted fleet follow Git again, also if Git still has the reverted change.")
+                    "Shows the commits and the diff, then gives a reverted fleet the revision that it follows, also if that has the reverted change.")
     int unpin(
             @Parameters(paramLabel = "FLEET", description = "Fleet name.") String fleet,
+            @Option(names = "--dry-run", description = PlanRequests.DRY_RUN) boolean dryRun,
+            @Option(
+                            names = {"-y", "--yes"},
+                            description = PlanRequests.YES)
+                    boolean isConfirmed,
             @Mixin ReasonOption reason,
             @Mixin ActionOptions options) {
-        return post(options, Operation.UNPIN_FLEET, fleet, reason.body());
+        Map<String, String> path = Map.of("name", fleet);
+        ActionPlanText text = new ActionPlanText(PlanFormatter::diff);
+        Function<RestClient, Value> plan =
+                server -> server.get(Operation.GET_FLEET_UNPIN_PLAN, path, List.of());
+        if (dryRun) {
+            return options.run(cli, plan, text::of);
+        }
+        return options.run(
+                cli,
+                server -> {
+                    Map<String, Value> body = reason.body();
+                    body.putAll(
+                            PlanRequests.id(
+                                    PlanRequests.show(cli, () -> plan.apply(server), text)));
+                    if (cli.hasPerson() && !isConfirmed) {
+                        ConfirmationPrompt.prompt(cli, "Unpin fleet " + OutputText.plain(fleet));
+                    }
+                    return server.post(Operation.UNPIN_FLEET, path, new Value.Mapping(body));
+                },
+                RevertFormatter::result);
     }
 
     @Command(
@@ -183,7 +206,7 @@ public final class FleetCommand {
             if (promotion.isDryRun()) {
                 Value plan = promotion.plan(server, fleet);
                 options.print(cli, plan, text::of);
-                PromoteOptions.requireAccepted(plan);
+                PlanRequests.requireAccepted(plan);
             } else {
                 options.print(
                         cli,

@@ -4,11 +4,11 @@ import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.recovery.ActionPlanText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.view.CommitLines;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Formats the plan of a revert, and the result of an action on a fleet, as text. */
 final class RevertFormatter {
@@ -24,13 +24,13 @@ final class RevertFormatter {
                                     ShortRevision.choice(
                                             plain(each, "commit.sha"), plain(each, "label")),
                                     plain(each, "replacedAt").replaceFirst("\\.\\d+Z$", "Z"),
-                                    commit(each.at("replacedBy"))));
+                                    commit(each.at("replacedBy"), plain(each, "replacedByLabel"))));
         }
         return out.isEmpty() ? "" : out + "\n";
     }
 
     static String restartPlan(String fleet, Value plan) {
-        return warnings(plan)
+        return ActionPlanText.warnings(plan)
                 + "would restart %s of fleet %s\n"
                         .formatted(
                                 Plural.of(ResponseFields.number(plan, "agents"), "agent"),
@@ -45,7 +45,7 @@ final class RevertFormatter {
         StringBuilder out = new StringBuilder();
         ResponseFields.list(plan, "changes")
                 .forEach(change -> out.append(PlanFormatter.diff(change)));
-        out.append(warnings(plan));
+        out.append(ActionPlanText.commits(plan.at("plan"))).append(ActionPlanText.warnings(plan));
         List<String> gates = new ArrayList<>();
         if (plan.at("hasApprovals").equals(Value.of(true))) {
             gates.add("approvals");
@@ -70,7 +70,9 @@ final class RevertFormatter {
 
     static String result(Value result) {
         StringBuilder out =
-                new StringBuilder(warnings(result)).append(plain(result, "message")).append('\n');
+                new StringBuilder(ActionPlanText.warnings(result))
+                        .append(plain(result, "message"))
+                        .append('\n');
         if (!plain(result, "rolloutId").isEmpty()) {
             out.append("follow it: myrctl rollout status ")
                     .append(plain(result, "rolloutId"))
@@ -83,15 +85,12 @@ final class RevertFormatter {
         return out.toString();
     }
 
-    private static String warnings(Value response) {
-        return response.at("warnings").textsOrEmpty().stream()
-                .map(line -> "! " + OutputText.plain(line) + "\n")
-                .collect(Collectors.joining());
-    }
-
-    private static String commit(Value commit) {
+    private static String commit(Value commit, String label) {
         String subject = ResponseFields.text(commit, "message").lines().findFirst().orElse("");
-        return (ShortRevision.of(plain(commit, "sha")) + " " + OutputText.plain(subject)).strip();
+        return (ShortRevision.withLabel(plain(commit, "sha"), label)
+                        + " "
+                        + OutputText.plain(subject.replace(" (commit " + label + ")", "")))
+                .strip();
     }
 
     private static String plain(Value value, String path) {

@@ -9,6 +9,7 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.recovery.PlanRequests;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.remote.RestClient.Parameter;
@@ -172,8 +173,10 @@ public final class RolloutCommand {
     }
 
     @Command(name = "rollback", description = "Rolls back every agent that a rollout has changed.")
-    int rollback(@Mixin RolloutControlOptions control) {
-        return control.run(cli, "rollback", Operation.ROLLBACK_ROLLOUT, _ -> Map.of());
+    int rollback(
+            @Mixin RolloutControlOptions control,
+            @Option(names = "--dry-run", description = PlanRequests.DRY_RUN) boolean dryRun) {
+        return control.rollBack(cli, dryRun);
     }
 
     @Command(

@@ -5,6 +5,8 @@ import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.recovery.ActionPlanText;
+import dev.myriarch.myrctl.recovery.PlanRequests;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
@@ -13,6 +15,7 @@ import dev.myriarch.platform.gen.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -68,26 +71,62 @@ final class RolloutControlOptions {
                 server -> {
                     Value before = RolloutResolver.toControl(server, rollout);
                     confirmation.ask(cli, prompt.apply(before));
-                    Map<String, Value> body = reason.body();
-                    if (expectedStatus != null) {
-                        body.put("expectedStatus", Value.of(expectedStatus));
-                    }
-                    body.putAll(fields.apply(before));
-                    try {
-                        return server.post(
-                                operation,
-                                Map.of("id", ResponseFields.text(before, "id")),
-                                new Value.Mapping(body));
-                    } catch (RemoteException e) {
-                        throw e.kind() == RemoteException.Kind.REFUSED
-                                ? rejection(
-                                        verb,
-                                        String.valueOf(e.getMessage()),
-                                        current(server, before))
-                                : e;
-                    }
+                    return send(server, verb, operation, before, fields.apply(before));
                 },
                 output);
+    }
+
+    /** Shows what the rollback takes back, before the prompt and with the new status. */
+    int rollBack(CliContext cli, boolean isDryRun) {
+        try (RestClient server = options.connect(cli)) {
+            Value before = RolloutResolver.toControl(server, rollout);
+            ActionPlanText text = new ActionPlanText(PlanFormatter::diff);
+            Supplier<Value> request =
+                    () ->
+                            server.get(
+                                    Operation.GET_ROLLOUT_ROLLBACK_PLAN,
+                                    Map.of("id", ResponseFields.text(before, "id")),
+                                    List.of());
+            if (isDryRun) {
+                Value plan = request.get();
+                PlanRequests.requireAccepted(plan);
+                options.print(cli, plan, text::of);
+            } else {
+                Value plan = PlanRequests.show(cli, request, text);
+                confirmation.ask(cli, "rollback " + RolloutWatch.line(before));
+                options.print(
+                        cli,
+                        send(server, "rollback", Operation.ROLLBACK_ROLLOUT, before, Map.of()),
+                        after ->
+                                RolloutWatch.line(after)
+                                        + "\n"
+                                        + ActionPlanText.line(plan, "summary"));
+            }
+            return 0;
+        }
+    }
+
+    private Value send(
+            RestClient server,
+            String verb,
+            Operation operation,
+            Value before,
+            Map<String, Value> fields) {
+        Map<String, Value> body = reason.body();
+        if (expectedStatus != null) {
+            body.put("expectedStatus", Value.of(expectedStatus));
+        }
+        body.putAll(fields);
+        try {
+            return server.post(
+                    operation,
+                    Map.of("id", ResponseFields.text(before, "id")),
+                    new Value.Mapping(body));
+        } catch (RemoteException e) {
+            throw e.kind() == RemoteException.Kind.REFUSED
+                    ? rejection(verb, String.valueOf(e.getMessage()), current(server, before))
+                    : e;
+        }
     }
 
     /** Findings can change during the prompt. If it cannot be read again, none are printed. */

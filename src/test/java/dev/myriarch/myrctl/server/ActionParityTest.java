@@ -37,8 +37,9 @@ class ActionParityTest {
     void theCommandLineHasEveryAction() throws IOException {
         Set<String> found = new TreeSet<>();
         try (Stream<Path> server = Files.walk(COMMANDS);
-                Stream<Path> promote = Files.walk(COMMANDS.resolveSibling("promote"))) {
-            for (Path file : Stream.concat(server, promote).filter(Files::isRegularFile).toList()) {
+                Stream<Path> recovery = Files.walk(COMMANDS.resolveSibling("recovery"))) {
+            for (Path file :
+                    Stream.concat(server, recovery).filter(Files::isRegularFile).toList()) {
                 OPERATION
                         .matcher(Files.readString(file))
                         .results()

@@ -1,4 +1,4 @@
-package dev.myriarch.myrctl.promote;
+package dev.myriarch.myrctl.recovery;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
@@ -6,7 +6,6 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.platform.gen.Operation;
 import java.util.LinkedHashMap;
@@ -41,14 +40,12 @@ public final class PromoteOptions {
                     "A hotfix: only the files that this waiting revision changed, without the commits before it.")
     private @Nullable String only;
 
-    @Option(
-            names = "--dry-run",
-            description = "Shows the commits and the diff, and changes nothing.")
+    @Option(names = "--dry-run", description = PlanRequests.DRY_RUN)
     private boolean isDryRun;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Skips the confirmation prompt, which appears only on a terminal.")
+            description = PlanRequests.YES)
     private boolean isConfirmed;
 
     public boolean isDryRun() {
@@ -76,13 +73,6 @@ public final class PromoteOptions {
                 name.isEmpty() ? List.of() : List.of(new RestClient.Parameter(field(), name)));
     }
 
-    public static void requireAccepted(Value plan) {
-        String refusal = OutputText.plain(ResponseFields.text(plan, "refusal"));
-        if (!refusal.isEmpty()) {
-            throw CommandException.negative(refusal);
-        }
-    }
-
     /** The plan goes to standard error, so that the output is only the result. */
     public Value promote(
             CliContext cli,
@@ -92,7 +82,7 @@ public final class PromoteOptions {
             PromotionPlanText text) {
         for (int attempt = 1; ; attempt++) {
             Optional<Value> plan = planIfOffered(server, fleet);
-            plan.ifPresent(PromoteOptions::requireAccepted);
+            plan.ifPresent(PlanRequests::requireAccepted);
             cli.err()
                     .print(
                             plan.map(text::of)
@@ -103,9 +93,7 @@ public final class PromoteOptions {
             }
             Map<String, Value> body = new LinkedHashMap<>(reason);
             body.put(field(), plan.map(each -> each.at("revision")).orElse(Value.of(revision)));
-            plan.map(each -> ResponseFields.text(each, "planId"))
-                    .filter(id -> !id.isEmpty())
-                    .ifPresent(id -> body.put("planId", Value.of(id)));
+            plan.map(PlanRequests::id).ifPresent(body::putAll);
             try {
                 return server.post(
                         Operation.PROMOTE_FLEET, Map.of("name", fleet), new Value.Mapping(body));

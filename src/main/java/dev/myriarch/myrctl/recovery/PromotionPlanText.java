@@ -1,4 +1,4 @@
-package dev.myriarch.myrctl.promote;
+package dev.myriarch.myrctl.recovery;
 
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
@@ -38,10 +38,11 @@ public record PromotionPlanText(Function<Value, String> diff) {
             Value last = revisions.getLast();
             out.append("why %s waits: %s\n".formatted(label(last), plain(last, "message")));
         }
-        plan.at("warnings")
-                .textsOrEmpty()
-                .forEach(each -> out.append("! ").append(OutputText.plain(each)).append('\n'));
-        return out + (plain(plan, "to").isEmpty() ? "" : summary(plan));
+        return out
+                + ActionPlanText.warnings(plan)
+                + (plain(plan, "to").isEmpty()
+                        ? ""
+                        : summary(plan) + ActionPlanText.line(plan, "plan.summary"));
     }
 
     /** The fleet's latest commit in it: the revision itself can be another team's commit. */

@@ -1,4 +1,4 @@
-package dev.myriarch.myrctl.promote;
+package dev.myriarch.myrctl.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,61 @@
+package dev.myriarch.myrctl.recovery;
+
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.RemoteException;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** What the commands that show a plan before they act have in common. */
+public final class PlanRequests {
+    public static final String DRY_RUN = "Shows the commits and the diff, and changes nothing.";
+    public static final String YES =
+            "Skips the confirmation prompt, which appears only on a terminal.";
+    private static final int NOT_FOUND = 404;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int SERVER_ERROR = 500;
+
+    private PlanRequests() {}
+
+    /**
+     * Prints a plan on standard error, so that the output is only the result. A server of an
+     * earlier release has no plan, and a busy one must not keep an operator from a rollback.
+     *
+     * @return an empty mapping without a plan
+     */
+    public static Value show(CliContext cli, Supplier<Value> request, ActionPlanText text) {
+        try {
+            Value plan = request.get();
+            // The action reports its own rejection.
+            cli.err().print(ResponseFields.text(plan, "refusal").isEmpty() ? text.of(plan) : "");
+            return plan;
+        } catch (RemoteException e) {
+            if (e.status() != NOT_FOUND
+                    && e.status() != TOO_MANY_REQUESTS
+                    && e.status() < SERVER_ERROR) {
+                throw e;
+            }
+            cli.err().println("! the server has no preview of this action");
+            return Value.emptyMapping();
+        } finally {
+            cli.err().flush();
+        }
+    }
+
+    /** The field that limits an action to the plan; none if the server gave no ID. */
+    public static Map<String, Value> id(Value plan) {
+        return ResponseFields.text(plan, "planId").isEmpty()
+                ? Map.of()
+                : Map.of("planId", plan.at("planId"));
+    }
+
+    public static void requireAccepted(Value plan) {
+        String refusal = OutputText.plain(ResponseFields.text(plan, "refusal"));
+        if (!refusal.isEmpty()) {
+            throw CommandException.negative(refusal);
+        }
+    }
+}
