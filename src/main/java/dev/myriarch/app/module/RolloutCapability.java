@@ -1,5 +1,6 @@
 package dev.myriarch.app.module;
 
+import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
 import dev.myriarch.app.observe.CountedDecisions;
 import dev.myriarch.app.observe.RolloutGauges;
 import dev.myriarch.app.settings.ServerSettings;
@@ -238,7 +239,8 @@ public final class RolloutCapability implements Capability {
                                 new Canaries(
                                         new RolloutViewsPg(core.database()),
                                         new FlowStorePg(core.database()),
-                                        rendered)),
+                                        rendered),
+                                new WithdrawnPromotions(PromotionWiring.store(core))),
                         core.bus(),
                         core.clock(),
                         () -> around(true),

@@ -240,7 +240,8 @@ public final class VersionLab implements AutoCloseable {
                                 new Canaries(
                                         new RolloutViewsPg(database()),
                                         new FlowStorePg(database()),
-                                        new RenderedConfigStorePg(database())::find)),
+                                        new RenderedConfigStorePg(database())::find),
+                                (_, _) -> false),
                         bus,
                         clock,
                         this::surroundings,

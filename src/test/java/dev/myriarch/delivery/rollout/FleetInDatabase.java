@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
 import dev.myriarch.delivery.preview.Previewer;
 import dev.myriarch.delivery.promotion.HotfixCheck;
 import dev.myriarch.delivery.promotion.PromotionStore;
@@ -185,7 +186,8 @@ public final class FleetInDatabase implements AutoCloseable {
                         new Canaries(
                                 new RolloutViewsPg(database),
                                 new FlowStorePg(database),
-                                new RenderedConfigStorePg(database)::find)),
+                                new RenderedConfigStorePg(database)::find),
+                        new WithdrawnPromotions(promotionStore())),
                 bus,
                 clock,
                 () -> RolloutView.Surroundings.calm(Duration.ZERO).with(availability()),

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.delivery.rollout.WithdrawalNote;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.EphemeralNote;
@@ -111,7 +113,17 @@ public final class RolloutRunner {
             StoppedChanges stopped,
             RevisionCache revisions,
             Rejections rejections,
-            Canaries canaries) {}
+            Canaries canaries,
+            Withdrawals withdrawals) {}
+
+    /** The revisions that were promoted and wait again, although no commit has reverted them. */
+    @FunctionalInterface
+    public interface Withdrawals {
+        /**
+         * @param started revisions whose rollouts in the fleet have not completed
+         */
+        boolean includeAny(String fleet, Set<String> started);
+    }
 
     /** Finds what the agents' collectors are known to reject in their assigned configurations. */
     @FunctionalInterface
@@ -411,9 +423,26 @@ public final class RolloutRunner {
                         : "",
                 policy(current, fleet.updates().configPolicy(), RolloutKind.CONFIG),
                 RolloutPurpose.annotate(
-                        withDataFlow(notes, current, fleet),
+                        withDataFlow(
+                                isWithdrawal(current, fleet)
+                                        ? WithdrawalNote.annotate(notes)
+                                        : notes,
+                                current,
+                                fleet),
                         previous(current, fleet, revision),
                         false));
+    }
+
+    private boolean isWithdrawal(Snapshot current, Fleet fleet) {
+        if (current.revisionOf(fleet.name()).equals(current.revision())) {
+            return false;
+        }
+        Set<String> started =
+                stores.revisions().of(current, fleet.name()).entries().stream()
+                        .filter(entry -> entry.state() != FleetRevisions.State.GOOD)
+                        .map(FleetRevisions.Entry::revision)
+                        .collect(Collectors.toSet());
+        return !started.isEmpty() && stores.withdrawals().includeAny(fleet.name(), started);
     }
 
     private Value.Mapping withKeptChange(Value.Mapping annotations, Snapshot current, Fleet fleet) {

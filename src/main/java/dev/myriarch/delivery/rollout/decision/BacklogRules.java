@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.decision;
 
+import dev.myriarch.delivery.rollout.WithdrawalNote;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -49,10 +50,10 @@ public final class BacklogRules {
             return Optional.empty();
         }
         RolloutTarget.Refs refs = target.refs();
-        // Both are equal when a commit reverts a change that has not succeeded on this agent.
-        boolean isRevert = refs.from().equals(refs.to());
+
         if (!rollout.isRestart()
-                && (isRevert || TargetRefMatcher.has(rollout.change().kind(), agent, refs.to()))) {
+                && (isGitRevert(refs, rollout.annotations())
+                        || TargetRefMatcher.has(rollout.change().kind(), agent, refs.to()))) {
             return Optional.empty();
         }
         String desired = desired(agent);
@@ -61,6 +62,21 @@ public final class BacklogRules {
         }
         boolean runsDesired = TargetRefMatcher.has(rollout.change().kind(), agent, desired);
         return Optional.of(new Restart(runsDesired ? desired : refs.from(), refs.to()));
+    }
+
+    /**
+     * Both references are equal when the agent loses a change that has not succeeded on it. Nobody
+     * has asked for that in a withdrawal, whose cause may be the outage that filled the queue.
+     */
+    private static boolean isGitRevert(RolloutTarget.Refs refs, Value.Mapping annotations) {
+        return refs.from().equals(refs.to()) && !WithdrawalNote.isIn(annotations);
+    }
+
+    /** Whether the agent has missed a revert of the fleet or in Git. */
+    public static boolean isRevert(FleetView.Goal goal, MissedTarget missed) {
+        return goal.purpose() == RolloutPurpose.REVERT
+                || missed.isRevert()
+                || isGitRevert(missed.refs(), goal.annotations());
     }
 
     /** The agent's return, unless it had the time to report before the rollout was created. */
@@ -85,8 +101,7 @@ public final class BacklogRules {
             FleetView.Goal goal, AgentView agent, MissedTarget missed) {
         String desired = desired(agent);
         return DataFlowNotes.interval(goal.annotations()).isEmpty()
-                        || goal.purpose() == RolloutPurpose.REVERT
-                        || missed.undoesChange()
+                        || isRevert(goal, missed)
                         || desired.isEmpty()
                         || TargetRefMatcher.has(RolloutKind.CONFIG, agent, missed.refs().to())
                 ? Optional.empty()

@@ -9,11 +9,4 @@ import dev.myriarch.platform.domain.AgentId;
  * @param isUnproven the rollout succeeded on no agent
  */
 public record MissedTarget(
-        AgentId agent, RolloutTarget.Refs refs, boolean isRevert, boolean isUnproven) {
-    /**
-     * Both references are equal when a commit reverts a change that has not succeeded on the agent.
-     */
-    public boolean undoesChange() {
-        return isRevert || refs.from().equals(refs.to());
-    }
-}
+        AgentId agent, RolloutTarget.Refs refs, boolean isRevert, boolean isUnproven) {}

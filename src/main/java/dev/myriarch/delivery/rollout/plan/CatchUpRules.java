@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.rollout.plan;
 
+import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.Observations;
-import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.Waiting.Code;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.decision.AgentView;
@@ -157,7 +157,7 @@ public final class CatchUpRules {
                 // Only a rollout knows when the restart of a peer has ended.
                 return Optional.of(agent.link().online() ? Code.CONCURRENCY : Code.OFFLINE);
             }
-            if (missed.target().undoesChange() || goal.purpose() == RolloutPurpose.REVERT) {
+            if (BacklogRules.isRevert(goal, missed.target())) {
                 return Optional.empty();
             }
             Optional<Code> closed = startTime(agent).obstacle();

@@ -265,6 +265,49 @@ final class SoakAnalysisPgTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWithdrawnPromotionWaitsForABacklogAndAGitRevertDoesNot(boolean isWithdrawn) {
+        try (ReportingFleet fleet =
+                new ReportingFleet(
+                        1,
+                        "waves: [{name: all, percent: 100}]\nhealthWait: 6m",
+                        ReportingFleet.ON,
+                        Rates.HEALTHY)) {
+            soak(fleet, "1m", ReportingFleet.ON);
+            fleet.commit("good", ReportingFleet.ON);
+            fleet.plan();
+            fleet.add(2, Map.of("env", "production"));
+            var before = fleet.database.assignment(2).desired();
+            fleet.edit = config -> config.replace("http: {}", "http: {include_metadata: true}");
+            fleet.rollOut("good", Rates.HEALTHY);
+            run(fleet, 4);
+            assertThat(fleet.database.assignment(2).desired()).as("promoted").isNotEqualTo(before);
+
+            fleet.ownRates.put(2, Rates.UNREACHABLE);
+            if (isWithdrawn) {
+                fleet.ownRates.put(1, new Rates("otlp_http/gateway", 100, 0, 0, 100, 0));
+                run(fleet, 4);
+                assertThat(fleet.database.assignment(2).assigned())
+                        .as("withdrawn")
+                        .isEqualTo(before);
+                assertThat(fleet.database.assignment(2).desired()).isNotEqualTo(before);
+                assertThat(fleet.database.rollouts().targets(fleet.rollout().id()))
+                        .singleElement()
+                        .matches(
+                                each -> each.refs().from().equals(each.refs().to()),
+                                "as in a Git revert");
+                fleet.ownRates.remove(2);
+            } else {
+                run(fleet, 2);
+                fleet.edit = config -> config;
+                fleet.commit("good", ReportingFleet.ON);
+            }
+            run(fleet, 1);
+            assertThat(fleet.database.assignment(2).desired()).isEqualTo(before);
+        }
+    }
+
     private static void soak(ReportingFleet fleet, String time) {
         soak(fleet, time, "");
     }

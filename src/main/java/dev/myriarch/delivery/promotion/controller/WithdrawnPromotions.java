@@ -1,0 +1,19 @@
+package dev.myriarch.delivery.promotion.controller;
+
+import java.util.Set;
+import dev.myriarch.delivery.rollout.controller.RolloutRunner;
+import dev.myriarch.delivery.promotion.PromotionStore;
+
+/**
+ * Tells a withdrawn promotion from a Git revert, which can also return a fleet to an earlier step.
+ * Thread-safe.
+ */
+public record WithdrawnPromotions(PromotionStore store) implements RolloutRunner.Withdrawals {
+    @Override
+    public boolean includeAny(String fleet, Set<String> started) {
+        return store.find(fleet).stream()
+                .flatMap(promotion -> promotion.pending().stream())
+                .anyMatch(
+                        step -> started.contains(step.revision()) && !step.progress().isReplaced());
+    }
+}
