@@ -5423,7 +5423,7 @@ components:
       description: A destination to which several fleets cannot deliver. Names and figures cover only the fleets that the response is about
       required: [destination, since, fleets, agents, agentsQueued, message]
       properties:
-        destination: {type: string, description: Host and port}
+        destination: {type: string, description: "Host and port, or a name for an endpoint whose address is not known"}
         since: {type: string, format: date-time}
         fleets: {type: array, items: {type: string}, description: Fleets that cannot deliver}
         agents: {type: integer, description: Agents that cannot deliver}

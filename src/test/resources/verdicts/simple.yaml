@@ -202,7 +202,7 @@ lossy:
         exporters: {otlp_http: {headers: {api-key: "key-${env:NEW_API_KEY}"}}}
 
   wrong-endpoint:
-    shows: "connection refused, logs are queued and none are sent"
+    shows: "connection refused, logs were queued and none were sent"
     change:
       config:
         exporters: {otlp_http: {endpoint: "http://${env:CLOSED_ADDRESS}"}}

@@ -2,6 +2,7 @@ package dev.myriarch.app.module;
 
 import dev.myriarch.delivery.history.HistoryReader;
 import java.util.function.Supplier;
+import dev.myriarch.delivery.notify.pg.NotifiedOutagesPg;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.delivery.notify.Notices;
 import dev.myriarch.delivery.notify.api.ChannelHandlers;
@@ -120,6 +121,7 @@ public final class NotificationsCapability implements Capability {
                         () -> core.stores().repository().gitops().status(),
                         new OfflineAgentsPg(core.database()),
                         new DroppingFleetsPg(core.database(), new FlowStorePg(core.database())),
+                        new NotifiedOutagesPg(new KeyValueStorePg(core.database(), core.clock())),
                         rollouts);
         handlers =
                 new ChannelHandlers(

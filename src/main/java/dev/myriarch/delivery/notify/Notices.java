@@ -111,6 +111,7 @@ public final class Notices {
                     GITOPS_SYNC_FAILED,
                     AGENT_OFFLINE_MANY,
                     AGENT_DROPPING_DATA,
+                    AGENT_OUTAGE_ENDED,
                     AUDIT_END,
                     TEST ->
                     throw new IllegalArgumentException(event + " is about no rollout");
@@ -287,7 +288,7 @@ public final class Notices {
                                 fleet.name(),
                                 fleet.dropping() == 1 ? "is" : "are",
                                 fleet.queued().isPresent() ? "queueing" : "dropping"),
-                "If it began with a rollout, roll back. Otherwise check the backend, its credentials and the network.",
+                "Check the backend, its credentials and the network.",
                 facts,
                 "agents?fleet=%s&healthState=dropping_data".formatted(fleet.name()),
                 now);
@@ -311,6 +312,21 @@ public final class Notices {
                 "The destination %s is down".formatted(outage.destination()),
                 sentence(outage.describe(now))
                         + " Unchanged agents fail too, so check the destination and the network.",
+                facts,
+                "agents?healthState=dropping_data",
+                now);
+    }
+
+    public static Notification outageEnded(
+            String destination, Instant since, List<String> fleets, Instant now) {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("Destination", destination);
+        facts.put("Fleets", String.join(", ", fleets));
+        return new Notification(
+                NotificationEvent.AGENT_OUTAGE_ENDED,
+                destination + " " + since,
+                "Exports have recovered from the outage of " + destination,
+                "Most agents of each fleet no longer report failing exports. Any that still do get a separate message.",
                 facts,
                 "agents?healthState=dropping_data",
                 now);

@@ -24,8 +24,8 @@ public final class KeptChangeNote {
     /** The result of a rollback in which no target failed. */
     public static String afterRollback(Rollout rollout) {
         return rollout.annotations().entries().get(KEY) instanceof Value.Text(String revision)
-                ? "this change was rolled back, but agents that succeeded in an earlier, unfinished rollout keep revision %s; to remove that too, run myrctl fleet revert %s"
-                        .formatted(ShortRevision.of(revision), rollout.change().fleet())
+                ? "this change was rolled back, but agents that succeeded in an earlier, unfinished rollout keep revision %s"
+                        .formatted(ShortRevision.of(revision))
                 : "all agents were rolled back";
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /**
  * A destination to which agents of several fleets stopped delivering at about the same time.
  *
- * @param destination host and port; never a path or credentials
+ * @param destination host and port, or another name for the endpoint; never a path or credentials
  * @param confirmedAt when two fleets, a control group among them, were last seen failing
  * @param parts one for each fleet
  */
@@ -58,6 +58,12 @@ public record Outage(String destination, Instant since, Instant confirmedAt, Lis
         return seen.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Outage(destination, since, confirmedAt, seen));
+    }
+
+    /** Whether this is one of the exporters that fail. */
+    public boolean includes(ComponentRef component) {
+        return component.kind() == FlowComponentKind.EXPORTER
+                && parts.stream().anyMatch(part -> part.exporters.contains(component.id()));
     }
 
     public List<String> fleets() {

@@ -326,7 +326,7 @@ class RevertedChangePgTest {
 
         assertThat(lab.offers()).containsExactlyInAnyOrder("first", "good", "good");
         assertThat(fleet.rollouts().find(id).orElseThrow().state().reason())
-                .contains("keep revision r2", "myrctl fleet revert f");
+                .contains("keep revision r2");
         lab.revert("", true);
         lab.apply();
         assertThat(lab.offers()).containsOnly("good");

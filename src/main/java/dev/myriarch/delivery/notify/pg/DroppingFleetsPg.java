@@ -15,6 +15,17 @@ import java.util.UUID;
 
 /** Counts the collectors of each fleet that drop data, and reads no others. Thread-safe. */
 public final class DroppingFleetsPg {
+    /**
+     * Agents that got a new configuration while a queue was stalled, as in a failover. The restart
+     * counts interrupted requests as failed, and only the next reports show whether it has helped.
+     */
+    private static final String JUST_CHANGED =
+            """
+            SELECT agent_id FROM agent_dropping stalled WHERE reason = 'queue_stalled' AND (
+              SELECT remote_config_status <> 'failed' AND remote_config_at > GREATEST(stalled.since, ?::timestamptz - interval '3 minutes')
+              FROM agents WHERE id = stalled.agent_id)
+            """;
+
     private static final String COUNT =
             """
             WITH causes AS (
@@ -27,7 +38,7 @@ public final class DroppingFleetsPg {
                 WHERE agent_id = agent_dropping.agent_id LIMIT 1) AS listing
               CROSS JOIN LATERAL (SELECT is_queued, queue_full_at FROM agent_flows
                 WHERE agent_id = agent_dropping.agent_id LIMIT 1) AS flow
-              LEFT JOIN (SELECT DISTINCT id FROM (%s) AS found (id)) AS delayed ON delayed.id = agent_id
+              LEFT JOIN (SELECT DISTINCT id FROM (%s UNION ALL %s) AS found (id)) AS delayed ON delayed.id = agent_id
               GROUP BY fleet, flow_cause)
             SELECT DISTINCT ON (fleet) fleet, total, COALESCE(flow_cause, '') AS cause, example,
               sum(queued) OVER whole = sum(dropping) OVER whole IS TRUE AS is_queued, min(full_at) OVER whole AS full_at,
@@ -40,7 +51,7 @@ public final class DroppingFleetsPg {
             WINDOW whole AS (PARTITION BY fleet)
             ORDER BY fleet, causes.dropping DESC, flow_cause
             """
-                    .formatted(OutageStorePg.DELAYED_AGENTS);
+                    .formatted(OutageStorePg.DELAYED_AGENTS, JUST_CHANGED);
 
     private final Jdbc jdbc;
     private final FlowStore flows;
@@ -64,7 +75,7 @@ public final class DroppingFleetsPg {
         return jdbc
                 .list(
                         COUNT,
-                        parameters -> parameters.instant(now).instant(now),
+                        parameters -> parameters.instant(now).instant(now).instant(now),
                         row ->
                                 new Counted(
                                         row.text("fleet"),

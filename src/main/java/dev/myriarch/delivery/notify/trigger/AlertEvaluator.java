@@ -1,5 +1,8 @@
 package dev.myriarch.delivery.notify.trigger;
 
+import java.util.List;
+import dev.myriarch.fleet.dataflow.Outage;
+import dev.myriarch.delivery.notify.pg.NotifiedOutagesPg;
 import dev.myriarch.delivery.notify.DroppingFleet;
 import dev.myriarch.delivery.notify.Notices;
 import dev.myriarch.delivery.notify.Notification;
@@ -38,6 +41,7 @@ public final class AlertEvaluator {
     private final Supplier<GitopsStatus> gitops;
     private final OfflineAgentsPg offline;
     private final DroppingFleetsPg dropping;
+    private final NotifiedOutagesPg notified;
     private final RolloutStore rollouts;
 
     /**
@@ -54,12 +58,14 @@ public final class AlertEvaluator {
             Supplier<GitopsStatus> gitops,
             OfflineAgentsPg offline,
             DroppingFleetsPg dropping,
+            NotifiedOutagesPg notified,
             RolloutStore rollouts) {
         this.threshold = threshold;
         this.notifier = notifier;
         this.gitops = gitops;
         this.offline = offline;
         this.dropping = dropping;
+        this.notified = notified;
         this.rollouts = rollouts;
     }
 
@@ -74,8 +80,16 @@ public final class AlertEvaluator {
         if (!server.isRecovering(goneBefore, now)) {
             offline.count(goneBefore).forEach(fleet -> evaluate(fleet, now));
         }
-        dropping.outages(now).forEach(outage -> notifier.send(Notices.outage(outage, now)));
-        dropping.count(now).forEach(fleet -> evaluate(fleet, now));
+        List<Outage> outages = dropping.outages(now);
+        for (Outage outage : outages) {
+            notified.add(outage);
+            notifier.send(Notices.outage(outage, now));
+        }
+        List<DroppingFleet> fleets = dropping.count(now);
+        fleets.forEach(fleet -> evaluate(fleet, now));
+        if (!server.isRecovering(now)) {
+            notifyEnded(outages, fleets, now);
+        }
         rollouts.live().stream()
                 .filter(rollout -> isStuck(rollout, server, now))
                 .forEach(rollout ->
@@ -85,6 +99,21 @@ public final class AlertEvaluator {
                                         rollouts.failures(rollout),
                                         rollout.state().updatedAt(),
                                         now)));
+    }
+
+    /** An outage is also no longer listed when only one fleet still fails, which is no recovery. */
+    private void notifyEnded(List<Outage> ongoing, List<DroppingFleet> fleets, Instant now) {
+        for (NotifiedOutagesPg.Notified outage : notified.list()) {
+            if (ongoing.stream().noneMatch(each -> each.destination().equals(outage.destination()))
+                    && fleets.stream()
+                            .filter(each -> outage.fleets().contains(each.name()))
+                            .allMatch(DroppingFleet::hasMostlyRecovered)) {
+                notifier.send(
+                        Notices.outageEnded(
+                                outage.destination(), outage.since(), outage.fleets(), now),
+                        () -> notified.remove(outage));
+            }
+        }
     }
 
     private void evaluate(OfflineAgentsPg.Fleet fleet, Instant now) {

@@ -377,7 +377,7 @@ record LossRules(RoundInput round, ControlGroup control) {
         String effect;
         if (problem.reason() == Dropping.Reason.QUEUE_STALLED) {
             code = FindingCode.QUEUE_STALLED;
-            effect = key.signal().text() + " are queued and none are sent";
+            effect = key.signal().text() + " were queued and none were sent";
         } else if (key.component().kind() == FlowComponentKind.RECEIVER) {
             code = FindingCode.DATA_REFUSED;
             effect = items + " refused";

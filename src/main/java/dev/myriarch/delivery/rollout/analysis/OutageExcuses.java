@@ -2,7 +2,6 @@ package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.analysis.series.Series;
 import dev.myriarch.delivery.rollout.check.FindingCode;
-import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.Map;
@@ -34,14 +33,7 @@ final class OutageExcuses {
         if (outage == null || hasUnchangedPeers(seen, symptom, control)) {
             return symptom;
         }
-        boolean isAtExporter =
-                symptom.subject()
-                        .component()
-                        .filter(each -> each.kind() == FlowComponentKind.EXPORTER)
-                        .filter(each ->
-                                outage.parts().stream()
-                                        .anyMatch(part -> part.exporters().contains(each.id())))
-                        .isPresent();
+        boolean isAtExporter = symptom.subject().component().filter(outage::includes).isPresent();
         FindingCode code = symptom.subject().code();
         if (isAtExporter && code.isLoss()) {
             return explained(symptom, Symptom.Grade.ELSEWHERE);

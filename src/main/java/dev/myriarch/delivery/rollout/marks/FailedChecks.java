@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.marks;
 
+import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.CheckSample;
@@ -91,6 +92,36 @@ public record FailedChecks(
             case DATA_FLOW, REGRESSION ->
                     dataFlow(mark, failed, online, latestChange(revisions, mark), now);
         };
+    }
+
+    /**
+     * Whether the mark is about exports that began to fail in an outage which was recognized later.
+     * Its rollout must have dropped the finding, or it would record the mark again.
+     */
+    boolean isExplainedByOutage(FleetRevisions revisions, Mark mark, Instant now) {
+        Optional<CheckFinding> found =
+                RolloutMarks.findingOf(mark)
+                        .filter(each ->
+                                each.isRetryableExport()
+                                        && each.severity() != CheckFinding.Severity.FAIL);
+        Optional<Rollout> origin = found.flatMap(_ -> rollouts.find(new RolloutId(mark.rollout())));
+        if (origin.isEmpty()
+                || mark.failure().agents().isEmpty()
+                || new RolloutMarks(origin.get(), List.of(), now).stillShows(revisions, mark)) {
+            return false;
+        }
+        CheckFinding finding = found.orElseThrow();
+        Map<AgentId, Outage> outages = sources.apply(origin.get()).outages(now);
+        return mark.failure().agents().stream()
+                .allMatch(agent ->
+                        Optional.ofNullable(outages.get(agent))
+                                .filter(outage ->
+                                        finding.extent()
+                                                .since()
+                                                .isAfter(outage.since().minus(Outage.ONSET)))
+                                .flatMap(outage ->
+                                        finding.subject().component().filter(outage::includes))
+                                .isPresent());
     }
 
     /** A catch-up brings no new change, so the analysis of the rollout before it still counts. */

@@ -113,7 +113,9 @@ public final class MarkReconciler {
         Map<String, Boolean> restored = new HashMap<>();
         for (Mark mark : own.openMarks()) {
             Optional<String> running = running(own, mark, followed);
-            if (running.isEmpty()) {
+            if (checks.isExplainedByOutage(next, mark, now)) {
+                next = MarkTransitions.without(next, mark);
+            } else if (running.isEmpty()) {
                 next =
                         MarkTransitions.waiting(
                                 next, mark, "a fix or a retry to complete its rollout");

@@ -124,6 +124,12 @@ final class MarkTransitions {
         return fleet.withMarks(next.stream().filter(each -> !dropped.contains(each)).toList());
     }
 
+    /** For a false alarm. Unlike an end, this claims no evidence, and the check can fail again. */
+    static FleetRevisions without(FleetRevisions fleet, Mark mark) {
+        return fleet.withMarks(
+                fleet.marks().stream().filter(each -> !each.id().equals(mark.id())).toList());
+    }
+
     /** See {@link Mark.End}. */
     record Evidence(Mark.How how, String revision, Instant at, String by) {}
 

@@ -63,6 +63,12 @@ public record RolloutMarks(Rollout rollout, List<Target> targets, Instant now) {
         return fleet;
     }
 
+    /** Whether the rollout would mark the fleet again for this finding. */
+    boolean stillShows(FleetRevisions fleet, Mark mark) {
+        return findingsOf(mark).anyMatch(CheckFinding::isOpen)
+                || closedRegression(MarkTransitions.without(fleet, mark)).isPresent();
+    }
+
     private Mark.Trigger trigger() {
         return switch (rollout.change().kind()) {
             case CONFIG -> rollout.isRestart() ? Mark.Trigger.RESTART : Mark.Trigger.CONFIGURATION;

@@ -40,7 +40,7 @@ public record ExportFailure(
     }
 
     /**
-     * Empty unless all of the agent's failing exporters have one known destination, and none has a
+     * Empty unless all of the agent's failing exporters have the same endpoints, and none has a
      * problem of its own.
      */
     public static Optional<ExportFailure> of(CurrentFlow flow, ConfiguredEndpoints endpoints) {
@@ -59,8 +59,7 @@ public record ExportFailure(
         boolean isFailing = !exporters.isEmpty();
         exporters.add(dropping.source());
         List<Destination> destinations = endpoints.destinations(dropping.source());
-        if (destinations.size() != 1
-                || destinations.getFirst().isLoopback()
+        if (destinations.isEmpty()
                 || exporters.stream()
                         .anyMatch(key ->
                                 !endpoints.destinations(key).equals(destinations)
@@ -73,7 +72,7 @@ public record ExportFailure(
                 new ExportFailure(
                         flow.agent(),
                         flow.fleet(),
-                        destinations.getFirst().text(),
+                        Destination.nameOf(destinations),
                         exporters,
                         dropping.since(),
                         isFailing,

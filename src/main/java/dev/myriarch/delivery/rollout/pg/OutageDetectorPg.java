@@ -65,7 +65,7 @@ public final class OutageDetectorPg {
         this.database = database;
         endpoints =
                 new EndpointCachePg(
-                        database, config -> ConfiguredEndpoints.literal(config, redaction));
+                        database, config -> ConfiguredEndpoints.named(config, redaction));
     }
 
     public void check(Instant now, ServerAvailability server) {

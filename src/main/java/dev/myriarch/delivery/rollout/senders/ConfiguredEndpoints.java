@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,62 +46,45 @@ public record ConfiguredEndpoints(Set<Integer> ports, Map<String, List<Destinati
                                         defaultPorts(receiver.getKey(), receiver.getValue())))
                         .limit(MAX_ENTRIES)
                         .collect(Collectors.toSet());
+        return new ConfiguredEndpoints(ports, exporters(config, ConfiguredEndpoints::parsed));
+    }
+
+    private interface Reader {
+        Stream<Destination> read(Value setting, int defaultPort);
+    }
+
+    private static Map<String, List<Destination>> exporters(Value config, Reader reader) {
         Map<String, List<Destination>> exporters = new HashMap<>();
         config.at("exporters").entriesOrEmpty().entrySet().stream()
                 .limit(MAX_ENTRIES)
                 .forEach(exporter -> {
                     Value settings = exporter.getValue();
-                    exporters.put(exporter.getKey(), destinations(settings));
+                    exporters.put(exporter.getKey(), destinations(settings, reader));
                     for (FlowSignal signal : FlowSignal.values()) {
                         Value own = settings.at(signal.text() + "_endpoint");
                         if (texts(own).findAny().isPresent()) {
                             exporters.put(
                                     exporter.getKey() + " " + signal.text(),
-                                    parsed(own, 0).toList());
+                                    reader.read(own, 0).toList());
                         }
                     }
                 });
-        return new ConfiguredEndpoints(ports, exporters);
+        return exporters;
     }
 
     /**
-     * Only the exporters' addresses that are the same on every host and safe to show. A reference
-     * may have any value, whatever its default is.
+     * The exporters' destinations under names that are safe to show; see {@link Destination#named}.
      *
      * @param redaction removes known secrets from a text
      */
-    public static ConfiguredEndpoints literal(Value config, UnaryOperator<String> redaction) {
-        Map<String, List<Destination>> exporters =
-                new HashMap<>(
-                        of(new Value.Mapping(
-                                        Map.of(
-                                                "exporters",
-                                                withoutReferences(config.at("exporters")))))
-                                .exporters);
-        exporters.replaceAll((_, all) ->
-                all.stream().allMatch(each -> redaction.apply(each.text()).equals(each.text()))
-                        ? all
-                        : List.of());
-        return new ConfiguredEndpoints(Set.of(), exporters);
-    }
-
-    private static Value withoutReferences(Value setting) {
-        if (setting instanceof Value.Mapping(var entries)) {
-            Map<String, Value> kept = new TreeMap<>(entries);
-            kept.replaceAll((_, each) -> withoutReferences(each));
-            return new Value.Mapping(kept);
-        }
-        List<String> texts =
-                setting instanceof Value.Text(String one) ? List.of(one) : setting.textsOrEmpty();
-        return texts.stream().anyMatch(text -> text.contains("${") || mayShowPassword(text))
-                ? Value.of("?")
-                : setting;
-    }
-
-    /** In {@code https://user:12/34@host}, the start of the password reads as a port. */
-    private static boolean mayShowPassword(String url) {
-        String address = url.replaceFirst("^\\w++://", "");
-        return address.substring(0, Math.max(0, address.lastIndexOf('@'))).contains("/");
+    public static ConfiguredEndpoints named(Value config, UnaryOperator<String> redaction) {
+        return new ConfiguredEndpoints(
+                Set.of(),
+                exporters(
+                        config,
+                        (setting, port) ->
+                                written(setting)
+                                        .map(text -> Destination.named(text, port, redaction))));
     }
 
     /** Empty when the configuration does not show where this exporter sends. */
@@ -113,12 +95,12 @@ public record ConfiguredEndpoints(Set<Integer> ports, Map<String, List<Destinati
     }
 
     /** The syslog exporter has a port setting, and the load-balancing exporter a list of hosts. */
-    private static List<Destination> destinations(Value settings) {
+    private static List<Destination> destinations(Value settings, Reader reader) {
         int port = settings.at("port") instanceof Value.Int number ? number.value().intValue() : 0;
         return Stream.of(
-                        parsed(settings.at("endpoint"), port),
-                        parsed(settings.at("endpoints"), port),
-                        parsed(settings.at("resolver").at("static").at("hostnames"), 4317))
+                        reader.read(settings.at("endpoint"), port),
+                        reader.read(settings.at("endpoints"), port),
+                        reader.read(settings.at("resolver").at("static").at("hostnames"), 4317))
                 .flatMap(each -> each)
                 .limit(MAX_ENTRIES)
                 .toList();
@@ -155,9 +137,12 @@ public record ConfiguredEndpoints(Set<Integer> ports, Map<String, List<Destinati
 
     /** A text or a list of texts, with the default of each reference that has one. */
     private static Stream<String> texts(Value setting) {
+        return written(setting).map(text -> WITH_DEFAULT.matcher(text).replaceAll("$1"));
+    }
+
+    private static Stream<String> written(Value setting) {
         return (setting instanceof Value.Text(String one) ? List.of(one) : setting.textsOrEmpty())
                 .stream()
-                        .filter(text -> !text.isEmpty() && text.length() <= Destination.MAX_LENGTH)
-                        .map(text -> WITH_DEFAULT.matcher(text).replaceAll("$1"));
+                        .filter(text -> !text.isEmpty() && text.length() <= Destination.MAX_LENGTH);
     }
 }

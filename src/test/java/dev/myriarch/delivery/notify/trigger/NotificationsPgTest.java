@@ -3,6 +3,7 @@ package dev.myriarch.delivery.notify.trigger;
 import dev.myriarch.delivery.history.HistoryReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.notify.pg.NotifiedOutagesPg;
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.delivery.executor.VersionLab;
 import dev.myriarch.delivery.notify.MessageBodies;
@@ -123,6 +124,7 @@ class NotificationsPgTest {
                             () -> new GitopsStorePg(lab.database()).status(),
                             new OfflineAgentsPg(lab.database()),
                             new DroppingFleetsPg(lab.database(), new FlowStorePg(lab.database())),
+                            new NotifiedOutagesPg(values),
                             lab.rollouts())
                     .evaluate(
                             lab.clock().instant(),
@@ -433,5 +435,16 @@ class NotificationsPgTest {
         look();
         assertThat(heard)
                 .containsExactly("agent.dropping_data: The destination backend.test:443 is down");
+
+        new OutageStorePg(lab.database()).replace(Map.of(), now);
+        look();
+        assertThat(heard).as("the fleet still fails").noneMatch(each -> each.contains("ended"));
+        heard.clear();
+        DroppingAgents.stopAll(lab.database());
+        look();
+        look();
+        assertThat(heard)
+                .containsExactly(
+                        "agent.outage_ended: Exports have recovered from the outage of backend.test:443");
     }
 }

@@ -2,6 +2,8 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.myriarch.delivery.notify.DroppingFleet;
 import dev.myriarch.delivery.notify.pg.DroppingFleetsPg;
 import dev.myriarch.delivery.promotion.PromotionStore;
@@ -56,7 +58,7 @@ final class OutagePgTest {
         assertThat(regressions()).as("it may be waiting for its next retry").isEmpty();
         run(3);
         assertThat(outages()).isEmpty();
-        assertThat(regressions()).singleElement().asString().contains("queued and none are sent");
+        assertThat(regressions()).singleElement().asString().contains("queued and none were sent");
         assertThat(alerting()).containsExactly("f");
     }
 
@@ -117,6 +119,39 @@ final class OutagePgTest {
         fail();
         assertThat(outages()).hasSize(1);
         assertThat(regressions()).isEmpty();
+    }
+
+    @Test
+    void anOutageThatIsRecognizedLateRemovesTheFailureUntilTheOtherFleetHasRecovered() {
+        change("own");
+        fleet.ownRates.put(1, Rates.UNREACHABLE);
+        run(4);
+        fleet.ownRates.put(2, Rates.UNREACHABLE);
+        run(1);
+        assertThat(fleet.database.revisions("f").openMarks()).hasSize(1);
+
+        run(3);
+        assertThat(regressions()).isEmpty();
+        assertThat(fleet.database.revisions("f").marks()).isEmpty();
+
+        fleet.ownRates.remove(2);
+        run(6);
+        assertThat(fleet.database.revisions("f").openMarks()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailoverRaisesAnAlertOnlyIfItDoesNotHelp(boolean helps) {
+        changeAndFail("own");
+        fleet.ownRates.put(2, Rates.UNREACHABLE);
+        fleet.rates = change -> helps && change.equals("spare") ? Rates.HEALTHY : Rates.UNREACHABLE;
+        fleet.commit("spare", ReportingFleet.ON);
+        for (int report = 0; report < 5; report++) {
+            run(1);
+            assertThat(alerting()).doesNotContain("f");
+        }
+        run(4);
+        assertThat(alerting().contains("f")).isEqualTo(!helps);
     }
 
     private void changeAndFail(String otherBlueprint) {

@@ -4,6 +4,10 @@ import static dev.myriarch.fleet.dataflow.FlowReports.EXPORTER;
 import static dev.myriarch.fleet.dataflow.FlowReports.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.fleet.dataflow.ErrorCause;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.delivery.rollout.senders.ConfiguredEndpoints;
 import dev.myriarch.fleet.dataflow.ComponentError;
@@ -99,13 +103,15 @@ class OutageRuleTest {
         "https://backend.test, HTTP Status Code 401, ''",
         "https://backend.test, Partial success response, ''",
         "https://backend.test, '', ''",
-        "https://user:12/34@backend.test, timeout, ''",
-        "https://s3cret.backend.test, timeout, ''",
-        "localhost:4317, timeout, ''",
-        "127.0.0.1:4317, timeout, ''",
-        "${env:GATEWAY:-backend.test:4317}, timeout, ''"
+        "https://user:12/34@backend.test, timeout, endpoint #0d24",
+        "https://s3cret.backend.test, timeout, endpoint #d9d5",
+        "${env:GATEWAY}, timeout, ${env:GATEWAY}",
+        "https://user:pw@${env:HOST}/key, timeout, ${env:HOST} #febe",
+        "localhost:4317, timeout, localhost:4317",
+        "127.0.0.1:4317, timeout, localhost:4317",
+        "${env:GATEWAY:-backend.test:4317}, timeout, ${env:GATEWAY} #a54e"
     })
-    void onlyAnUnavailableLiteralAddressIsASharedDestination(
+    void anUnavailableEndpointIsADestinationWhoseNameHasNoSecret(
             String endpoint, String error, String expected) {
         CurrentFlow flow =
                 new CurrentFlow(
@@ -119,7 +125,7 @@ class OutageRuleTest {
                                         at(0), EXPORTER, Dropping.Reason.EXPORT_FAILED, false)),
                         Optional.empty());
         ConfiguredEndpoints endpoints =
-                ConfiguredEndpoints.literal(
+                ConfiguredEndpoints.named(
                         ConfigText.parse("exporters: {otlp: {endpoint: '%s'}}".formatted(endpoint))
                                 .orElseThrow(),
                         text -> text.replace("s3cret", "*"));
@@ -152,6 +158,25 @@ class OutageRuleTest {
                                 config.getBytes(StandardCharsets.UTF_8),
                                 config.replace(from, to).getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(isKept);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HTTP Status Code 401, false",
+        "HTTP Status Code 422, false",
+        "rpc error: code = Unauthenticated desc = no, false",
+        "HTTP Status Code 429, true",
+        "HTTP Status Code 503, true",
+        "dial tcp backend.test:443: connection refused, true"
+    })
+    void aFindingIsRetryableUnlessItQuotesARejection(String error, boolean isRetryable) {
+        CheckFinding finding =
+                CheckFinding.of(
+                        Subject.of(FindingCode.EXPORTS_FAIL, EXPORTER),
+                        CheckFinding.Severity.REGRESSION,
+                        "otlp: " + ErrorCause.of(error) + ", 100% of logs dropped",
+                        new CheckFinding.Extent(0, at(0), 1, List.of()));
+        assertThat(finding.isRetryableExport()).isEqualTo(isRetryable);
     }
 
     private static Optional<Outage> find(

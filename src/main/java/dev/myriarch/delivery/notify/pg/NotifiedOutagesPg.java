@@ -1,0 +1,103 @@
+package dev.myriarch.delivery.notify.pg;
+
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import java.util.Map;
+import java.util.List;
+import java.time.Instant;
+import java.time.Duration;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.JsonObject;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.fleet.dataflow.Outage;
+import dev.myriarch.platform.cluster.KeyValueStore;
+
+/**
+ * The outages whose end has yet to be notified, so that the next leader knows them too.
+ * Thread-safe.
+ */
+public record NotifiedOutagesPg(KeyValueStore values) {
+    private static final String PREFIX = "notify/outage/";
+    private static final Duration LIFETIME = Duration.ofDays(7);
+    private static final int MAX_LISTED = 1_000;
+
+    public record Notified(String destination, Instant since, List<String> fleets) {}
+
+    /** A fleet that has left the outage stays listed, and one that has joined it is added. */
+    public void add(Outage outage) {
+        String key = key(outage.destination());
+        values.find(key)
+                .ifPresentOrElse(
+                        stored -> {
+                            Notified known = read(stored);
+                            if (!known.fleets().containsAll(outage.fleets())) {
+                                // The next evaluation repeats a write that has lost.
+                                boolean _ =
+                                        values.compareAndSet(
+                                                key,
+                                                stored,
+                                                write(
+                                                        new Notified(
+                                                                known.destination(),
+                                                                known.since(),
+                                                                Stream.concat(
+                                                                                known
+                                                                                        .fleets()
+                                                                                        .stream(),
+                                                                                outage
+                                                                                        .fleets()
+                                                                                        .stream())
+                                                                        .distinct()
+                                                                        .sorted()
+                                                                        .toList())));
+                            }
+                        },
+                        () ->
+                                values.putIfAbsent(
+                                        key,
+                                        write(
+                                                new Notified(
+                                                        outage.destination(),
+                                                        outage.since(),
+                                                        outage.fleets())),
+                                        LIFETIME));
+    }
+
+    public List<Notified> list() {
+        return values.list(PREFIX, MAX_LISTED).values().stream()
+                .map(NotifiedOutagesPg::read)
+                .toList();
+    }
+
+    public void remove(Notified outage) {
+        values.delete(key(outage.destination()));
+    }
+
+    private static String key(String destination) {
+        return PREFIX + Sha256.hex(destination);
+    }
+
+    private static byte[] write(Notified outage) {
+        return Json.write(
+                        new Value.Mapping(
+                                Map.of(
+                                        "destination",
+                                        Value.of(outage.destination()),
+                                        "since",
+                                        Value.of(outage.since().toString()),
+                                        "fleets",
+                                        Value.ofTexts(outage.fleets()))))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static Notified read(byte[] json) {
+        JsonObject stored =
+                JsonObject.readStored(
+                        new String(json, StandardCharsets.UTF_8), "a notified outage");
+        return new Notified(
+                stored.text("destination"),
+                Instant.parse(stored.text("since")),
+                stored.texts("fleets"));
+    }
+}
