@@ -35,7 +35,7 @@ final class Layers {
                     parts("app", "alias serverconfig observe settings module server cli dev ."),
                     parts(
                             "myrctl",
-                            "report remote adopt inventory mcp cli view collector distribution syslog pipeline fix declare repo promote server edit verify ."),
+                            "report remote adopt inventory mcp cli view collector distribution syslog pipeline fix declare repo recovery server edit verify ."),
                     parts("sim", "agent connection torture ."));
 
     private Layers() {}

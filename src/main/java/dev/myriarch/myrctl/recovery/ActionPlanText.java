@@ -3,28 +3,29 @@ package dev.myriarch.myrctl.recovery;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.view.CommitLines;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Formats the plan of an action. Commits and warnings come after the diff, next to the prompt.
- *
- * @param diff formats one change of a configuration
- */
-public record ActionPlanText(Function<Value, String> diff) {
+/** Formats the plan of an action. Commits and warnings come after the diff, next to the prompt. */
+public final class ActionPlanText {
+    /** The server names this many commits in a summary. */
+    private static final int COMMITS_IN_SUMMARY = 3;
+
+    private ActionPlanText() {}
+
     /** The plan for one fleet. */
-    public String of(Value plan) {
+    public static String of(Value plan) {
         return diffs(plan) + commits(plan) + warnings(plan) + line(plan, "summary");
     }
 
     /** The plan of an action on a commit, without its summary. An equal diff is printed once. */
-    String ofCommit(Value plan) {
+    static String ofCommit(Value plan) {
         StringBuilder out = new StringBuilder();
         List<Value> fleets = ResponseFields.list(plan, "fleets");
         Map<List<Value>, String> printed = new HashMap<>();
@@ -59,7 +60,8 @@ public record ActionPlanText(Function<Value, String> diff) {
 
     private static String details(Value fleet) {
         String rollout = plain(fleet, "rollbackRolloutId");
-        return commits(fleet.at("plan"))
+        String commits = commits(fleet.at("plan"));
+        return (commits.lines().count() > COMMITS_IN_SUMMARY ? commits : "")
                 + lines("- ", fleet.at("failures"))
                 + warnings(fleet.at("plan"))
                 + (rollout.isEmpty()
@@ -74,9 +76,9 @@ public record ActionPlanText(Function<Value, String> diff) {
         return git.isEmpty() ? "" : "undo it in Git: " + String.join("\n  ", git) + "\n";
     }
 
-    private String diffs(Value plan) {
+    private static String diffs(Value plan) {
         return ResponseFields.list(plan, "changes").stream()
-                .map(diff)
+                .map(DiffText::of)
                 .collect(Collectors.joining());
     }
 

@@ -71,7 +71,7 @@ public final class CommitActionOptions {
         }
     }
 
-    public Outcome run(CliContext cli, RestClient server, Action action, ActionPlanText text) {
+    public Outcome run(CliContext cli, RestClient server, Action action) {
         List<RestClient.Parameter> query = new ArrayList<>();
         Map<String, Value> body = new LinkedHashMap<>(action.fields());
         if (fleets != null) {
@@ -91,13 +91,13 @@ public final class CommitActionOptions {
         if (isDryRun) {
             return new Outcome(
                     plan,
-                    text.ofCommit(plan)
+                    ActionPlanText.ofCommit(plan)
                             + (lacksConsent ? "! " + CONSENT + "\n" : "")
                             + "would "
                             + summary,
                     isPossibleEverywhere(plan));
         }
-        cli.err().print(text.ofCommit(plan));
+        cli.err().print(ActionPlanText.ofCommit(plan));
         cli.err().flush();
         if (lacksConsent) {
             throw CommandException.negative(CONSENT);

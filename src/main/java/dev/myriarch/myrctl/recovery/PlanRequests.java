@@ -26,11 +26,15 @@ public final class PlanRequests {
      *
      * @return an empty mapping without a plan
      */
-    public static Value show(CliContext cli, Supplier<Value> request, ActionPlanText text) {
+    public static Value show(CliContext cli, Supplier<Value> request) {
         try {
             Value plan = request.get();
             // The action reports its own rejection.
-            cli.err().print(ResponseFields.text(plan, "refusal").isEmpty() ? text.of(plan) : "");
+            cli.err()
+                    .print(
+                            ResponseFields.text(plan, "refusal").isEmpty()
+                                    ? ActionPlanText.of(plan)
+                                    : "");
             return plan;
         } catch (RemoteException e) {
             if (e.status() != NOT_FOUND

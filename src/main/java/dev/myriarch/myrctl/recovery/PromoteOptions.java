@@ -75,17 +75,13 @@ public final class PromoteOptions {
 
     /** The plan goes to standard error, so that the output is only the result. */
     public Value promote(
-            CliContext cli,
-            RestClient server,
-            String fleet,
-            Map<String, Value> reason,
-            PromotionPlanText text) {
+            CliContext cli, RestClient server, String fleet, Map<String, Value> reason) {
         for (int attempt = 1; ; attempt++) {
             Optional<Value> plan = planIfOffered(server, fleet);
             plan.ifPresent(PlanRequests::requireAccepted);
             cli.err()
                     .print(
-                            plan.map(text::of)
+                            plan.map(PromotionPlanText::of)
                                     .orElse("! the server has no preview of this promotion\n"));
             cli.err().flush();
             if (cli.hasPerson() && !isConfirmed) {

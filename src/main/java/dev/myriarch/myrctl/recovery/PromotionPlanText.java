@@ -3,23 +3,21 @@ package dev.myriarch.myrctl.recovery;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Formats a promotion plan. Failures come after the diff, next to the prompt.
- *
- * @param diff formats one change of a configuration
- */
-public record PromotionPlanText(Function<Value, String> diff) {
-    public String of(Value plan) {
+/** Formats a promotion plan. Failures come after the diff, next to the prompt. */
+public final class PromotionPlanText {
+    private PromotionPlanText() {}
+
+    public static String of(Value plan) {
         StringBuilder out = new StringBuilder();
         List<Value> revisions = ResponseFields.list(plan, "revisions");
         revisions.forEach(each -> out.append(commits(each)));
-        ResponseFields.list(plan, "changes").forEach(each -> out.append(diff.apply(each)));
+        ResponseFields.list(plan, "changes").forEach(each -> out.append(DiffText.of(each)));
         for (Value each : ResponseFields.list(plan, "versions")) {
             out.append(
                     "%s: %s -> %s\n"

@@ -7,7 +7,6 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.recovery.ActionPlanText;
 import dev.myriarch.myrctl.recovery.CommitActionOptions;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
@@ -97,8 +96,7 @@ public final class CommitCommand {
             CommitActionOptions commit, CommitActionOptions.Action action, ActionOptions options) {
         commit.check(action);
         try (RestClient server = options.connect(cli)) {
-            CommitActionOptions.Outcome outcome =
-                    commit.run(cli, server, action, new ActionPlanText(PlanFormatter::diff));
+            CommitActionOptions.Outcome outcome = commit.run(cli, server, action);
             options.print(cli, outcome.response(), _ -> outcome.text());
             return outcome.isComplete() ? 0 : CommandException.NEGATIVE;
         }

@@ -170,19 +170,16 @@ public final class FleetCommand {
             @Mixin ReasonOption reason,
             @Mixin ActionOptions options) {
         Map<String, String> path = Map.of("name", fleet);
-        ActionPlanText text = new ActionPlanText(PlanFormatter::diff);
         Function<RestClient, Value> plan =
                 server -> server.get(Operation.GET_FLEET_UNPIN_PLAN, path, List.of());
         if (dryRun) {
-            return options.run(cli, plan, text::of);
+            return options.run(cli, plan, ActionPlanText::of);
         }
         return options.run(
                 cli,
                 server -> {
                     Map<String, Value> body = reason.body();
-                    body.putAll(
-                            PlanRequests.id(
-                                    PlanRequests.show(cli, () -> plan.apply(server), text)));
+                    body.putAll(PlanRequests.id(PlanRequests.show(cli, () -> plan.apply(server))));
                     if (cli.hasPerson() && !isConfirmed) {
                         ConfirmationPrompt.prompt(cli, "Unpin fleet " + OutputText.plain(fleet));
                     }
@@ -202,15 +199,14 @@ public final class FleetCommand {
             @Mixin ActionOptions options) {
         promotion.check(reason.body());
         try (RestClient server = options.connect(cli)) {
-            PromotionPlanText text = new PromotionPlanText(PlanFormatter::diff);
             if (promotion.isDryRun()) {
                 Value plan = promotion.plan(server, fleet);
-                options.print(cli, plan, text::of);
+                options.print(cli, plan, PromotionPlanText::of);
                 PlanRequests.requireAccepted(plan);
             } else {
                 options.print(
                         cli,
-                        promotion.promote(cli, server, fleet, reason.body(), text),
+                        promotion.promote(cli, server, fleet, reason.body()),
                         RevertFormatter::result);
             }
         }
@@ -239,14 +235,10 @@ public final class FleetCommand {
                                     List.of()),
                     plan -> RevertFormatter.restartPlan(fleet, plan));
         }
-        return post(options, Operation.RESTART_FLEET, fleet, withReason(reason));
-    }
-
-    private int post(
-            ActionOptions options, Operation operation, String fleet, Map<String, Value> body) {
+        Value.Mapping body = new Value.Mapping(withReason(reason));
         return options.run(
                 cli,
-                server -> server.post(operation, Map.of("name", fleet), new Value.Mapping(body)),
+                server -> server.post(Operation.RESTART_FLEET, Map.of("name", fleet), body),
                 RevertFormatter::result);
     }
 

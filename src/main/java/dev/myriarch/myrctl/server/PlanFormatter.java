@@ -3,7 +3,6 @@ package dev.myriarch.myrctl.server;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
-import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.declare.PlanDeclarations;
 import dev.myriarch.myrctl.remote.ResponseFields;
@@ -376,10 +375,6 @@ final class PlanFormatter {
                         ResponseFields.number(wave, "agents"),
                         offline > 0 ? " (%d offline)".formatted(offline) : "",
                         is(wave, "requireApproval") ? " after an approval" : "");
-    }
-
-    static String diff(Value change) {
-        return DiffText.of(change);
     }
 
     private static String sum(Value plan) {

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.server;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.recovery.ActionPlanText;
 import dev.myriarch.myrctl.remote.ResponseFields;
@@ -43,8 +44,7 @@ final class RevertFormatter {
             return "";
         }
         StringBuilder out = new StringBuilder();
-        ResponseFields.list(plan, "changes")
-                .forEach(change -> out.append(PlanFormatter.diff(change)));
+        ResponseFields.list(plan, "changes").forEach(change -> out.append(DiffText.of(change)));
         out.append(ActionPlanText.commits(plan.at("plan"))).append(ActionPlanText.warnings(plan));
         List<String> gates = new ArrayList<>();
         if (plan.at("hasApprovals").equals(Value.of(true))) {

@@ -80,7 +80,6 @@ final class RolloutControlOptions {
     int rollBack(CliContext cli, boolean isDryRun) {
         try (RestClient server = options.connect(cli)) {
             Value before = RolloutResolver.toControl(server, rollout);
-            ActionPlanText text = new ActionPlanText(PlanFormatter::diff);
             Supplier<Value> request =
                     () ->
                             server.get(
@@ -90,9 +89,9 @@ final class RolloutControlOptions {
             if (isDryRun) {
                 Value plan = request.get();
                 PlanRequests.requireAccepted(plan);
-                options.print(cli, plan, text::of);
+                options.print(cli, plan, ActionPlanText::of);
             } else {
-                Value plan = PlanRequests.show(cli, request, text);
+                Value plan = PlanRequests.show(cli, request);
                 confirmation.ask(cli, "rollback " + RolloutWatch.line(before));
                 options.print(
                         cli,

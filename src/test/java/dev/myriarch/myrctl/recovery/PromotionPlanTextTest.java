@@ -13,7 +13,7 @@ final class PromotionPlanTextTest {
                   "commits": [{"sha": "aaaaaaa"}, {"sha": "bbbbbbb"}]}]}
                 """
                         .formatted(failed, message);
-        return new PromotionPlanText(_ -> "").of(Json.read(plan));
+        return PromotionPlanText.of(Json.read(plan));
     }
 
     @Test
