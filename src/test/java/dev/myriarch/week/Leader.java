@@ -153,6 +153,10 @@ final class Leader implements AutoCloseable {
         return events;
     }
 
+    URI url() {
+        return URI.create(url);
+    }
+
     Value get(String path) {
         return Json.read(
                 new String(

@@ -248,7 +248,12 @@ public final class FleetRenderer {
                         Stream.of(pin.fleet(), change.fleet().name())
                                 .distinct()
                                 .map(name ->
-                                        compare(good.get(), change, next.get(), name, membersOf)))
+                                        compare(
+                                                good.get(),
+                                                change,
+                                                next.get(),
+                                                name,
+                                                members(membersOf))))
                 .filter(Verdict.Stays.class::isInstance)
                 .findFirst()
                 .orElseGet(Verdict.Ends::new);
@@ -273,10 +278,20 @@ public final class FleetRenderer {
                 .renderAs(name, source.fleet(), source.context(agent, components.of(agent)));
     }
 
-    private Verdict compare(
-            FleetSource good, FleetSource bad, FleetSource next, String name, String membersOf) {
+    /**
+     * Whether {@code next} gives one of the agents a setting of the change from {@code good} to
+     * {@code bad}.
+     *
+     * @param name the fleet's name with which {@code next} is rendered
+     */
+    public Verdict compare(
+            FleetSource good,
+            FleetSource bad,
+            FleetSource next,
+            String name,
+            Stream<Agent> affected) {
         Set<List<ConfigHash>> compared = new HashSet<>();
-        for (Iterator<Agent> members = members(membersOf).iterator(); members.hasNext(); ) {
+        for (Iterator<Agent> members = affected.iterator(); members.hasNext(); ) {
             Agent agent = members.next();
             if (!(render(good, agent) instanceof RenderResult.Rendered before)
                     || !(render(bad, agent) instanceof RenderResult.Rendered reverted)) {

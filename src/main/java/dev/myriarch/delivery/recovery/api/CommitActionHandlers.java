@@ -67,11 +67,11 @@ public record CommitActionHandlers(
 
     private CommitPlan plan(
             Verb verb, ApiRequest request, List<String> named, boolean isExpedited) {
+        RequestedCommit found = RequestedCommit.of(snapshot, commits, request, named);
         if (verb == Verb.PROMOTE && named.isEmpty()) {
             throw new MyriarchException(
                     ErrorCode.BAD_REQUEST, "name each fleet that gets the commit without its soak");
         }
-        RequestedCommit found = RequestedCommit.of(snapshot, commits, request, named);
         return new CommitPlan(
                 verb,
                 found,

@@ -52,13 +52,11 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                             : "versions always follow Git");
         }
         FleetCommits commits = planner.commits(fleet, ActionPlanner.CONFIG, commit.revision());
-        if (!commits.runs(commit.commit()) || commits.log().isOverwritten(commit.commit(), fleet)) {
-            return commits.isKnown()
-                    ? new FleetAction.Skip(
-                            fleet,
-                            FleetAction.Reason.NONE,
-                            "fleet %s does not run the commit".formatted(fleet))
-                    : onlyInGit(fleet, "the server does not know whether the fleet runs it");
+        if (commits.log().isOverwritten(commit.commit(), fleet)) {
+            return notRunning(fleet);
+        }
+        if (!commits.runs(commit.commit())) {
+            return withoutRevert(active, declared.get(), commits, commit);
         }
         List<String> notes = new ArrayList<>();
         Optional<String> to = target(commits, commit.commit(), notes);
@@ -84,7 +82,7 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                         .toList();
         if (!others.isEmpty()) {
             notes.addFirst(
-                    "this also takes back %s; undoing only the commit in Git keeps the rest"
+                    "this also takes back %s; to keep that, undo the commit in Git instead, or do so later and then unpin"
                             .formatted(CommitDelta.titles(others)));
         }
         if (parts.size() > 1) {
@@ -95,6 +93,33 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                 revert,
                 new PinPlanner(planner).revert(active, fleet, revert, isExpedited, notes),
                 revert.replaces().filter(id -> canRollBack(id, commits, commit.commit())));
+    }
+
+    /**
+     * A commit that no agent runs can still reach the fleet, unless a pin or the undo in an
+     * upstream fleet holds it.
+     */
+    private FleetAction withoutRevert(
+            Snapshot active, Fleet fleet, FleetCommits commits, AppliedCommit commit) {
+        String name = fleet.name();
+        if (!commits.isKnown()) {
+            return onlyInGit(name, "the server does not know whether the fleet runs it");
+        }
+        boolean needsSoak = fleet.upstreams().stream().anyMatch(commit.fleets()::containsKey);
+        boolean isComing =
+                planner.context().pin(name).filter(Pin::holds).isEmpty()
+                        && commits.from(needsSoak ? active.revisionOf(name) : active.revision())
+                                .runs(commit.commit());
+        return isComing
+                ? onlyInGit(name, "no agent runs it now, but a later rollout can bring it")
+                : notRunning(name);
+    }
+
+    private static FleetAction notRunning(String fleet) {
+        return new FleetAction.Skip(
+                fleet,
+                FleetAction.Reason.NONE,
+                "fleet %s does not run the commit".formatted(fleet));
     }
 
     /** The latest good revision without the commit. Adds a note if a later one had a failure. */

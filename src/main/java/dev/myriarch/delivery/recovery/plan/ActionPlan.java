@@ -50,7 +50,11 @@ public record ActionPlan(
                                 commits.gains().stream()
                                         .filter(each -> !commits.restored().contains(each))
                                         .toList()))
-                + clause("it gets back the undone", CommitDelta.titles(commits.restored()))
+                + clause(
+                        commits.restored().containsAll(commits.gains())
+                                ? "it gets back the undone"
+                                : "it may get back the undone",
+                        CommitDelta.titles(commits.restored()))
                 + clause("it can wait for", String.join(", ", delays));
     }
 

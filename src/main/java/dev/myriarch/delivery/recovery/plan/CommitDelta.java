@@ -21,6 +21,10 @@ public record CommitDelta(
     static final CommitDelta UNKNOWN = new CommitDelta(List.of(), List.of(), List.of(), false);
     private static final int MAX_NAMED = 3;
 
+    CommitDelta withRestored(List<FleetCommit> others) {
+        return new CommitDelta(loses, gains, others, isKnown);
+    }
+
     /** Such as {@code a1b2c3d (Add a filter), 9f8e7d6 (Raise the limit)}. */
     public static String titles(List<FleetCommit> commits) {
         return commits.stream()

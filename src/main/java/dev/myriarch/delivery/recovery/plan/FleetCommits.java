@@ -72,7 +72,7 @@ public record FleetCommits(
     }
 
     /** The same for agents that run this revision. */
-    FleetCommits from(String revision) {
+    public FleetCommits from(String revision) {
         return new FleetCommits(log, fleet, parts, List.of(revision), undone);
     }
 

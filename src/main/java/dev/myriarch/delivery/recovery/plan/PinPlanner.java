@@ -3,6 +3,8 @@ package dev.myriarch.delivery.recovery.plan;
 import dev.myriarch.delivery.recovery.FleetDiff;
 import dev.myriarch.delivery.recovery.RevertPlan;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
@@ -70,6 +72,14 @@ public record PinPlanner(ActionPlanner planner) {
                         .assigned(fleet);
         FleetCommits commits =
                 planner.commits(fleet.name(), ActionPlanner.CONFIG, to, active.revision());
+        CommitDelta delta = commits.from(pin.revision()).to(to);
+        List<FleetCommit> restored =
+                delta.restored().stream()
+                        .filter(commit ->
+                                source.filter(next ->
+                                                isFixed(commit, commits, stored, next, isOver))
+                                        .isEmpty())
+                        .toList();
         List<FleetCommit> waiting = commits.from(to).to(active.revision()).gains();
         List<String> warnings = new ArrayList<>();
         if (!waiting.isEmpty()) {
@@ -85,11 +95,50 @@ public record PinPlanner(ActionPlanner planner) {
                 new ActionTarget(
                         fleet.name(),
                         Optional.of(to).filter(each -> !each.isEmpty()),
-                        commits.from(pin.revision()).to(to),
+                        delta.withRestored(restored),
                         source.map(each -> planner.diff(fleet, each, isOver))
                                 .orElse(FleetDiff.NONE),
                         List.of(),
                         ActionDelays.ofCommit(planner.context(), active, fleet),
                         warnings));
+    }
+
+    /**
+     * Whether no agent would get a setting of the rollout that brought the commit. The commit log
+     * recognizes neither a correction, nor a {@code git revert} behind another edit of the file.
+     */
+    private boolean isFixed(
+            FleetCommit commit,
+            FleetCommits commits,
+            AssignmentHistory history,
+            FleetSource next,
+            BooleanSupplier isOver) {
+        List<FleetRevisions.Entry> entries = history.of(commits.fleet()).entries();
+        int first =
+                (int)
+                        entries.stream()
+                                .takeWhile(each -> !commits.of(each.revision()).contains(commit))
+                                .count();
+        if (first == 0 || first == entries.size()) {
+            return false;
+        }
+        List<FleetSource> change =
+                entries.subList(first - 1, first + 1).stream()
+                        .filter(each -> commits.log().isCompleteSince(each.revision()))
+                        .flatMap(
+                                each -> history.source(each.revision(), each.declaredAs()).stream())
+                        .toList();
+        if (change.size() < 2) {
+            return false;
+        }
+        FleetRenderer renderer = planner.context().renderer();
+        FleetRenderer.Verdict verdict =
+                renderer.compare(
+                        change.getFirst(),
+                        change.getLast(),
+                        next,
+                        change.getLast().fleet().name(),
+                        renderer.members(commits.fleet()).takeWhile(_ -> !isOver.getAsBoolean()));
+        return verdict instanceof FleetRenderer.Verdict.Ends && !isOver.getAsBoolean();
     }
 }

@@ -62,8 +62,7 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
         if (own.pin().isPresent()) {
             // The pin holds for as long as the revision would bring the reverted change back.
             delays.addFirst("the end of its pin");
-            commits =
-                    new CommitDelta(commits.loses(), commits.gains(), List.of(), commits.isKnown());
+            commits = commits.withRestored(List.of());
         }
         var target =
                 new ActionTarget(

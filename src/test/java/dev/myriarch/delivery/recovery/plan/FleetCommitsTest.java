@@ -1,0 +1,111 @@
+package dev.myriarch.delivery.recovery.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.fleet.gitops.model.CommitChange;
+import dev.myriarch.fleet.gitops.model.CommitLog;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.FleetEffects;
+import dev.myriarch.testing.Seeds;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class FleetCommitsTest {
+    private final List<CommitLog.Sync> syncs = new ArrayList<>();
+
+    private void sync(String sha, String fleet, String before, String after) {
+        var change =
+                new CommitChange(
+                        sha,
+                        sha,
+                        "author",
+                        Set.of(),
+                        new FleetEffects(Map.of(fleet, ActionPlanner.CONFIG), Map.of()),
+                        Optional.of(new CommitChange.Diff(0, Set.of(), false, before, after)),
+                        Set.of());
+        syncs.add(new CommitLog.Sync(sha, false, List.of(change)));
+    }
+
+    private CommitDelta delta(String from, String to) {
+        return new FleetCommits(
+                        new CommitLog(syncs, List.of(), Optional.empty()),
+                        "f",
+                        ActionPlanner.CONFIG,
+                        List.of(from),
+                        List.of())
+                .to(to);
+    }
+
+    /** The model is the set of commits in effect; commit {@code -X} reverts commit {@code X}. */
+    @Test
+    void theListedCommitsLeadFromAnyRevisionToAnyOther() {
+        Random random = Seeds.random();
+        Map<String, Set<String>> model = new LinkedHashMap<>();
+        List<String> inEffect = new ArrayList<>();
+        for (int index = 0; index < 30; index++) {
+            String sha = "c" + index;
+            int kind = random.nextInt(4);
+            if (kind == 0 && !inEffect.isEmpty()) {
+                String reverted = inEffect.remove(random.nextInt(inEffect.size()));
+                sha = "-" + reverted;
+                sync(sha, "f", reverted, sha);
+            } else if (kind == 1) {
+                sync(sha, "other", "-" + sha, sha);
+            } else {
+                sync(sha, "f", "-" + sha, sha);
+                inEffect.add(sha);
+            }
+            model.put(sha, Set.copyOf(inEffect));
+        }
+
+        model.forEach((from, before) ->
+                model.forEach((to, after) -> {
+                    CommitDelta delta = delta(from, to);
+                    assertThat(
+                                    Stream.concat(delta.loses().stream(), delta.gains().stream())
+                                            .map(each -> each.sha().replace("-", "")))
+                            .as("%s to %s", from, to)
+                            .containsExactlyInAnyOrderElementsOf(
+                                    model.keySet().stream()
+                                            .filter(each ->
+                                                    before.contains(each) != after.contains(each))
+                                            .toList());
+                    assertThat(delta.gains())
+                            .allMatch(each ->
+                                    after.contains(each.sha())
+                                            || before.contains(each.sha().substring(1)));
+                    assertThat(delta.restored().stream().map(each -> "-" + each.sha()))
+                            .containsExactlyInAnyOrderElementsOf(
+                                    delta.loses().stream()
+                                            .map(FleetCommit::sha)
+                                            .filter(each -> each.startsWith("-"))
+                                            .toList());
+                }));
+    }
+
+    @Test
+    void aForcePushBackToARevisionDropsTheCommitsSince() {
+        List.of("a", "b", "a", "c").forEach(each -> sync(each, "f", "", each));
+
+        assertThat(delta("c", "a").loses()).extracting(FleetCommit::sha).containsExactly("c");
+        assertThat(delta("c", "b").gains()).extracting(FleetCommit::sha).containsExactly("b");
+    }
+
+    @Test
+    void aGapOrAMissingRevisionIsNotCalledKnown() {
+        sync("a", "f", "", "a");
+        syncs.add(new CommitLog.Sync("b", true, List.of()));
+        sync("c", "f", "", "c");
+
+        assertThat(delta("c", "b").isKnown()).isTrue();
+        assertThat(delta("c", "a").isKnown()).isFalse();
+        assertThat(delta("c", "x")).isEqualTo(CommitDelta.UNKNOWN);
+    }
+}

@@ -1,0 +1,323 @@
+package dev.myriarch.week;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.ApiClient;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * {@code myrctl commit undo}, {@code accept} and {@code promote}, and the plans of the actions on
+ * fleets.
+ */
+final class CommitActionsPgTest {
+    private static final WeekDatabase DATABASE = WeekDatabase.create();
+
+    @TempDir private Path directory;
+    private World world;
+    private Week week;
+
+    @BeforeEach
+    void start() {
+        world = new World(directory, DATABASE.emptied(), _ -> {});
+        week = new Week(world, "");
+        week.start();
+    }
+
+    @AfterEach
+    void stop() {
+        world.close();
+    }
+
+    @AfterAll
+    static void dropDatabase() {
+        DATABASE.close();
+    }
+
+    @Test
+    void undoNamesTheLaterCommitsThatItTakesBackAndOffersTheGitRevertOfOne() {
+        String kept = run("push pay.retry=v1; wait 8");
+        String bad = run("commit pay.queue=v2");
+        String foreign = run("push web-production.retry=v3; wait 8");
+        String later = run("push pay.batch=v4; wait 8");
+
+        assertThat(myrctl(0, "commit undo %s --dry-run", bad))
+                .contains(
+                        "pay-production gets " + kept,
+                        "it loses " + bad,
+                        "also takes back " + later)
+                .containsPattern("git revert --no-edit " + bad + "\\w+\\s+[^0-9a-f]")
+                .containsOnlyOnce("--- now")
+                .doesNotContain(foreign);
+        assertThat(post("/commits/" + bad + "/actions/undo", "\"planId\": \"other\""))
+                .isEqualTo(409);
+        assertThat(post("/commits/" + bad + "/actions/undo", "\"fleets\": []")).isEqualTo(400);
+        run("wait 1; expect pay.queue=v2");
+
+        assertThat(myrctl(0, "commit undo %s --reason test", bad))
+                .contains("undoing " + bad, "together with " + later);
+        run("wait 3; expect pay.queue=v0; expect pay.batch=v0; expect pay.retry=v1");
+        assertThat(myrctl(1, "commit undo %s --reason test", bad))
+                .contains("does not run the commit");
+        run("git-revert v2");
+        assertThat(myrctl(0, "fleet unpin pay-staging"))
+                .contains("undone " + later)
+                .doesNotContain(bad + "  UNDONE");
+        run("until pay-staging.batch=v4; expect pay.queue=v0");
+    }
+
+    @Test
+    void undoSkipsARevisionWithACommitThatGitHasReverted() {
+        run("push pay-production.queue=v1; wait 2");
+        String bad = run("push web.retry=v2 pay.redact=v2; wait 8");
+        run("git-revert v1; wait 3");
+
+        myrctl(0, "commit undo %s --fleet pay-production --reason test", bad);
+
+        run(
+                "wait 2; expect pay-production.redact=; expect pay-production.queue=v0; expect pay-staging.redact=v2");
+    }
+
+    @Test
+    void unpinShowsThePromotedRevisionWithTheUndoneCommitWhileItsFixSoaks() {
+        String bad = run("push pay.redact=v1; wait 8");
+        String fix = run("revert pay-production; wait 2; push pay.redact=v2");
+
+        assertThat(myrctl(0, "fleet unpin pay-production --dry-run"))
+                .contains(
+                        "redact.v1",
+                        "brings back what was undone: " + bad,
+                        "awaits promotion: " + fix)
+                .doesNotContain("redact.v2");
+        assertThat(post("/fleets/pay-production/actions/unpin", "\"planId\": \"other\""))
+                .isEqualTo(409);
+        run("wait 1; expect pay-production.redact=");
+
+        assertThat(myrctl(0, "fleet unpin pay-production"))
+                .contains("under its policy; it gets back the undone " + bad);
+        run("wait 1; expect pay-production.redact=v1");
+    }
+
+    @Test
+    void revertPreselectsNothingBehindAFailureThatHasEnded() {
+        String good = world.git.head().shortSha();
+        String bad = run("push web-staging.queue=v1-drops-late; wait 5; peak; wait 4");
+        assertThat(myrctl(0, "fleet revert web-staging --dry-run"))
+                .contains("to " + good, "loses  " + bad);
+
+        run("fix web-staging; wait 20");
+
+        assertThat(myrctl(1, "fleet revert web-staging --reason test"))
+                .contains("choose one with --to");
+    }
+
+    @Test
+    void unfinishedRolloutOffersItsRollbackWhichNamesTheCommit() {
+        String bad = run("push pay.redact=v1-rejected; wait 2");
+
+        assertThat(myrctl(0, "commit accept %s --dry-run", bad)).contains("stays paused");
+        assertThat(myrctl(0, "commit undo %s --dry-run", bad)).contains("myrctl rollout rollback");
+        assertThat(myrctl(0, "rollout rollback pay-staging --dry-run"))
+                .contains("loses  " + bad)
+                .containsPattern("\n- +value: redact.v1");
+        assertThat(myrctl(0, "rollout rollback pay-staging")).contains("it loses " + bad);
+        run("wait 2");
+        assertThat(myrctl(1, "commit undo %s --dry-run", bad))
+                .contains("only Git can undo", "git revert");
+    }
+
+    @Test
+    void oneAcceptanceTakesAFilterToProduction() {
+        String filter = run("push web.filter=v1-filters; wait 6");
+        String other = run("push web-production.batch=v2");
+        assertThat(myrctl(1, "commit accept %s --reason test", other)).contains("no open failure");
+        String staging = token("--role operator --fleet web-staging");
+        assertThat(as(staging, 0, "commit accept %s --dry-run", filter))
+                .doesNotContain("web-production");
+
+        assertThat(myrctl(0, "commit accept %s --fleet web-staging --reason test", filter))
+                .contains("also accepted in web-production");
+
+        run("until web-production.filter=v1-filters; wait 12");
+        assertThat(myrctl(0, "status web-production")).contains("up to date");
+    }
+
+    @Test
+    void acceptEndsNoManualPause() {
+        String filter = run("push web.filter=v1-filters; wait 6");
+        myrctl(0, "rollout pause web-staging");
+
+        assertThat(myrctl(0, "commit accept %s --reason test", filter)).contains("stays paused");
+
+        run("wait 2");
+        assertThat(myrctl(0, "rollout status web-staging --watch=false"))
+                .contains("web-staging: paused");
+    }
+
+    @Test
+    void promoteIsAHotfixWherePossibleAndOtherwiseNamesWhatItCarries() {
+        String waiting = run("freeze pay-staging; push pay.batch=v1");
+        String fix = run("push pay-production.queue=v2");
+        String promote = "commit promote %s --fleet pay-production --reason test";
+        assertThat(myrctl(2, "commit promote %s --reason test", fix)).contains("--fleet");
+
+        assertThat(myrctl(0, promote, fix)).contains("it gains " + fix).doesNotContain(waiting);
+        run("wait 2; expect pay-production.queue=v2; expect pay-production.batch=v0");
+        assertThat(myrctl(1, promote, fix)).contains("does not await promotion");
+
+        String sameFile = run("push pay.retry=v3");
+        assertThat(myrctl(0, promote, sameFile))
+                .contains("cannot be promoted alone", "together with " + waiting)
+                .doesNotContain(fix + " (");
+        run("wait 1; expect pay-production.batch=v1; expect pay-production.retry=v3");
+    }
+
+    @Test
+    void promotionOfAFleetEndsWithTheRevisionThatItsHostsGet() {
+        String named = run("push pay.batch=v1");
+        String later = run("push pay-production.queue=v2");
+
+        assertThat(myrctl(0, "fleet promote pay-production --revision %s --reason test", named))
+                .contains("will get revision " + later);
+
+        run("wait 1; expect pay-production.queue=v2");
+    }
+
+    @Test
+    void teamActsOnlyOnItsOwnFleetsAndLearnsNothingOfOthers() {
+        String foreign = run("push web-staging.retry=v1");
+        String shared = run("push all.queue=v2; wait 2");
+        String team = token("--role operator --fleet pay-staging --fleet pay-production");
+        String viewer = token("--role viewer");
+
+        for (String verb : List.of("undo", "accept", "promote")) {
+            as(team, 1, "commit %s %s --fleet web-staging --dry-run", verb, shared);
+            assertThat(as(team, 1, "commit %s %s --fleet pay-staging --dry-run", verb, foreign))
+                    .doesNotContain("web");
+            String path = "/commits/%s/actions/%s".formatted(shared, verb);
+            assertThat(post(team, path, "\"fleets\": [\"web-staging\"]")).isEqualTo(403);
+            assertThat(post(viewer, path, "\"fleets\": [\"pay-staging\"]")).isEqualTo(403);
+        }
+        assertThat(as(team, 4, "commit undo %s --reason test --expedite", shared))
+                .contains("rollouts:expedite");
+
+        assertThat(as(team, 0, "commit undo %s --reason mine", shared))
+                .contains("2 other fleets")
+                .doesNotContain("web");
+        run("wait 2; expect pay.queue=v0; until web-staging.queue=v2");
+        assertThat(Json.write(world.leader().get("/audit?action=fleet.revert&result=success")))
+                .containsOnlyOnce("mine");
+    }
+
+    @Test
+    void onlyGitUndoesADeletionOrAPolicy() {
+        String policy = run("push pay-production.after=");
+        assertThat(myrctl(1, "commit undo %s --reason test", policy))
+                .contains("always follow Git", "git revert --no-edit " + policy);
+
+        String deletion = push(files -> files.remove("pay-production"));
+        assertThat(myrctl(1, "commit undo %s --reason test", deletion))
+                .contains("the fleet is deleted", "git revert --no-edit " + deletion);
+    }
+
+    @Test
+    void losingAMaskIsAWarningAndLosingARequiredOneNeedsConsent() {
+        run("push pay-production.after=; push pay.redact=v1; wait 2");
+        String mask =
+                push(files ->
+                        files.replaceAll((_, text) ->
+                                text.replace(
+                                        "'redact.v1'}",
+                                        "'redact.v1'}, {key: user, action: hash}")));
+        String undo = "commit undo %s --fleet pay-production".formatted(mask);
+        assertThat(myrctl(0, "fleet revert pay-production --dry-run"))
+                .contains("the masking of attributes/redact");
+        assertThat(myrctl(0, "%s --dry-run", undo))
+                .contains("the masking of attributes/redact")
+                .doesNotContain("--allow-unmasked");
+
+        push(files -> {
+            files.put(
+                    "team/pay-production",
+                    Objects.requireNonNull(files.remove("pay-production"))
+                            .replace("pay-production-policy", "default"));
+            files.put(
+                    "boundary",
+                    "{apiVersion: myriarch.dev/v1alpha1, kind: Boundary, metadata: {name: team}, spec: {directory: team, agents: {}, requiredProcessors: [{id: attributes/redact, blueprint: pay}]}}");
+        });
+
+        assertThat(myrctl(1, "%s --reason test", undo)).contains("--allow-unmasked");
+        assertThat(post("/commits/" + mask + "/actions/undo", "\"fleets\": [\"pay-production\"]"))
+                .isEqualTo(412);
+        assertThat(myrctl(0, "%s --reason test --allow-unmasked", undo))
+                .contains("pay-production is pinned");
+    }
+
+    /** Returns the short hash of the latest commit. */
+    private String run(String steps) {
+        List.of(steps.split("; ", -1)).forEach(week::run);
+        return world.git.head().shortSha();
+    }
+
+    /** For an edit that the steps of a week cannot make. */
+    private String push(Consumer<Map<String, String>> edit) {
+        Map<String, String> files = new TreeMap<>(world.git.head().tree().files());
+        edit.accept(files);
+        world.git.commit(new Tree(files), "pay", "Edit the files");
+        world.push();
+        world.settle();
+        world.tick();
+        world.tick();
+        return world.git.head().shortSha();
+    }
+
+    private String token(String options) {
+        return world.leader()
+                .myrctl(List.of(("token create test " + options).split(" ", -1)))
+                .out()
+                .strip();
+    }
+
+    private int post(String path, String fields) {
+        return post(token("--role operator"), path, fields);
+    }
+
+    private int post(String token, String path, String fields) {
+        return new ApiClient(world.leader().url(), token)
+                .post(path, "{\"reason\": \"test\", " + fields + "}");
+    }
+
+    private String myrctl(int exitCode, String command, Object... values) {
+        return output(exitCode, world.leader().myrctl(words(command, values)));
+    }
+
+    private String as(String token, int exitCode, String command, Object... values) {
+        return output(exitCode, world.leader().myrctl(token, words(command, values)));
+    }
+
+    /** Each word {@code %s} stands for the next value. */
+    private static List<String> words(String command, Object... values) {
+        String line = command;
+        for (Object value : values) {
+            line = line.replaceFirst("%s", value.toString());
+        }
+        return List.of(line.split(" ", -1));
+    }
+
+    private static String output(int exitCode, CommandRun run) {
+
+        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(exitCode);
+        return run.err() + run.out();
+    }
+}
