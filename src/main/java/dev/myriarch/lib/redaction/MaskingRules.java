@@ -26,7 +26,7 @@ final class MaskingRules {
 
     /** Such as {@code [a-z]+}, {@code \d} or {@code .*}; OTTL doubles the backslash. */
     private static final String CHARACTER_CLASS =
-            "(?:\\[[^\\]]{1,80}+][+*{]|\\\\{1,2}[dsSw]|\\.[+*])";
+            "(?:\\[[^\\]]{1,80}+][+*{]|\\\\{1,2}[dsSw]|\\.[+*?])";
 
     private static final Pattern EXPRESSION = Pattern.compile(CHARACTER_CLASS);
 
