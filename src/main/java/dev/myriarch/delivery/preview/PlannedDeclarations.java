@@ -86,7 +86,7 @@ public record PlannedDeclarations(
                                     candidate.declarations(fleet),
                                     history.renderedFor(agent),
                                     false),
-                            new Lazy<>(() -> history.isUndo(change, agent)));
+                            new Lazy<>(() -> history.undo(change, agent)));
                 } else {
                     partlyChecked.add(fleet);
                 }

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetCounts;
@@ -89,9 +90,9 @@ public interface AnalysisSource {
         return Map.of();
     }
 
-    /** Whether the target's change is the exact inverse of an earlier one. Costly. */
-    default boolean isUndo(AnalyzedTarget target) {
-        return false;
+    /** What the target's change undoes. Costly. */
+    default Undo undo(AnalyzedTarget target) {
+        return Undo.NONE;
     }
 
     /** The part of a source that reads from Git what changes are meant to do. */
@@ -99,9 +100,9 @@ public interface AnalysisSource {
         /** See {@link AnalysisSource#expectations}. */
         Map<Configs, Expectations> of(List<AnalyzedTarget> targets);
 
-        /** See {@link AnalysisSource#isUndo}. */
-        default boolean isUndo(AnalyzedTarget target) {
-            return false;
+        /** See {@link AnalysisSource#undo}. */
+        default Undo undo(AnalyzedTarget target) {
+            return Undo.NONE;
         }
     }
 

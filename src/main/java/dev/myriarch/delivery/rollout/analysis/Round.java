@@ -357,7 +357,7 @@ final class Round {
                 || !symptom.isDeclarable(seen.scope())
                 || (input.isWatch() && symptom.subject().code().isVolumeDrop())
                 || isAccepted(seen, symptom)
-                || !source.isUndo(seen.target())) {
+                || !symptom.followsFrom(source.undo(seen.target()))) {
             return;
         }
         var undone =

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
 import dev.myriarch.delivery.rollout.check.FindingCode;
@@ -106,5 +107,14 @@ record Symptom(Subject subject, Grade grade, String text, Instant since, Optiona
                         ? scope.affected().contains(endpoint.get().name().component())
                         : endpoint.get().fate() != ChangeScope.Fate.KEPT;
         return isTouched && subject.code().isEffect() && subject.code() != FindingCode.VANISHED;
+    }
+
+    boolean followsFrom(Undo undo) {
+        boolean isRise =
+                subject.code() == FindingCode.OUTPUT_ROSE
+                        || subject.code() == FindingCode.VOLUME_ROSE;
+        return subject.component()
+                .filter(each -> undo.explains(each) || (isRise && undo.rising().contains(each)))
+                .isPresent();
     }
 }

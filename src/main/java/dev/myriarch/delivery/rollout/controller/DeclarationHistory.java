@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.delivery.rollout.expectation.ConfigChange;
 import dev.myriarch.delivery.rollout.expectation.UndoRule;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -112,8 +113,8 @@ public final class DeclarationHistory {
     }
 
     /** It may render every kept revision, so callers ask only about a change that would pause. */
-    public boolean isUndo(ConfigChange change, Agent agent) {
-        return UndoRule.isUndo(
+    public Undo undo(ConfigChange change, Agent agent) {
+        return UndoRule.of(
                 change,
                 renderedFor(agent),
                 upstream.stream().map(each -> rendered(each, agent)).toList());

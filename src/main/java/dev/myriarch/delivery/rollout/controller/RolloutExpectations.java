@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
@@ -46,7 +47,7 @@ public final class RolloutExpectations implements AnalysisSource.Intents {
     private final Supplier<Optional<Snapshot>> active;
     private final Rollout rollout;
     private final Map<Configs, Expectations> known = new HashMap<>();
-    private final Map<Configs, Boolean> undos = new HashMap<>();
+    private final Map<Configs, Undo> undos = new HashMap<>();
 
     /** What {@link #known} was derived from. */
     private List<Declaration> basis = List.of();
@@ -91,17 +92,18 @@ public final class RolloutExpectations implements AnalysisSource.Intents {
     }
 
     @Override
-    public boolean isUndo(AnalyzedTarget target) {
+    public Undo undo(AnalyzedTarget target) {
         Optional<Snapshot> latest = active.get();
         if (rollout.keepsConfiguration() || latest.isEmpty() || target.configs().from().isEmpty()) {
-            return false;
+            return Undo.NONE;
         }
         return undos.computeIfAbsent(
                 target.configs(),
                 configs ->
                         agents(List.of(target)).values().stream()
-                                .anyMatch(agent ->
-                                        history(latest.get()).isUndo(change(configs), agent)));
+                                .findFirst()
+                                .map(agent -> history(latest.get()).undo(change(configs), agent))
+                                .orElse(Undo.NONE));
     }
 
     private DeclarationHistory history(Snapshot latest) {

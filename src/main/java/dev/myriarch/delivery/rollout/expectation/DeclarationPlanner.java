@@ -44,19 +44,18 @@ public final class DeclarationPlanner {
                     fleet,
                     change,
                     ExpectationRules.of(change, after.declarations(), List.of(() -> before), false),
-                    () -> false);
+                    () -> Undo.NONE);
         }
     }
 
     /**
-     * @param isUndo see {@link UndoRule}; asked only about an undeclared effect
+     * @param undo is asked only about an undeclared effect
      */
-    public void add(
-            String fleet, ConfigChange change, Expectations expected, Supplier<Boolean> isUndo) {
+    public void add(String fleet, ConfigChange change, Expectations expected, Supplier<Undo> undo) {
         List<DeclaredEffect> shown = shown(change);
         shown.stream()
                 .filter(each -> !expected.allows(each.component(), each.signal(), each.type()))
-                .filter(_ -> !isUndo.get())
+                .filter(each -> !undo.get().explains(each.component()))
                 .forEach(each -> require(fleet, each));
         Stream.concat(expected.required().stream(), expected.possible().stream())
                 .filter(each ->
@@ -78,7 +77,7 @@ public final class DeclarationPlanner {
                 factor.ifPresent(each -> compare(key, each, expected));
                 if (!isDeclared
                         && (factor.isPresent() || change.after().has(key))
-                        && !isUndo.get()) {
+                        && !undo.get().explains(key.component())) {
                     factors.merge(
                             subject,
                             factor,

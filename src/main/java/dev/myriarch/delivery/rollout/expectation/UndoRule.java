@@ -1,5 +1,9 @@
 package dev.myriarch.delivery.rollout.expectation;
 
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.Collections;
@@ -19,7 +23,67 @@ public final class UndoRule {
      * @param upstream the same for each fleet that it waits for, rendered for the same agent. They
      *     have the single changes that one promotion brought together
      */
-    public static boolean isUndo(
+    public static Undo of(
+            ConfigChange change,
+            List<Supplier<RenderedRevision>> own,
+            List<List<Supplier<RenderedRevision>>> upstream) {
+        if (isUndo(change, own, upstream)) {
+            return Undo.WHOLE;
+        }
+        List<ComponentSignal> undone =
+                Stream.concat(Stream.of(own), upstream.stream())
+                        .flatMap(history -> steps(change, history).stream())
+                        .filter(step -> isUndo(step, own, upstream))
+                        .flatMap(step -> changedOnlyBy(step, change))
+                        .toList();
+        return new Undo(
+                false,
+                undone.stream().map(ComponentSignal::component).collect(Collectors.toSet()),
+                undone.stream()
+                        .filter(key -> DiffFactors.needsFactor(change, key))
+                        .flatMap(filter ->
+                                change.after()
+                                        .components()
+                                        .filter(key ->
+                                                isExporter(key)
+                                                        && change.isProcessorBefore(filter, key)))
+                        .map(ComponentSignal::component)
+                        .collect(Collectors.toSet()));
+    }
+
+    /**
+     * The revisions that one rollout brings together, each against the one before. Empty if the
+     * history lacks what the agent ran.
+     */
+    private static List<ConfigChange> steps(
+            ConfigChange change, List<Supplier<RenderedRevision>> history) {
+        List<ConfigChange> steps = new ArrayList<>();
+        var later = new RenderedRevision(change.to(), change.after(), List.of(), false);
+        for (Supplier<RenderedRevision> each : history) {
+            steps.add(ConfigChange.between(each.get(), later));
+            later = each.get();
+            if (later.hash().equals(change.from())) {
+                return steps;
+            }
+        }
+        return List.of();
+    }
+
+    /** Without exporters that stay, whose volume the other revisions can alter too. */
+    private static Stream<ComponentSignal> changedOnlyBy(ConfigChange step, ConfigChange whole) {
+        return Stream.concat(step.before().components(), step.after().components())
+                .filter(key -> !isExporter(key) || step.before().has(key) != step.after().has(key))
+                .filter(key ->
+                        !step.before().own(key).equals(step.after().own(key))
+                                && step.before().own(key).equals(whole.before().own(key))
+                                && step.after().own(key).equals(whole.after().own(key)));
+    }
+
+    private static boolean isExporter(ComponentSignal key) {
+        return key.component().kind() == FlowComponentKind.EXPORTER;
+    }
+
+    private static boolean isUndo(
             ConfigChange change,
             List<Supplier<RenderedRevision>> own,
             List<List<Supplier<RenderedRevision>>> upstream) {

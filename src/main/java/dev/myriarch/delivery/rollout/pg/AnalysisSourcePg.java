@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
@@ -335,8 +336,8 @@ public record AnalysisSourcePg(
     }
 
     @Override
-    public boolean isUndo(AnalyzedTarget target) {
-        return intents.isUndo(target);
+    public Undo undo(AnalyzedTarget target) {
+        return intents.undo(target);
     }
 
     @Override

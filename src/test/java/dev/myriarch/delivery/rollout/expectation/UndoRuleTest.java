@@ -55,11 +55,32 @@ final class UndoRuleTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "a superseded revert, a ab a!, a, b",
+        "a revert that is promoted with a later commit, a ab, a ab a c, b",
+        "one commit that also drops the processor, a ab, a ab c, ''",
+        "the same after an old revert, a ab a ab, a, ''"
+    })
+    void anUndoAmongOtherRevisionsExplainsOnlyItsComponents(
+            String what, String own, String upstream, String explained) {
+        Undo undo =
+                UndoRule.of(
+                        ConfigChange.between(revision("ab"), revision("c")),
+                        history(own),
+                        List.of(history(upstream)));
+        assertThat(undo.isWhole()).isFalse();
+        assertThat(String.join("", undo.components().stream().map(each -> each.id()).toList()))
+                .as(what)
+                .isEqualTo(explained);
+    }
+
     private static boolean isUndo(String own, String upstream, String to) {
-        return UndoRule.isUndo(
-                ConfigChange.between(history(own).getFirst().get(), revision(to)),
-                history(own),
-                List.of(history(upstream)));
+        return UndoRule.of(
+                        ConfigChange.between(history(own).getFirst().get(), revision(to)),
+                        history(own),
+                        List.of(history(upstream)))
+                .isWhole();
     }
 
     private static List<Supplier<RenderedRevision>> history(String oldestFirst) {
