@@ -1,14 +1,13 @@
 package dev.myriarch.app.module;
 
-import dev.myriarch.delivery.history.HistoryReader;
-import java.util.function.Supplier;
-import dev.myriarch.delivery.notify.pg.NotifiedOutagesPg;
 import dev.myriarch.app.settings.ServerSettings;
+import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.notify.Notices;
 import dev.myriarch.delivery.notify.api.ChannelHandlers;
 import dev.myriarch.delivery.notify.io.Notifier;
 import dev.myriarch.delivery.notify.pg.ChannelStatePg;
 import dev.myriarch.delivery.notify.pg.DroppingFleetsPg;
+import dev.myriarch.delivery.notify.pg.NotifiedOutagesPg;
 import dev.myriarch.delivery.notify.pg.OfflineAgentsPg;
 import dev.myriarch.delivery.notify.trigger.AlertEvaluator;
 import dev.myriarch.delivery.notify.trigger.PromotionNotifier;
@@ -39,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Tells people what happens: at once where somebody says so, and by looking where nobody does. */
 public final class NotificationsCapability implements Capability {

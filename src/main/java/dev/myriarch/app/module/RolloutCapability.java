@@ -1,6 +1,5 @@
 package dev.myriarch.app.module;
 
-import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
 import dev.myriarch.app.observe.CountedDecisions;
 import dev.myriarch.app.observe.RolloutGauges;
 import dev.myriarch.app.settings.ServerSettings;
@@ -16,6 +15,7 @@ import dev.myriarch.delivery.history.pg.HistoryStorePg;
 import dev.myriarch.delivery.hostpackage.HostPackages;
 import dev.myriarch.delivery.promotion.PromotionEvent;
 import dev.myriarch.delivery.promotion.controller.PromotionForecast;
+import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
 import dev.myriarch.delivery.promotion.upstream.AnalysisSoakWatches;
 import dev.myriarch.delivery.recovery.api.CommitHandlers;
 import dev.myriarch.delivery.rollout.AuthorAliases;

@@ -1,10 +1,9 @@
 package dev.myriarch.delivery.notify;
 
-import dev.myriarch.platform.domain.FleetScope;
-import dev.myriarch.delivery.history.advice.NextStep;
-import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryReader;
+import dev.myriarch.delivery.history.advice.NextStep;
+import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFailures;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -18,6 +17,7 @@ import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
 import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.platform.domain.FleetScope;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.preview;
 
-import dev.myriarch.fleet.gitops.model.Lazy;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
@@ -17,6 +16,7 @@ import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.Issues;
+import dev.myriarch.fleet.gitops.model.Lazy;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.IssueCode;

@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.rollout;
 
+import dev.myriarch.lib.base.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import dev.myriarch.lib.base.Value;
 
 /** Marks a rollout that takes a change off a fleet because its promotion was withdrawn. */
 public final class WithdrawalNote {

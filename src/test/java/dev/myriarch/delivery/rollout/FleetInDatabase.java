@@ -2,11 +2,11 @@ package dev.myriarch.delivery.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
 import dev.myriarch.delivery.preview.Previewer;
 import dev.myriarch.delivery.promotion.HotfixCheck;
 import dev.myriarch.delivery.promotion.PromotionStore;
 import dev.myriarch.delivery.promotion.controller.PromotionReconciler;
+import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
 import dev.myriarch.delivery.promotion.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.promotion.pg.PromotionStorePg;
 import dev.myriarch.delivery.promotion.upstream.AnalysisSoakWatches;

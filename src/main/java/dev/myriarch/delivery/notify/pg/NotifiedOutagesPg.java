@@ -1,17 +1,17 @@
 package dev.myriarch.delivery.notify.pg;
 
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.List;
-import java.time.Instant;
-import java.time.Duration;
+import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.lib.json.Json;
-import dev.myriarch.fleet.dataflow.Outage;
+import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.platform.cluster.KeyValueStore;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The outages whose end has yet to be notified, so that the next leader knows them too.

@@ -1,13 +1,11 @@
 package dev.myriarch.delivery.notify.trigger;
 
-import java.util.List;
-import dev.myriarch.fleet.dataflow.Outage;
-import dev.myriarch.delivery.notify.pg.NotifiedOutagesPg;
 import dev.myriarch.delivery.notify.DroppingFleet;
 import dev.myriarch.delivery.notify.Notices;
 import dev.myriarch.delivery.notify.Notification;
 import dev.myriarch.delivery.notify.io.Notifier;
 import dev.myriarch.delivery.notify.pg.DroppingFleetsPg;
+import dev.myriarch.delivery.notify.pg.NotifiedOutagesPg;
 import dev.myriarch.delivery.notify.pg.OfflineAgentsPg;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -15,11 +13,13 @@ import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
 import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**

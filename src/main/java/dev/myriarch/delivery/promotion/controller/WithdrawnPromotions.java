@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.promotion.controller;
 
-import java.util.Set;
-import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.promotion.PromotionStore;
+import dev.myriarch.delivery.rollout.controller.RolloutRunner;
+import java.util.Set;
 
 /**
  * Tells a withdrawn promotion from a Git revert, which can also return a fleet to an earlier step.

@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.expectation.Undo;
-import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetCounts;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
+import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
 import dev.myriarch.fleet.dataflow.AgentFlow;

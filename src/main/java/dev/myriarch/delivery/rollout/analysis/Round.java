@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.Configs;
+import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
 import dev.myriarch.delivery.rollout.analysis.TargetResults.Judged;

@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import java.time.Instant;
 import java.util.Optional;

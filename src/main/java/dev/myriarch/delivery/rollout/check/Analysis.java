@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.rollout.check;
 
-import java.util.ArrayList;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

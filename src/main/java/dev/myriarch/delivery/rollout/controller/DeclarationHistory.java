@@ -1,12 +1,12 @@
 package dev.myriarch.delivery.rollout.controller;
 
-import dev.myriarch.delivery.rollout.expectation.Undo;
-import dev.myriarch.delivery.rollout.expectation.ConfigChange;
-import dev.myriarch.delivery.rollout.expectation.UndoRule;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.expectation.ConfigChange;
 import dev.myriarch.delivery.rollout.expectation.RenderedRevision;
 import dev.myriarch.delivery.rollout.expectation.RolloutDeclarations;
+import dev.myriarch.delivery.rollout.expectation.Undo;
+import dev.myriarch.delivery.rollout.expectation.UndoRule;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.AssignmentHistory;

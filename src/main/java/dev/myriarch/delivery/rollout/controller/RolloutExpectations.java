@@ -1,11 +1,10 @@
 package dev.myriarch.delivery.rollout.controller;
 
-import dev.myriarch.delivery.rollout.expectation.Undo;
-import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.expectation.ConfigChange;
 import dev.myriarch.delivery.rollout.expectation.CorrectionRules;
@@ -13,6 +12,7 @@ import dev.myriarch.delivery.rollout.expectation.ExpectationRules;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.expectation.RenderedRevision;
 import dev.myriarch.delivery.rollout.expectation.RolloutDeclarations;
+import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.FleetRevisions;

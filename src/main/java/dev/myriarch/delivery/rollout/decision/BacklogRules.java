@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.decision;
 
-import dev.myriarch.delivery.rollout.WithdrawalNote;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -10,6 +9,7 @@ import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.VersionNotes;
+import dev.myriarch.delivery.rollout.WithdrawalNote;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.backlog.Restart;
 import dev.myriarch.lib.base.Value;

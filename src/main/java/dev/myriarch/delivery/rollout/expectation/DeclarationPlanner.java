@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.expectation;
 
-import java.util.function.Supplier;
 import dev.myriarch.delivery.rollout.graph.GraphDiff;
 import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.rollout.expectation;
 
-import java.util.Set;
 import dev.myriarch.fleet.dataflow.ComponentRef;
+import java.util.Set;
 
 /**
  * What an agent's change undoes, by {@link UndoRule}.

@@ -1,15 +1,15 @@
 package dev.myriarch.delivery.rollout.expectation;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.Collections;
-import java.util.function.Supplier;
-import java.util.Set;
-import java.util.List;
 
 /**
  * A change is an undo if it alters the pipelines and their components exactly as one kept revision

@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.rollout.marks;
 
-import java.util.List;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import java.util.List;
 
 /**
  * Accepts the findings of a commit in a fleet that has yet to show them. A rollout that brings the

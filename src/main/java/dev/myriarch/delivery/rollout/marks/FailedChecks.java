@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.marks;
 
-import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.CheckSample;
@@ -22,6 +21,7 @@ import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
+import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.platform.domain.AgentId;

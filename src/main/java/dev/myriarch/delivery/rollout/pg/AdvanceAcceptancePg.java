@@ -1,27 +1,27 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
+import dev.myriarch.delivery.rollout.check.AnalysisJson;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
-import java.nio.charset.StandardCharsets;
-import java.time.temporal.ChronoUnit;
-import java.time.InstantSource;
-import java.time.Instant;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.delivery.rollout.marks.AdvanceAcceptance;
 import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
+import dev.myriarch.lib.base.Sha256;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Database;
 import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
-import dev.myriarch.lib.db.Database;
-import dev.myriarch.delivery.rollout.RolloutPurpose;
-import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.check.AnalysisJson;
-import dev.myriarch.delivery.rollout.check.CheckFinding;
-import dev.myriarch.delivery.rollout.marks.AdvanceAcceptance;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Stores each finding as a shared value, under its fleet and commit. Thread-safe. */
 public final class AdvanceAcceptancePg implements AdvanceAcceptance {

@@ -1,7 +1,5 @@
 package dev.myriarch.delivery.rollout.pg;
 
-import dev.myriarch.delivery.rollout.expectation.Undo;
-import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -13,9 +11,11 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.analysis.FlowBaseline;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
+import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.delivery.rollout.flow.FlowFinding;
 import dev.myriarch.delivery.rollout.flow.FlowJson;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;

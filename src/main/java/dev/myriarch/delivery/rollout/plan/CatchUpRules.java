@@ -1,11 +1,11 @@
 package dev.myriarch.delivery.rollout.plan;
 
-import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Waiting.Code;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.decision.AgentView;
+import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.CatchUpFacts.Missed;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.FleetView;

@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.rollout.senders;
 
-import java.util.List;
-import java.util.function.UnaryOperator;
 import dev.myriarch.lib.base.Sha256;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -3,7 +3,6 @@ package dev.myriarch.delivery.notify.trigger;
 import dev.myriarch.delivery.history.HistoryReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.notify.pg.NotifiedOutagesPg;
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.delivery.executor.VersionLab;
 import dev.myriarch.delivery.notify.MessageBodies;
@@ -13,6 +12,7 @@ import dev.myriarch.delivery.notify.io.NotificationChannel;
 import dev.myriarch.delivery.notify.io.Notifier;
 import dev.myriarch.delivery.notify.pg.ChannelStatePg;
 import dev.myriarch.delivery.notify.pg.DroppingFleetsPg;
+import dev.myriarch.delivery.notify.pg.NotifiedOutagesPg;
 import dev.myriarch.delivery.notify.pg.OfflineAgentsPg;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;

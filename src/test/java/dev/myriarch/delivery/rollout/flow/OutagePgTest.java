@@ -2,8 +2,6 @@ package dev.myriarch.delivery.rollout.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.myriarch.delivery.notify.DroppingFleet;
 import dev.myriarch.delivery.notify.pg.DroppingFleetsPg;
 import dev.myriarch.delivery.promotion.PromotionStore;
@@ -21,6 +19,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Host 1 is in the fleet f and has just been changed. Host 2 is in another fleet with the same

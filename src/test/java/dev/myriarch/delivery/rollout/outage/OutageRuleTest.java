@@ -4,15 +4,15 @@ import static dev.myriarch.fleet.dataflow.FlowReports.EXPORTER;
 import static dev.myriarch.fleet.dataflow.FlowReports.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.fleet.dataflow.ErrorCause;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
-import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.delivery.rollout.senders.ConfiguredEndpoints;
 import dev.myriarch.fleet.dataflow.ComponentError;
 import dev.myriarch.fleet.dataflow.CurrentFlow;
 import dev.myriarch.fleet.dataflow.Dropping;
+import dev.myriarch.fleet.dataflow.ErrorCause;
 import dev.myriarch.fleet.dataflow.FlowReports;
 import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.lib.redaction.ConfigText;
