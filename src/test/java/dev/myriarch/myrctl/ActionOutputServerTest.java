@@ -56,7 +56,7 @@ final class ActionOutputServerTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
                 .startsWith("myrctl: resume was rejected: ")
-                .contains("open: finding 1\n", "myrctl rollout accept-finding aabbccdd vanished:b");
+                .contains("open: finding 1\n", " vanished:b\n");
     }
 
     @ParameterizedTest

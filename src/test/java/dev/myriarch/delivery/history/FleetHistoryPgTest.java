@@ -139,6 +139,16 @@ final class FleetHistoryPgTest {
     }
 
     @Test
+    void aHostThatRejectsTheCompletedConfigurationIsNotSaidToCatchUp() {
+        database.connect(3, Map.of("env", "production"));
+        database.refused(3, "no");
+        settle();
+
+        assertThat(histories.ofFleet(name).reason().orElseThrow().code())
+                .isEqualTo(HistoryReason.Code.NOT_APPLIED);
+    }
+
+    @Test
     void aCommitThatReturnsToARolledBackChangeDoesNotWaitForARollout() {
         commit("r2", PPROF);
         act(OperatorAction.ROLLBACK);

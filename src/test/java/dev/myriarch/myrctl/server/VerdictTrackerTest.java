@@ -14,7 +14,7 @@ final class VerdictTrackerTest {
         assertThat(verdicts.news(rollout("running", "pause"))).isEmpty();
         assertThat(verdicts.news(rollout("paused", "pause")))
                 .startsWith("Verdict: needs a decision")
-                .contains("myrctl rollout accept-finding");
+                .contains("myrctl commit accept");
         assertThat(verdicts.news(rollout("paused", "pause"))).isEmpty();
     }
 
@@ -41,9 +41,15 @@ final class VerdictTrackerTest {
         return Json.read(
                 """
                 {"id": "01990000-0000-7000-8000-0000aabbccdd", "status": "%s", "waves": [{"name": "canary"}],
-                 "actions": [{"action": "accept-finding", "allowed": %s}], %s
+                 "next": {"answers": [%s]}, %s
                  "analysis": {"result": "failed", "findings": [{"id": "a", "severity": "%s", "text": "a stopped"}]}}
                 """
-                        .formatted(status, status.equals("paused"), fields, severity));
+                        .formatted(
+                                status,
+                                status.equals("paused")
+                                        ? "{\"command\": \"myrctl commit accept abc\"}"
+                                        : "",
+                                fields,
+                                severity));
     }
 }
