@@ -47,17 +47,18 @@ final class IncidentPagePgTest {
 
     @Test
     void commandsOfThePageEndEachIncident() {
-        rollBackPausedRollout();
-        revertCompletedRollout();
+        undoPausedRollout();
+        undoEarlierCommit();
         promoteFixPastFailedCommit();
         findInvalidFileOfOtherTeam();
         waitForBackend();
+        acceptFilter();
 
         assertThat(page.remainingBlocks()).isEmpty();
     }
 
-    private void rollBackPausedRollout() {
-        run("push web-production.queue=v1-drops; wait 5");
+    private void undoPausedRollout() {
+        run("push web-production.queue=v1-rejected; wait 5");
         page.nameHead(BAD);
         page.runNextBlock();
         run("wait 4; expect web-production.queue=v0");
@@ -66,17 +67,16 @@ final class IncidentPagePgTest {
         run("expect web-production.queue=v0");
     }
 
-    private void revertCompletedRollout() {
-        run("commit web.queue=v3-drops-late");
+    private void undoEarlierCommit() {
+        run("commit web.queue=v3");
         page.nameHead(BAD);
-        run("push pay.batch=v4; until web-production.queue=v3-drops-late; wait 5; peak; wait 5");
+        run(
+                "push pay.batch=v4; until web-production.queue=v3; wait 5; push web-production.retry=v5; wait 5");
+        page.nameHead(WANTED);
         page.runNextBlock();
-        run("until web-production.queue=v0; push web-production.retry=v5; wait 5");
-        run("expect web-production.retry=v2; expect web-staging.queue=v3-drops-late");
-        page.runNextBlock();
-        run("until web-production.retry=v5; wait 16; expect web.queue=v0; expect pay.batch=v4");
-        page.runNextBlock();
-        page.nameHead(GOOD);
+        run("until web.queue=v0; expect web-production.retry=v2; wait 5; git-revert v3; wait 16");
+        run(
+                "follow web-production unpin; until web-production.retry=v5; wait 5; expect web.queue=v0; expect pay.batch=v4");
     }
 
     private void promoteFixPastFailedCommit() {
@@ -92,8 +92,9 @@ final class IncidentPagePgTest {
     }
 
     private void findInvalidFileOfOtherTeam() {
-        run("push pay.typo=v9; push web-production.retry=v10");
-        page.nameHead(WANTED);
+        run("push pay.typo=v9");
+        page.nameHead(BAD);
+        run("push web-production.retry=v10");
         page.runNextBlock();
         page.nameHead(GOOD);
         run("push pay.typo=; until web-production.retry=v10; wait 5");
@@ -106,6 +107,13 @@ final class IncidentPagePgTest {
         page.runNextBlock();
         run("recover; until web-production.batch=v11; wait 8");
         page.runNextBlock();
+    }
+
+    private void acceptFilter() {
+        run("push web.batch=v12-filters; wait 6");
+        page.nameHead(WANTED);
+        page.runNextBlock();
+        run("until web-production.batch=v12-filters; wait 5");
     }
 
     private void completeGoodChange(String value) {
