@@ -40,12 +40,12 @@ final class ActionOutputServerTest {
                 .as(run.transcript())
                 .startsWith(
                         "Accepted finding vanished:a\nVerdict: needs a decision, 1 open finding\n")
-                .contains("accept-finding aabbccdd vanished:b")
+                .contains(" vanished:b\n")
                 .endsWith("; finding 1\n");
     }
 
     @Test
-    void aRejectedActionIsNamedWithTheCommandsThatApply() throws IOException {
+    void aRejectedActionIsNamedWithTheOpenFindings() throws IOException {
         CommandRun run =
                 run(
                         PAUSED.formatted(ID, ""),

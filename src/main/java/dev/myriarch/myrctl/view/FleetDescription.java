@@ -22,6 +22,7 @@ public final class FleetDescription {
         HistoryDescription.addStatus(out, detail.at("status").at("revisionStatus"));
         out.field(
                 "Pinned",
+                out.phrase("to %s", "status.pin.label"),
                 out.phrase("by %s", "status.pin.pinnedByName"),
                 Durations.ago(out.text("status.pin.pinnedAt")),
                 out.text("status.pin.reason"));
