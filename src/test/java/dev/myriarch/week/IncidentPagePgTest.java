@@ -75,8 +75,7 @@ final class IncidentPagePgTest {
         page.nameHead(WANTED);
         page.runNextBlock();
         run("until web.queue=v0; expect web-production.retry=v2; wait 5; git-revert v3; wait 16");
-        run(
-                "follow web-production unpin; until web-production.retry=v5; wait 5; expect web.queue=v0; expect pay.batch=v4");
+        run("until web-production.retry=v5; wait 5; expect web.queue=v0; expect pay.batch=v4");
     }
 
     private void promoteFixPastFailedCommit() {
