@@ -457,7 +457,8 @@ public final class AgentHandlers {
     }
 
     private ApiResponse effectiveConfig(ApiRequest request) {
-        return configs.document(request, visible.agent(request), AgentConfigs.Source.EFFECTIVE);
+        return withLatestReport(
+                request, agent -> configs.document(request, agent, AgentConfigs.Source.EFFECTIVE));
     }
 
     private ApiResponse desiredConfig(ApiRequest request) {
@@ -465,8 +466,27 @@ public final class AgentHandlers {
     }
 
     private ApiResponse compareConfigs(ApiRequest request) {
-        return configs.compare(
-                request, visible.agent(request), source(request, "from"), source(request, "to"));
+        return withLatestReport(
+                request,
+                agent ->
+                        configs.compare(
+                                request, agent, source(request, "from"), source(request, "to")));
+    }
+
+    /**
+     * A new report deletes the effective configuration that it replaces, possibly after this
+     * request has read the agent. Retries once with the new one.
+     */
+    private ApiResponse withLatestReport(ApiRequest request, Function<Agent, ApiResponse> respond) {
+        Agent agent = visible.agent(request);
+        try {
+            return respond.apply(agent);
+        } catch (MyriarchException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) {
+                throw e;
+            }
+            return respond.apply(visible.agent(request));
+        }
     }
 
     private static AgentConfigs.Source source(ApiRequest request, String parameter) {

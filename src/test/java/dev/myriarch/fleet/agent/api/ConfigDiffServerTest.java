@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,6 +38,7 @@ final class ConfigDiffServerTest {
     private static final SecretRedactor REDACTOR = TestRedactor.create();
     private static final TestDatabase DATABASE = TestDatabase.create();
     private static final StoredAgents STORED = new StoredAgents(DATABASE);
+    private static final AtomicReference<Runnable> DURING_REQUEST = new AtomicReference<>(() -> {});
 
     private static Optional<ApiServer> server = Optional.empty();
 
@@ -46,7 +48,10 @@ final class ConfigDiffServerTest {
                 new AgentHandlers(
                         STORED.agents,
                         new AgentHandlers.Others(
-                                STORED.configs::find,
+                                hash -> {
+                                    DURING_REQUEST.getAndSet(() -> {}).run();
+                                    return STORED.configs.find(hash);
+                                },
                                 _ -> Optional.empty(),
                                 _ -> Optional.empty(),
                                 Optional::empty,
@@ -120,6 +125,14 @@ final class ConfigDiffServerTest {
             assertThat(comparison(pair).changed()).isEqualTo(1);
         }
         assertThat(get("/config-diff")).doesNotContain("comparison");
+    }
+
+    @Test
+    void showsTheNewReportIfItReplacesTheOldOneDuringTheRequest() throws Exception {
+        store("e: {mode: offered}", "e: {mode: first}");
+        DURING_REQUEST.set(() -> store("e: {mode: offered}", "e: {mode: second}"));
+
+        assertThat(get("/config-diff")).contains("mode: second");
     }
 
     /** Stores both configurations and the verdict, as for an agent's report. */
