@@ -9,17 +9,25 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /**
  * Removes secrets from OTLP JSON, which stays valid. An attribute is judged by its key and its
  * value, any other text by its form. IDs and timestamps stay. Confined to one thread.
  */
 public final class OtlpRedaction {
-    private final SecretRedactor redactor;
+    private final BiFunction<String, Value, Value> redaction;
     private int redactedValues;
 
     public OtlpRedaction(SecretRedactor redactor) {
-        this.redactor = redactor;
+        this(redactor::redactData);
+    }
+
+    /**
+     * @param redaction gets the key of an attribute, or an empty text, and a value
+     */
+    public OtlpRedaction(BiFunction<String, Value, Value> redaction) {
+        this.redaction = redaction;
     }
 
     public Value redact(Value request) {
@@ -88,7 +96,7 @@ public final class OtlpRedaction {
     }
 
     private Value data(String name, Value value) {
-        Value redacted = redactor.redactData(name, value);
+        Value redacted = redaction.apply(name, value);
         redactedValues += redacted.equals(value) ? 0 : 1;
         return redacted;
     }

@@ -248,6 +248,31 @@ final class EditScenarioTest {
     }
 
     @Test
+    void aSavedTestHasNoCopyOfASecretThatOnlyAnUnsavedRecordNames() throws IOException {
+        String copy =
+                "{'body':{'stringValue':'used 7351902846'},'attributes':[{'key':'n','value':{'intValue':'7351902846'}}]},";
+        String records =
+                copy.repeat(101)
+                        + "{'body':{'stringValue':'login password=7351902846'}},"
+                        + copy.repeat(100);
+        CommandRun.write(
+                folder,
+                "shop.json",
+                "{'resourceLogs':[{'scopeLogs':[{'logRecords':[%s{}]}]}]}"
+                        .formatted(records)
+                        .replace('\'', '"'));
+        try (RunningEditor editor = start("--records", folder + "/shop.json")) {
+            editor.add("delete-field", object("field", "absent"));
+
+            Value plan = editor.post("save/plan", Json.read("{\"test\": true}"), 200);
+
+            assertThat(text(plan, "files"))
+                    .contains("used [REDACTED]")
+                    .doesNotContain("login password", "7351902846");
+        }
+    }
+
+    @Test
     void offersNoButtonWhereAddingTheMaskIsNotEnough() throws IOException {
         CommandRun.write(
                 folder,

@@ -125,6 +125,11 @@ record DraftRuns(
     }
 
     @Override
+    public List<Input> inputs() {
+        return test.inputs();
+    }
+
+    @Override
     public PipelineCase examples(int max) {
         Input chosen = ExampleRecords.of(replay(draft), max);
         // In a test, a sample enters only its pipeline, behind those that mark its sources.

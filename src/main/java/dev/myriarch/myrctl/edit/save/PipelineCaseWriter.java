@@ -120,26 +120,32 @@ record PipelineCaseWriter(
                         .toList();
     }
 
-    /** A secret that one field names can also be in another, where no rule recognizes it. */
-    private static List<PipelineCase.Input> redacted(
+    /**
+     * A secret that one field names can also be where no rule recognizes it, and the record that
+     * names it may not be among the saved ones.
+     */
+    private List<PipelineCase.Input> redacted(
             List<PipelineCase.Input> inputs, SecretRedactor redactor) {
         List<String> secrets = new ArrayList<>();
         SecretRedactor reporting = redactor.reportingTo(each -> secrets.add(each.text()));
-        List<PipelineCase.Input> redacted =
-                inputs.stream()
-                        .map(each ->
-                                rewritten(
-                                        each,
-                                        new OtlpRedaction(reporting)::redact,
-                                        new LogLineRedaction(reporting)::redact))
-                        .toList();
+        UnaryOperator<PipelineCase.Input> redaction =
+                each ->
+                        rewritten(
+                                each,
+                                new OtlpRedaction(reporting)::redact,
+                                new LogLineRedaction(reporting)::redact);
+        for (PipelineCase.Input each : runs.inputs()) {
+            PipelineCase.Input _ = redaction.apply(each);
+        }
+        List<PipelineCase.Input> redacted = inputs.stream().map(redaction).toList();
         UnaryOperator<Value> inValue = MaskedValues.redactingCopies(secrets);
         UnaryOperator<String> inLines =
                 text ->
                         text.lines()
                                 .map(line -> RecordTexts.text(inValue.apply(Value.of(line))) + "\n")
                                 .collect(Collectors.joining());
-        return redacted.stream().map(each -> rewritten(each, inValue, inLines)).toList();
+        var inRequest = new OtlpRedaction((_, value) -> inValue.apply(value));
+        return redacted.stream().map(each -> rewritten(each, inRequest::redact, inLines)).toList();
     }
 
     /** Chosen records do not stand for a host's traffic, so they get no rate. */

@@ -17,6 +17,9 @@ public interface SampleRuns {
     /** For all records, without the processors that did not run. */
     List<Step> counts(Value config);
 
+    /** All records. */
+    List<PipelineCase.Input> inputs();
+
     /** At most so many records, with some for each thing that the pipeline does to them. */
     PipelineCase examples(int max);
 

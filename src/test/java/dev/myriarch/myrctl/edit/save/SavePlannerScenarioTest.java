@@ -72,6 +72,11 @@ final class SavePlannerScenarioTest {
         }
 
         @Override
+        public List<PipelineCase.Input> inputs() {
+            return examples(records).inputs();
+        }
+
+        @Override
         public PipelineCase examples(int max) {
             List<String> lines =
                     IntStream.range(0, max)
