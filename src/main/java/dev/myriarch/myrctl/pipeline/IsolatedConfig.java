@@ -268,15 +268,18 @@ final class IsolatedConfig {
                                                         reference ->
                                                                 Optional.of(
                                                                         variable(
-                                                                                component,
+                                                                                component, text,
                                                                                 reference))))
                                         : value));
     }
 
-    private String variable(String component, HostReference reference) {
+    private String variable(String component, String setting, HostReference reference) {
         String value =
                 Optional.ofNullable(test.setup().references().get(reference.uri()))
                         .or(reference::fallback)
+                        .or(() ->
+                                Optional.of("test")
+                                        .filter(_ -> IsolationRules.hashesMaskedSeries(setting)))
                         .or(() ->
                                 Optional.of(HOST_NAME)
                                         .filter(_ -> HostReferences.isHostName(reference.uri())))

@@ -5,6 +5,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.collector.HostReference;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +16,10 @@ import java.util.stream.Stream;
  * @param allowed further types that the user vouches for on the command line
  */
 public record IsolationRules(Set<String> allowed) {
+    private static final Pattern SERIES_HASH =
+            Pattern.compile(
+                    "set\\(\\w++\\.cache\\[\"series\"], (?:Substring\\(SHA256\\(|\"\"\\) where false )");
+
     /** Without underscores, which upstream is adding to the names. */
     private static final Set<String> SELF_CONTAINED =
             Set.of(
@@ -48,19 +53,28 @@ public record IsolationRules(Set<String> allowed) {
     }
 
     /**
+     * Whether it is a statement of the entry mask that reads the hash key. Any key suits a test.
+     */
+    static boolean hashesMaskedSeries(String setting) {
+        return SERIES_HASH.matcher(setting).lookingAt();
+    }
+
+    /**
      * Whether settings read a value of the host that has no default, and whose URI is not given.
      */
     static boolean needsHost(Value settings, Set<String> given) {
         if (settings instanceof Value.Text(String text)) {
-            return !HostReference.replaceAll(
-                            text,
-                            reference ->
-                                    reference.fallback().isPresent()
-                                                    || given.contains(reference.uri())
-                                                    || HostReferences.isHostName(reference.uri())
-                                            ? Optional.empty()
-                                            : Optional.of(""))
-                    .equals(text);
+            return !hashesMaskedSeries(text)
+                    && !HostReference.replaceAll(
+                                    text,
+                                    reference ->
+                                            reference.fallback().isPresent()
+                                                            || given.contains(reference.uri())
+                                                            || HostReferences.isHostName(
+                                                                    reference.uri())
+                                                    ? Optional.empty()
+                                                    : Optional.of(""))
+                            .equals(text);
         }
         return Stream.concat(
                         settings.elementsOrEmpty().stream(),
