@@ -239,7 +239,12 @@ public final class CatalogueUpdate {
                                         ParameterValues.text(added.at("default")),
                                         Documents.text(added.at("description"))));
             }
-            entry.parameters().forEach(each -> changedDefault(each).ifPresent(notes::add));
+            if (entry.name().equals(RemoveSecretsUpdate.ENTRY)) {
+                // RemoveSecretsUpdate reports what becomes of the earlier defaults.
+                notes.add(RemoveSecretsUpdate.CPU_NOTE);
+            } else {
+                entry.parameters().forEach(each -> changedDefault(each).ifPresent(notes::add));
+            }
             hostName(list(fragments)).ifPresent(notes::add);
             seriesLabels(list(fragments)).ifPresent(notes::add);
             entry.description().needs().stream()

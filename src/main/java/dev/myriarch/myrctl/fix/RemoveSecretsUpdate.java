@@ -31,6 +31,10 @@ import java.util.stream.Stream;
 public final class RemoveSecretsUpdate {
     public static final String ENTRY = "remove-secrets";
 
+    static final String CPU_NOTE =
+            "remove-secrets adds about twice as much CPU to a collector as the entry mask, which finds the same secrets."
+                    + " To switch, follow \"Replace remove-secrets\" on the manual's page \"Mask sensitive data\"";
+
     private final BlueprintTree tree;
     private final Snapshot snapshot;
     private final String blueprint;

@@ -16,7 +16,8 @@ final class CatalogueReferenceTest {
                         explains the rest. `CatalogueReferenceTest` writes this page.
 
                         The expensive ways to mask are `remove-secrets`, the `patterns` of `mask`, and any [choice](../operate/mask-data.md#choices)
-                        that most records match, such as `find=ipv4` on an access log. See [the measurements](../develop/benchmarks.md#cpu-of-processing-steps).
+                        that most records match, such as `find=ipv4` on an access log. Each `mask` or `remove-secrets` also takes up to about one CPU second
+                        when the collector starts. See [the measurements](../develop/benchmarks.md#cpu-of-processing-steps).
                         """);
         for (CatalogueEntry.Category category : CatalogueEntry.Category.values()) {
             page.append(

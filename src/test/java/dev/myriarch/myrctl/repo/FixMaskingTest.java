@@ -78,7 +78,9 @@ final class FixMaskingTest {
 
     @Test
     void repairsTheFragmentsAndKeepsOrderPatternsAndBoundary() throws IOException {
-        assertThat(succeed("fix")).doesNotContain("kept ", "warning");
+        assertThat(succeed("fix"))
+                .contains("twice as much CPU")
+                .doesNotContain("kept ", "warning", "TextPatterns keeps its value");
 
         Value config = render();
         assertThat(config.at("service").at("pipelines").at("logs").at("processors").textsOrEmpty())
