@@ -101,6 +101,19 @@ final class MaskFindingsScenarioTest {
         assertThat(run("test new --strict -o junit")).contains("exit code 0", SURVIVING, GARBLED);
     }
 
+    @Test
+    void theAdvisedStepMasksTheCopiesAndNeedsNoHashKeyInATest() {
+        assertThat(run("test new --update"))
+                .contains(
+                        SURVIVING + "; after the other steps, add the step mask with find=ipv4\n");
+
+        add("mask --param find=ipv4 --param metrics=true");
+
+        assertThat(run("test new --update"))
+                .contains("exit code 0")
+                .doesNotContain("still exported", "not checked");
+    }
+
     private void add(String entry) {
         assertThat(
                         CommandRun.in(

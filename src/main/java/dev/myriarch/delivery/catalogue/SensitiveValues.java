@@ -6,6 +6,7 @@ import dev.myriarch.lib.json.JsonException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -97,6 +98,25 @@ public final class SensitiveValues {
             result = matcher.mask(result);
         }
         return result;
+    }
+
+    /** Whether the entry searches a top-level field of a flattened record. */
+    public static boolean isSearched(String signal, String field) {
+        return SEARCHED.contains(field)
+                || field.equals("body")
+                || (field.equals("name") && signal.equals("traces"));
+    }
+
+    /** The choice of {@code find} that masks this whole part of a text; empty for a long text. */
+    public static Optional<String> kindAt(String text, int start, int end) {
+        if (text.length() > MAX_HIDDEN_LENGTH) {
+            return Optional.empty();
+        }
+        String masked = text.substring(0, start) + MaskMatcher.STARS + text.substring(end);
+        return MaskMatcher.ALL.stream()
+                .filter(each -> each.mask(text).equals(each.mask(masked)))
+                .map(MaskMatcher::kind)
+                .findFirst();
     }
 
     /** The entry sees each key and value of a line of JSON alone. A list has no named fields. */

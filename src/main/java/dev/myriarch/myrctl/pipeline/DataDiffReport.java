@@ -30,7 +30,7 @@ public final class DataDiffReport {
 
     private final List<Entry> entries = new ArrayList<>();
     private final Map<String, ChangeCoverage> coverageByFleet = new TreeMap<>();
-    private final Map<String, List<ReplayFinding>> survivorsByTest = new LinkedHashMap<>();
+    private final Map<String, List<ReplayFinding>> maskFindingsByTest = new LinkedHashMap<>();
     private final List<MaskFindings> masks = new ArrayList<>();
     private final SecretRedactor redactor;
     private int compared;
@@ -100,7 +100,7 @@ public final class DataDiffReport {
     public void add(Entry entry) {
         compared += entry.isCompared() ? 1 : 0;
         entry.coverage().forEach(this::addCoverage);
-        survivorsByTest.put(entry.test(), entry.masks().survivors());
+        maskFindingsByTest.put(entry.test(), entry.masks().ofTest());
         addMasks(entry.masks());
         if (!entry.changes().isEmpty() || !entry.findings().isEmpty() || !entry.notes().isEmpty()) {
             entries.add(entry);
@@ -162,7 +162,7 @@ public final class DataDiffReport {
 
     private List<TestFinding> maskFindings() {
         List<TestFinding> all = new ArrayList<>();
-        survivorsByTest.forEach(
+        maskFindingsByTest.forEach(
                 (test, findings) -> findings.forEach(each -> all.add(new TestFinding(test, each))));
         MaskFindings.ofProcessors(masks).forEach(each -> all.add(new TestFinding("", each)));
         return all;

@@ -6,6 +6,7 @@ import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.pipeline.MaskedValues.MaskStep;
 import dev.myriarch.myrctl.pipeline.ReplayFinding.Kind;
 import dev.myriarch.myrctl.pipeline.masking.GarbledPatterns;
+import dev.myriarch.myrctl.pipeline.masking.MaskAdvice;
 import dev.myriarch.myrctl.pipeline.masking.MaskSettings;
 import dev.myriarch.myrctl.pipeline.masking.RecordTexts;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public final class MaskFindings {
     private static final int MAX_FIELDS_SHOWN = 20;
     private static final int MAX_NAME_LENGTH = 100;
 
-    private final List<ReplayFinding> survivors;
+    private final List<ReplayFinding> ofTest;
     private final List<ReplayFinding> garbled;
 
     /** Of each mask that records reached, and of its fields if it matched anything. */
@@ -59,10 +60,10 @@ public final class MaskFindings {
     }
 
     private MaskFindings(
-            List<ReplayFinding> survivors,
+            List<ReplayFinding> ofTest,
             List<ReplayFinding> garbled,
             Map<Subject, Boolean> matched) {
-        this.survivors = survivors;
+        this.ofTest = ofTest;
         this.garbled = garbled;
         this.matched = matched;
     }
@@ -70,11 +71,10 @@ public final class MaskFindings {
     /** The most urgent first. */
     public static List<ReplayFinding> of(Replay replay, SecretRedactor redactor) {
         MaskFindings found = check(replay, redactor);
-        return Stream.concat(found.survivors.stream(), ofProcessors(List.of(found)).stream())
-                .toList();
+        return Stream.concat(found.ofTest.stream(), ofProcessors(List.of(found)).stream()).toList();
     }
 
-    /** For one of several tests; see {@link #survivors} and {@link #ofProcessors}. */
+    /** For one of several tests; see {@link #ofTest} and {@link #ofProcessors}. */
     public static MaskFindings check(Replay replay, SecretRedactor redactor) {
         MaskedValues values = MaskedValues.of(replay);
         return check(replay, values, name -> values.redact(name, redactor));
@@ -84,17 +84,25 @@ public final class MaskFindings {
      * @param hide removes values and secrets from the name of a field
      */
     static MaskFindings check(Replay replay, MaskedValues values, UnaryOperator<String> hide) {
-        List<ReplayFinding> survivors = new ArrayList<>();
+        List<ReplayFinding> ofTest = new ArrayList<>();
         if (values.steps().stream().anyMatch(MaskStep::hasMatched)) {
             new TreeMap<>(replay.exporters())
                     .forEach((id, records) -> {
                         if (!IsolationRules.type(id).equals("nop")) {
-                            survivorsAt(id, records, values, hide).ifPresent(survivors::add);
+                            survivorsAt(id, records, values, hide).ifPresent(ofTest::add);
                         }
                     });
         }
+        values.steps().stream()
+                .filter(each -> each.withheldRecords() > 0)
+                .map(MaskFindings::withheld)
+                .forEach(ofTest::add);
+        values.steps().stream()
+                .flatMap(each -> unchecked(each.step(), replay).stream())
+                .distinct()
+                .forEach(ofTest::add);
         return new MaskFindings(
-                List.copyOf(survivors), garbled(replay.config()), matched(replay, values));
+                List.copyOf(ofTest), garbled(replay.config()), matched(replay, values));
     }
 
     /** What the configuration shows without a replay. */
@@ -110,9 +118,9 @@ public final class MaskFindings {
                                 MaskSettings.of(id, config.at("processors").at(id)).isPresent());
     }
 
-    /** One for each exporter that gets a masked value. */
-    public List<ReplayFinding> survivors() {
-        return survivors;
+    /** Exporters that get a masked value, and masks that withheld records or were not checked. */
+    public List<ReplayFinding> ofTest() {
+        return ofTest;
     }
 
     /** Garbled patterns, and the masks that matched in none of the tests; each once. */
@@ -134,13 +142,15 @@ public final class MaskFindings {
             String exporter, RecordSet exported, MaskedValues values, UnaryOperator<String> hide) {
         Set<String> fields = new HashSet<>();
         Set<String> masks = new TreeSet<>();
+        var advice = new MaskAdvice(hide);
         int records = 0;
         for (ReplayRecord record : exported.completeRecords()) {
             boolean hasSurvivor = false;
             for (RecordTexts.Text text : RecordTexts.of(record.fields())) {
-                for (MaskStep mask : values.survivingIn(text, record.id()).toList()) {
+                for (MaskedValues.Survivor each : values.survivingIn(text, record.id()).toList()) {
                     hasSurvivor = true;
-                    masks.add(mask.step().id());
+                    masks.add(each.mask().step().id());
+                    advice.add(RecordTexts.text(record.fields().at("signal")), text, each.copy());
                     fields.add((text.isKey() ? "a key of " : "") + text.field());
                 }
             }
@@ -156,11 +166,43 @@ public final class MaskFindings {
                         Kind.SURVIVING,
                         exporter,
                         records,
-                        "a value that %s masks is still exported in %s: %s"
+                        "a value that %s masks is still exported in %s: %s; %s"
                                 .formatted(
                                         String.join(" or ", masks),
                                         Plural.of(records, "record"),
-                                        ReplayFindings.firstOf(names, MAX_FIELDS_SHOWN))));
+                                        ReplayFindings.firstOf(names, MAX_FIELDS_SHOWN),
+                                        advice.text())));
+    }
+
+    private static ReplayFinding withheld(MaskStep mask) {
+        return new ReplayFinding(
+                Kind.WITHHELD,
+                "",
+                mask.withheldRecords(),
+                ("in %s, %s could not search %s and withheld the content; a field has NaN, an infinite number, thousands of values,"
+                                + " or a masked map or list of more than four levels. Add a step that deletes the field, and move each mask below it")
+                        .formatted(
+                                mask.step().pipeline(),
+                                mask.step().id(),
+                                Plural.of(mask.withheldRecords(), "record")));
+    }
+
+    /** Without the forward connector, no step shows whether records reached it. */
+    private static Optional<ReplayFinding> unchecked(Replay.Step mask, Replay replay) {
+        boolean mayHaveRecords =
+                !mask.before().isEmpty()
+                        || replay.steps().stream()
+                                .anyMatch(each ->
+                                        each.section().equals("exporters")
+                                                && each.notRun().isPresent());
+        return mask.notRun()
+                .filter(_ -> mayHaveRecords)
+                .map(reason ->
+                        new ReplayFinding(
+                                Kind.UNCHECKED,
+                                "",
+                                0,
+                                "the mask %s was not checked: %s".formatted(mask.id(), reason)));
     }
 
     /** Only its first part, because a cut inside a key can leave a value unrecognizable. */

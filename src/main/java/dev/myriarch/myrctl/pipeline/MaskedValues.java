@@ -45,7 +45,11 @@ public final class MaskedValues {
             MaskSettings settings,
             boolean hasMatched,
             Map<String, Set<ReplayRecord.Id>> values,
-            Set<String> withheld) {}
+            Set<String> withheld,
+            int withheldRecords) {}
+
+    /** A copy of a value that a mask replaced. */
+    record Survivor(MaskStep mask, ValueIndex.Match copy) {}
 
     private MaskedValues(List<MaskStep> steps, List<ValueIndex> indexes, List<Pattern> shapes) {
         this.steps = steps;
@@ -88,6 +92,7 @@ public final class MaskedValues {
     private static MaskStep observe(Replay.Step step, MaskSettings settings) {
         Map<String, Set<ReplayRecord.Id>> values = new HashMap<>();
         Set<String> withheld = new HashSet<>();
+        int withheldRecords = 0;
         boolean hasMatched = false;
         List<RecordChange> changes =
                 step.before().equals(step.after())
@@ -99,7 +104,8 @@ public final class MaskedValues {
                 ReplayRecord before = change.before().orElseThrow();
                 Value after = change.after().orElseThrow().fields();
                 Set<String> replaced = MaskDiff.of(settings, before.fields(), after);
-                if (RecordPatterns.isFound(Value.of(MaskNames.WITHHELD), after)) {
+                if (withheldParts(after) > withheldParts(before.fields())) {
+                    withheldRecords++;
                     withheld.addAll(replaced);
                 } else {
                     replaced.forEach(value ->
@@ -114,7 +120,14 @@ public final class MaskedValues {
                                 || MaskDiff.addsReplacement(settings, before.fields(), after);
             }
         }
-        return new MaskStep(step, settings, hasMatched, values, withheld);
+        return new MaskStep(step, settings, hasMatched, values, withheld, withheldRecords);
+    }
+
+    /** A record, its resource, its scope and each event are withheld separately. */
+    private static long withheldParts(Value record) {
+        return RecordTexts.of(record).stream()
+                .filter(each -> each.isKey() && each.text().equals(MaskNames.WITHHELD))
+                .count();
     }
 
     MaskedValues plus(MaskedValues other) {
@@ -139,20 +152,23 @@ public final class MaskedValues {
     }
 
     /** The masks that replaced a value which this text of an exported record still has. */
-    Stream<MaskStep> survivingIn(RecordTexts.Text text, Optional<ReplayRecord.Id> record) {
+    Stream<Survivor> survivingIn(RecordTexts.Text text, Optional<ReplayRecord.Id> record) {
+        Optional<ReplayRecord.Id> sameRecord = record.filter(_ -> !text.isKey());
         return find(text.text()).stream()
-                .map(ValueIndex.Match::value)
-                .filter(ValueRules::isSearched)
-                .flatMap(value ->
+                .filter(copy -> ValueRules.isSearched(copy.value()))
+                .flatMap(copy ->
                         steps.stream()
-                                .filter(step -> {
-                                    Set<ReplayRecord.Id> origins = step.values().get(value);
-                                    return origins != null
-                                            && (ValueRules.isDistinctive(value)
-                                                    || (!text.isKey()
-                                                            && record.filter(origins::contains)
-                                                                    .isPresent()));
-                                }));
+                                .filter(step -> hasMasked(step, copy.value(), sameRecord))
+                                .map(step -> new Survivor(step, copy)));
+    }
+
+    /** A value that can occur by chance counts only in the record in which it was masked. */
+    private static boolean hasMasked(
+            MaskStep step, String value, Optional<ReplayRecord.Id> record) {
+        Set<ReplayRecord.Id> origins = step.values().get(value);
+        return origins != null
+                && (ValueRules.isDistinctive(value)
+                        || record.filter(origins::contains).isPresent());
     }
 
     /**

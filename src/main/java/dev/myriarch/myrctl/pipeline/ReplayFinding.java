@@ -25,6 +25,8 @@ public record ReplayFinding(Kind kind, String exporter, int records, String mess
     public enum Kind {
         UNMASKED,
         SURVIVING,
+        WITHHELD,
+        UNCHECKED,
         GARBLED,
         UNMATCHED,
         DUPLICATES,

@@ -114,8 +114,7 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
                     new Replayer(runs.runner())
                             .run(run.collector(), run.config(), run.config(), run.test());
             MaskFindings found = MaskFindings.check(replay, redactor);
-            return new MaskCheck(
-                    found, found.survivors().stream().map(ReplayFinding::text).toList());
+            return new MaskCheck(found, found.ofTest().stream().map(ReplayFinding::text).toList());
         } catch (PipelineException e) {
             return new MaskCheck(
                     MaskFindings.ofConfig(run.config()),
@@ -200,7 +199,9 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
                         .filter(Expectation::golden)
                         .map(Expectation::exporter)
                         .toList();
-        return masks.survivors().stream().anyMatch(each -> recorded.contains(each.exporter()));
+        return masks.ofTest().stream()
+                .filter(each -> each.kind() == ReplayFinding.Kind.SURVIVING)
+                .anyMatch(each -> recorded.contains(each.exporter()));
     }
 
     private static String difference(String name, Optional<String> expected, String actual) {

@@ -7,11 +7,13 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.pipeline.masking.GarbledPatterns;
+import dev.myriarch.myrctl.pipeline.masking.RecordTexts;
 import dev.myriarch.testing.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -103,7 +105,7 @@ final class MaskFindingsTest {
 
         assertThat(report(replay("batch", "", input, input), masked))
                 .contains(
-                        "1 record: a key of links.attributes, exemplars.filteredAttributes.user, links.attributes.[MASKED]\n",
+                        "1 record: a key of links.attributes, exemplars.filteredAttributes.user, links.attributes.[MASKED];",
                         "attributes.[MASKED] removed")
                 .doesNotContain("4711");
     }
@@ -120,9 +122,80 @@ final class MaskFindingsTest {
                                 json("{'body':'****','attributes':{'myriarch.withheld':true}}"),
                                 other));
 
-        assertThat(findings(replay)).isEmpty();
+        assertThat(findings(replay))
+                .containsExactly(
+                        "in logs, transform/mask could not search 1 record and withheld the content");
         assertThat(MaskedValues.of(replay).hide("too deep: app-1.log"))
                 .isEqualTo("[MASKED]: [MASKED]");
+    }
+
+    @Test
+    void aRecordWhoseResourceAnEarlierMaskWithheldIsStillSearched() {
+        String record = "{'resource':{'myriarch.withheld':true},'body':'%s','eventName':'hunter2'}";
+
+        assertThat(
+                        findings(
+                                masking(
+                                        json(record.formatted("hunter2")),
+                                        json(record.formatted("****")))))
+                .containsExactly(surviving("1 record: eventName"));
+    }
+
+    @Test
+    void theAdviceFitsTheCopyAndItsPlace() {
+        assertThat(advice("10.0.0.1", "'body':'from 10.0.0.1'")).endsWith("with find=ipv4");
+        assertThat(advice("hunter2", "'body':'a token=hunter2'")).endsWith("with find=secrets");
+        assertThat(advice("hunter2", "'body':{'a':{'b.c':['hunter2']}}"))
+                .endsWith("with fields=b.c");
+        assertThat(advice("hunter2", "'signal':'metrics','attributes':{'a':'hunter2'}"))
+                .contains("with fields=a and metrics=true");
+        assertThat(advice("hunter2", "'signal':'metrics','name':'hunter2'"))
+                .startsWith("the step mask does not search name,");
+        assertThat(
+                        List.of(
+                                "'body':{'msg':'tried hunter2'}",
+                                "'status':{'message':'hunter2'}",
+                                "'body':{'hunter2':'hunter2'}",
+                                "'body':{'ada@example.com':'hunter2'}"))
+                .allSatisfy(each -> assertThat(advice("hunter2", each)).contains("with patterns"));
+    }
+
+    @Test
+    void aMaskIsUncheckedIfRecordsMayHaveReachedItUnobserved() {
+        RecordSet records = numbered(List.of(log("a", "")));
+
+        assertThat(probed(Set.of(MASK), true, records))
+                .containsExactly("the mask transform/mask was not checked: the test skips it");
+        assertThat(probed(Set.of(MASK), true, RecordSet.EMPTY)).isEmpty();
+        assertThat(probed(Set.of(), false, RecordSet.EMPTY))
+                .singleElement()
+                .asString()
+                .contains("not checked: the collector lacks the forward connector");
+    }
+
+    @Test
+    void aLongKeyIsNotCopiedIntoTheNameOfEachValueBelowIt() {
+        assertThat(RecordTexts.of(json("{'body':{'%s':{'a':1}}}".formatted("k".repeat(10_000)))))
+                .extracting(RecordTexts.Text::field)
+                .containsExactly("body", "body.…", "body.….a");
+    }
+
+    @Test
+    void otherIpv6AndEmailAddressesAreHiddenAndTimesAreNot() {
+        MaskedValues values =
+                MaskedValues.of(
+                        masking(log("2001:db8::1", "ada@example.com"), log("****", "****")));
+
+        assertThat(
+                        List.of(
+                                "fe80::1:2",
+                                "1:2:3:4:5:6:7:ABCD",
+                                "::ffff:10.0.0.1",
+                                "jürgen@exämple.de",
+                                "bob%40example.com"))
+                .map(values::hide)
+                .containsOnly("[MASKED]");
+        assertThat(values.hide("10:20:30 std::add")).isEqualTo("10:20:30 std::add");
     }
 
     @Test
@@ -290,12 +363,32 @@ final class MaskFindingsTest {
                         List.of(log("****", sameRecord), other)));
     }
 
+    private static List<String> probed(Set<String> skipped, boolean hasForward, RecordSet records) {
+        Value config = config(MASK, replacing("****"));
+        List<Replay.Step> steps =
+                new StepProbes(config, skipped, hasForward).steps("logs", _ -> records);
+        return findings(
+                new Replay(config, Map.of(), steps, List.of(), List.of(), List.of(), List.of()));
+    }
+
     private static String surviving(String where) {
         return "out: a value that transform/mask masks is still exported in " + where;
     }
 
+    private static String advice(String value, String otherFields) {
+        String record = "{'severityText':'%s',%s}";
+        Replay replay =
+                masking(
+                        json(record.formatted(value, otherFields)),
+                        json(record.formatted("****", otherFields)));
+        return MaskFindings.of(replay, REDACTOR).getFirst().text().split("; ", 2)[1];
+    }
+
+    /** Without their advice. */
     private static List<String> findings(Replay replay) {
-        return MaskFindings.of(replay, REDACTOR).stream().map(ReplayFinding::text).toList();
+        return MaskFindings.of(replay, REDACTOR).stream()
+                .map(each -> each.text().split("; ", 2)[0])
+                .toList();
     }
 
     private static String report(Replay before, Replay after) {
@@ -330,7 +423,7 @@ final class MaskFindingsTest {
 
     private static Value config(String id, String statement) {
         return json(
-                "{'processors':{'%s':{'log_statements':[%s]}},'service':{'pipelines':{'logs':{'processors':['%1$s']}}}}"
+                "{'processors':{'%s':{'log_statements':[%s]}},'service':{'pipelines':{'logs':{'processors':['%1$s'],'exporters':['out']}}}}"
                         .formatted(id, Json.write(Value.of(statement))));
     }
 

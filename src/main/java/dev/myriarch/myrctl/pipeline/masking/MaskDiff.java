@@ -89,6 +89,7 @@ public final class MaskDiff {
     private void addWhole(Value value) {
         RecordTexts.visit(
                 "",
+                "",
                 value,
                 each -> {
                     if (each.isKey()) {

@@ -19,31 +19,42 @@ public final class RecordTexts {
                                     + " events links description metadata exemplars")
                             .split(" "));
 
+    /** Each value below a key has that key in its name, so long keys would fill the memory. */
+    private static final int MAX_NAME_LENGTH = 500;
+
     /**
      * @param field such as {@code links.attributes.user}; of a key, the map that has it
+     * @param key the last one of {@code field}, which can contain dots; empty if it has none
      */
-    public record Text(String field, String text, boolean isKey) {}
+    public record Text(String field, String key, String text, boolean isKey) {}
 
     private RecordTexts() {}
 
     public static List<Text> of(Value record) {
         List<Text> texts = new ArrayList<>();
-        FIELDS.forEach(field -> visit(field, record.at(field), texts::add));
+        FIELDS.forEach(field -> visit(field, "", record.at(field), texts::add));
         return texts;
     }
 
-    static void visit(String field, Value value, Consumer<Text> visitor) {
+    static void visit(String field, String lastKey, Value value, Consumer<Text> visitor) {
         switch (parsed(value)) {
             case Value.Mapping(Map<String, Value> entries) ->
                     entries.forEach((key, entry) -> {
-                        visitor.accept(new Text(field, key, true));
-                        visit(field + "." + key, entry, visitor);
+                        visitor.accept(new Text(field, lastKey, key, true));
+                        visit(nameBelow(field, key), key, entry, visitor);
                     });
             case Value.Sequence(List<Value> elements) ->
-                    elements.forEach(each -> visit(field, each, visitor));
+                    elements.forEach(each -> visit(field, lastKey, each, visitor));
             case Value.Null _ -> {}
-            case Value scalar -> visitor.accept(new Text(field, text(scalar), false));
+            case Value scalar -> visitor.accept(new Text(field, lastKey, text(scalar), false));
         }
+    }
+
+    /** Leaves out whole keys, because a cut inside one can leave a value unrecognizable. */
+    private static String nameBelow(String field, String key) {
+        return field.length() + key.length() < MAX_NAME_LENGTH
+                ? field + "." + key
+                : field.split("\\.", 2)[0] + ".…";
     }
 
     /** The map or list that a string of JSON stands for; any other value as it is. */

@@ -17,11 +17,16 @@ import java.util.stream.Stream;
 public final class ValueRules {
     public static final int MIN_LENGTH = 4;
 
-    /** Email addresses, IPv4 addresses and card numbers. */
+    /**
+     * Email, IPv4 and IPv6 addresses, and card numbers. The catalogue's rules for them are too slow
+     * for every text of a report, and also match the text before a value.
+     */
     public static final List<Pattern> SHAPES =
             Stream.of(
-                            "(?<![\\w.+-])[\\w.+-]++@[\\w-]++(?:\\.[\\w-]++)++",
+                            "(?<![\\w\\p{IsLatin}.+-])[\\w\\p{IsLatin}.+-]++(?:@|%40)[\\w\\p{IsLatin}-]++(?:\\.[\\w\\p{IsLatin}-]++)++",
                             "(?<!\\d\\.?)\\d{1,3}(?:\\.\\d{1,3}){3}(?!\\d)",
+                            "(?i)(?<![\\da-z])(?:(?:HEX:){7}|(?:(?:HEX:){1,6}|:):(?:HEX:){0,6})HEX(?:(?:\\.\\d{1,3}){3})?(?!\\w)"
+                                    .replace("HEX", "[\\da-f]{1,4}+"),
                             "(?<!\\w)[2-6]\\d{3}(?:[ -]?\\d){10,12}(?!\\w)")
                     .map(Pattern::compile)
                     .toList();
