@@ -5,7 +5,9 @@ import dev.myriarch.lib.otlp.OtlpSchema;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,20 @@ public final class OtlpRedaction {
      */
     public OtlpRedaction(BiFunction<String, Value, Value> redaction) {
         this.redaction = redaction;
+    }
+
+    /** Also removes the secrets of these requests from fields where no rule recognizes them. */
+    static OtlpRedaction withCopies(SecretRedactor redactor, List<Value> requests) {
+        List<String> secrets = new ArrayList<>();
+        SecretRedactor reporting = redactor.reportingTo(each -> secrets.add(each.text()));
+        // Each value is visited twice, and redaction is slow.
+        Map<Map.Entry<String, Value>, Value> cache = new HashMap<>();
+        BiFunction<String, Value, Value> byRules =
+                (name, value) ->
+                        cache.computeIfAbsent(
+                                Map.entry(name, value), _ -> reporting.redactData(name, value));
+        requests.forEach(new OtlpRedaction(byRules)::redact);
+        return new OtlpRedaction(byRules.andThen(MaskedValues.redactingCopies(secrets)));
     }
 
     public Value redact(Value request) {

@@ -70,17 +70,19 @@ public record SampleFiles(
                             .filter(each -> SampleEffect.Amount.of(List.of(each)).records() > 0)
                             .toList();
             String input = text(requests);
-            OtlpRedaction redaction = new OtlpRedaction(target.redactor());
+            int redactedValues = 0;
             // Redaction is slow, so it waits for a part that fits. Its markers can add length.
             if (size(input) <= maxBytes) {
+                OtlpRedaction redaction = OtlpRedaction.withCopies(target.redactor(), requests);
                 input = text(requests.stream().map(redaction::redact).toList());
+                redactedValues = redaction.redactedValues();
             }
             if (size(input) <= maxBytes) {
                 return new SampleFiles(
                         test(origin, target, skipped),
                         input,
                         SampleEffect.Amount.of(requests).records(),
-                        redaction.redactedValues(),
+                        redactedValues,
                         skipped);
             }
             kept = randomPart(kept, (int) (0.95 * kept.size() * maxBytes / size(input)));

@@ -119,6 +119,17 @@ final class SampleFilesTest {
     }
 
     @Test
+    void copyOfASecretIsRemovedFromOtherRecords() {
+        SampleFiles files =
+                save(
+                        "web-1",
+                        List.of(body("ada typed zq1secret twice"), body("password=zq1secret")));
+
+        assertThat(files.input()).doesNotContain("zq1secret").contains("ada typed");
+        assertThat(files.redactedValues()).isEqualTo(2);
+    }
+
+    @Test
     void sampleThatIsTooLargeIsThinnedEvenly() {
         List<String> records =
                 IntStream.range(0, 600)
