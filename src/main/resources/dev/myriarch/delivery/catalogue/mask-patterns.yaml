@@ -95,7 +95,7 @@ rules:
   # After the names, whose rule skips a value that starts with a mask.
   - find: secrets
     hints: [bearer, 'akia\w{16}', 'asia\w{16}', eyj]
-    pattern: '((?i:bearer)(?:\s+|%20))[\w.~+/=%-]{8,}|(?:AKIA|ASIA)[\dA-Z]{16}\b|eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*'
+    pattern: '((?i:bearer)(?:\s+|%20|\\+t))[\w.~+/=%-]{8,}|(?:AKIA|ASIA)[\dA-Z]{16}\b|eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*'
     replacement: $1*
   - find: emails
     hints: ['@[^ "]*\.', '%40', u0040]
