@@ -82,12 +82,16 @@ record ProviderKey(Optional<String> id, Optional<String> algorithm, PublicKey ke
         }
         AlgorithmParameters parameters = AlgorithmParameters.getInstance("EC");
         parameters.init(new ECGenParameterSpec(curve));
+        ECParameterSpec spec = parameters.getParameterSpec(ECParameterSpec.class);
+        BigInteger x = number(fields, "x");
+        BigInteger y = number(fields, "y");
+        // The JDK throws a plain RuntimeException for a coordinate that is too long.
+        if (x.max(y).bitLength() > spec.getCurve().getField().getFieldSize()) {
+            return Optional.empty();
+        }
         return Optional.of(
                 KeyFactory.getInstance("EC")
-                        .generatePublic(
-                                new ECPublicKeySpec(
-                                        new ECPoint(number(fields, "x"), number(fields, "y")),
-                                        parameters.getParameterSpec(ECParameterSpec.class))));
+                        .generatePublic(new ECPublicKeySpec(new ECPoint(x, y), spec)));
     }
 
     private static BigInteger number(ProviderJson fields, String name) {
