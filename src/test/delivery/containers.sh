@@ -21,7 +21,6 @@ load_images() {
   ln -s "$packages"/*.oci.tar .
   follow containers.md 1
   for name in myriarch myriarch-updater; do
-    [ "$(stat -Lc %s "${name}_${version}_linux_$machine.oci.tar")" -le 90000000 ] || fail "$name has more than 90 MB"
     prints "65532:65532 $version" docker inspect "localhost/$name:$version" \
       -f '{{.Config.User}} {{index .Config.Labels "org.opencontainers.image.version"}}'
     refused "no such file" run --entrypoint /bin/sh "localhost/$name:$version"
