@@ -95,6 +95,21 @@ final class DiffRevisionsTest {
     }
 
     @Test
+    void longValuesAreCutInMarkdownButNotInAPipe() {
+        CommandRun.in(folder, "init", "now");
+        CommandRun.in(folder, "init", "next");
+        CommandRun.in(folder.resolve("next"), "add", "remove-secrets", "--blueprint=linux-host");
+
+        assertThat(CommandRun.in(folder, "diff", "now/gitops", "next/gitops").out())
+                .contains("remove-secrets")
+                .doesNotContain("--full");
+        assertThat(
+                        CommandRun.in(folder, "diff", "now/gitops", "next/gitops", "-o", "markdown")
+                                .out())
+                .contains("myrctl diff --full");
+    }
+
+    @Test
     void revisionThatIsNotValidIsTrouble() {
         CommandRun.object(folder, "gitops/fleets/bad.yaml", "Fleet", "bad", "nosuch: 1");
         GitRepository.in(folder, DiffRevisionsTest.class).commit("broken");

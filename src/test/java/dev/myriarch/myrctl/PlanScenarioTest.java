@@ -108,13 +108,13 @@ class PlanScenarioTest {
                     () -> count(server.api(), "/agents?configSync=in_sync") > 0);
             String files = next.resolve("gitops").toString();
 
-            assertThat(run(server, "plan", files).out())
+            assertThat(run(server, "plan", files, "--output=markdown").out())
                     .contains(
                             "- secret=[a-z]+\n",
                             "- redaction/remove-secrets\n",
                             "myrctl plan --full")
                     .hasSizeLessThan(25_000);
-            for (String whole : List.of("--full", "--output=json")) {
+            for (String whole : List.of("--output=text", "--output=json")) {
                 assertThat(run(server, "plan", files, whole).out())
                         .doesNotContain("REDACTED", "more items")
                         .hasSizeGreaterThan(50_000);

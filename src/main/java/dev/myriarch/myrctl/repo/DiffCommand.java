@@ -130,7 +130,11 @@ public final class DiffCommand implements Callable<Integer> {
             case "json" ->
                     cli.out().println(Json.write(value(before, after, changes, counts, stages)));
             case "markdown" -> cli.out().print(RenderingChange.markdown(changes, summary, isFull));
-            default -> cli.out().print(RenderingChange.text(changes, summary, stat, isFull));
+            default ->
+                    cli.out()
+                            .print(
+                                    RenderingChange.text(
+                                            changes, summary, stat, isFull || !cli.hasPerson()));
         }
         return changes.isEmpty() || !exitCode ? 0 : CommandException.NEGATIVE;
     }

@@ -110,8 +110,10 @@ public final class PlanCommand implements Callable<Integer> {
                     .print(
                             switch (form) {
                                 case "json" -> OutputText.json(plan) + "\n";
-                                case "markdown" -> PlanFormatter.markdown(plan, detail());
-                                default -> PlanFormatter.text(plan, detail());
+                                case "markdown" -> PlanFormatter.markdown(plan, detail(isFull));
+                                default ->
+                                        PlanFormatter.text(
+                                                plan, detail(isFull || !cli.hasPerson()));
                             });
             if (failsIfBlocking && PlanFormatter.isHeld(plan)) {
                 cli.out().flush();
@@ -124,11 +126,11 @@ public final class PlanCommand implements Callable<Integer> {
         }
     }
 
-    private PlanDiffs.Detail detail() {
+    private PlanDiffs.Detail detail(boolean isWhole) {
         if (stat) {
             return PlanDiffs.Detail.NONE;
         }
-        return isFull ? PlanDiffs.Detail.FULL : PlanDiffs.Detail.SHORTENED;
+        return isWhole ? PlanDiffs.Detail.FULL : PlanDiffs.Detail.SHORTENED;
     }
 
     /** A replica computes one plan at a time, and a merge queue starts several jobs at once. */
