@@ -6323,7 +6323,7 @@ components:
           maxLength: 100
           description: |
             A revision of the revert plan, or at least its first four digits. Default: the revision before the
-            latest commit that reached the fleet or before its open failure, or the pinned one
+            latest commit that reached the fleet, or the pinned one
         reason: {type: string, maxLength: 1000, description: For the rollout and the audit log}
         expedite:
           type: boolean

@@ -110,7 +110,7 @@ final class CommitActionsPgTest {
     }
 
     @Test
-    void revertPreselectsNothingBehindAFailureThatHasEnded() {
+    void revertWithoutATargetSkipsAnEndedFailureAndNamesTheLostCommits() {
         String good = world.git.head().shortSha();
         String bad = run("push web-staging.queue=v1-drops-late; wait 5; peak; wait 4");
         assertThat(myrctl(0, "fleet revert web-staging --dry-run"))
@@ -118,8 +118,16 @@ final class CommitActionsPgTest {
 
         run("fix web-staging; wait 20");
 
-        assertThat(myrctl(1, "fleet revert web-staging --reason test"))
-                .contains("choose one with --to");
+        assertThat(myrctl(0, "fleet revert web-staging --reason test"))
+                .contains("pinned to " + good, "loses  " + bad);
+    }
+
+    @Test
+    void undoInALaterStageSaysThatTheCommitCanStillArrive() {
+        String bad = run("push pay.queue=v1");
+
+        assertThat(myrctl(1, "commit undo %s --fleet pay-production --dry-run", bad))
+                .contains("can still be promoted");
     }
 
     @Test

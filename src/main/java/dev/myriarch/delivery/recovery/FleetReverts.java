@@ -52,7 +52,7 @@ public final class FleetReverts {
         RevertTargets targets =
                 new RevertTargets(name, context.store().earlier(own.replacements()), pin);
         Optional<String> revision =
-                to.isEmpty() ? targets.byDefault(own) : Optional.of(targets.resolve(to, labels));
+                to.isEmpty() ? targets.byDefault() : Optional.of(targets.resolve(to, labels));
         Optional<FleetSource> source =
                 revision.flatMap(each ->
                         history.pinned(
@@ -76,7 +76,7 @@ public final class FleetReverts {
                         .anyMatch(each -> !own.marksOn(each.revision()).isEmpty())) {
             refusal =
                     Optional.of(
-                            "the previous revision of fleet %s has failed or was reverted; choose one with --to, or fix the change in Git"
+                            "every earlier revision of fleet %s has failed or was reverted; choose one with --to, or fix the change in Git"
                                     .formatted(name));
         } else if (revision.isEmpty()) {
             refusal =

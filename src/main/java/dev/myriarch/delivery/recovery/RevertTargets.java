@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.recovery;
 
-import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.lib.base.ErrorCode;
@@ -30,32 +29,17 @@ public record RevertTargets(String fleet, List<EarlierRevision> earlier, Optiona
     }
 
     /**
-     * The revision before the latest commit that reached the fleet, or before its open failure. For
-     * a pinned fleet it is the pinned one, so that a repeated command never brings the reverted
-     * change back.
-     *
-     * @return empty if that revision had a failure that has ended. It may have been a false alarm,
-     *     and skipping the revision would take back harmless commits
+     * The good revision before the latest commit that reached the fleet. For a pinned fleet it is
+     * the pinned one, so that a repeated command never brings the reverted change back. A revision
+     * whose failure has ended is not good either, so the default can take back several commits.
      */
-    Optional<String> byDefault(FleetRevisions own) {
+    Optional<String> byDefault() {
         return pin.map(Pin::revision)
                 .or(() ->
                         earlier.stream()
-                                .filter(each -> !each.byRevert())
-                                .filter(each ->
-                                        each.good() || hasOnlyEndedFailures(own, each.revision()))
+                                .filter(each -> each.good() && !each.byRevert())
                                 .findFirst()
-                                .filter(EarlierRevision::good)
                                 .map(EarlierRevision::revision));
-    }
-
-    private static boolean hasOnlyEndedFailures(FleetRevisions own, String revision) {
-        return own.entries().stream()
-                        .anyMatch(each ->
-                                each.revision().equals(revision)
-                                        && each.state() == FleetRevisions.State.GOOD)
-                && own.marksOn(revision).stream()
-                        .noneMatch(each -> each.isOpen() && each.isOfConfiguration());
     }
 
     private Optional<EarlierRevision> latestCommit() {

@@ -82,7 +82,7 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                         .toList();
         if (!others.isEmpty()) {
             notes.addFirst(
-                    "this also takes back %s; to keep that, undo the commit in Git instead, or do so later and then unpin"
+                    "this also takes back %s; to keep that, undo the commit in Git instead, or do so later and unpin once that revert is promoted"
                             .formatted(CommitDelta.titles(others)));
         }
         if (parts.size() > 1) {
@@ -106,12 +106,19 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
             return onlyInGit(name, "the server does not know whether the fleet runs it");
         }
         boolean needsSoak = fleet.upstreams().stream().anyMatch(commit.fleets()::containsKey);
-        boolean isComing =
-                planner.context().pin(name).filter(Pin::holds).isEmpty()
-                        && commits.from(needsSoak ? active.revisionOf(name) : active.revision())
-                                .runs(commit.commit());
-        return isComing
-                ? onlyInGit(name, "no agent runs it now, but a later rollout can bring it")
+        if (planner.context().pin(name).filter(Pin::holds).isPresent()) {
+            return notRunning(name);
+        }
+        if (commits.from(needsSoak ? active.revisionOf(name) : active.revision())
+                .runs(commit.commit())) {
+            return onlyInGit(name, "no agent runs it now, but a later rollout can bring it");
+        }
+        return commits.from(active.revision()).runs(commit.commit())
+                ? new FleetAction.Skip(
+                        name,
+                        FleetAction.Reason.NONE,
+                        "fleet %s does not run the commit; it can still be promoted, unless it is undone in an upstream fleet or in Git"
+                                .formatted(name))
                 : notRunning(name);
     }
 

@@ -14,6 +14,7 @@ import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.gitops.model.CommitLog;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -90,6 +91,12 @@ public record ActionPlanner(
                             + (commits.restored().containsAll(commits.gains())
                                     ? ""
                                     : "; check in the diff whether the other commits fix it"));
+        }
+        List<FleetCommit> reverts = commits.unmatchedReverts();
+        if (!reverts.isEmpty()) {
+            warnings.add(
+                    "this may bring back the change that was reverted by %s; check the diff"
+                            .formatted(CommitDelta.titles(reverts)));
         }
         if (!commits.isKnown()) {
             warnings.add(

@@ -5,6 +5,7 @@ import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The commits that a fleet loses and gains, the oldest first. A commit and its exact revert cancel
@@ -21,8 +22,27 @@ public record CommitDelta(
     static final CommitDelta UNKNOWN = new CommitDelta(List.of(), List.of(), List.of(), false);
     private static final int MAX_NAMED = 3;
 
+    /** How {@code git revert} begins a subject. */
+    private static final String REVERT = "Revert \"";
+
     CommitDelta withRestored(List<FleetCommit> others) {
         return new CommitDelta(loses, gains, others, isKnown);
+    }
+
+    /**
+     * The lost reverts whose original is neither lost too nor listed as restored. Only the subject
+     * identifies a revert behind another edit of the same file, or that of a commit older than the
+     * log.
+     */
+    List<FleetCommit> unmatchedReverts() {
+        List<String> matched =
+                Stream.concat(loses.stream(), restored.stream())
+                        .map(each -> REVERT + each.subject() + '"')
+                        .toList();
+        return loses.stream()
+                .filter(each -> each.subject().startsWith(REVERT))
+                .filter(each -> matched.stream().noneMatch(each.subject()::startsWith))
+                .toList();
     }
 
     /** Such as {@code a1b2c3d (Add a filter), 9f8e7d6 (Raise the limit)}. */

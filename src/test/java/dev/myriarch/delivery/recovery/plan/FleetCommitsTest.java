@@ -99,6 +99,18 @@ final class FleetCommitsTest {
     }
 
     @Test
+    void aLostRevertBehindAnotherEditIsKnownByItsSubject() {
+        String revert = "Revert \"bad\" (#2)";
+        List.of("good", "bad", "edit", revert).forEach(each -> sync(each, "f", "", each));
+
+        assertThat(delta(revert, "bad").unmatchedReverts())
+                .extracting(FleetCommit::sha)
+                .containsExactly(revert);
+        assertThat(delta(revert, "good").unmatchedReverts()).isEmpty();
+        assertThat(delta("bad", revert).unmatchedReverts()).isEmpty();
+    }
+
+    @Test
     void aGapOrAMissingRevisionIsNotCalledKnown() {
         sync("a", "f", "", "a");
         syncs.add(new CommitLog.Sync("b", true, List.of()));
