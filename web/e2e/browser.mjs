@@ -92,6 +92,16 @@ export async function screenshotFailure(page) {
   if (path) await page.screenshot({ path, fullPage: true }).catch(console.error);
 }
 
+/**
+ * Opens the panels that the page of a stopped fleet closes.
+ * @param {import('playwright-core').Page} page
+ */
+export async function openFleetDetails(page) {
+  await page.getByRole('region', { name: 'Change history' }).waitFor();
+  const closed = page.getByText('Pipelines, versions, configuration and other details');
+  if (await closed.isVisible()) await closed.click();
+}
+
 const ALL_RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
 /** A theme changes only colors, so the second one needs only the rules about those. */

@@ -102,7 +102,7 @@ await panel('Changes').getByText('2 added, 1 removed').waitFor();
 await onFirstScreen(
   panel('New warnings'),
   panel('Changes').locator('[data-sign="+"]'),
-  panel('Rollouts').getByRole('list', { name: /^Earlier waves/ }),
+  panel('Fleets').getByRole('list', { name: /^Earlier waves/ }),
   page.getByRole('button', { name: /^Approve/ }),
 );
 await examineAll('commit');

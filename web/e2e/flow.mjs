@@ -4,6 +4,7 @@ import {
   DESKTOP,
   examine,
   openBrowser,
+  openFleetDetails,
   PHONE,
   problems,
   screenshotFailure,
@@ -104,6 +105,7 @@ async function agentByKeyboard() {
 
 async function fleetAndRollout() {
   await open('/fleets/edge');
+  await openFleetDetails(page);
   await expectRates();
   await page.getByRole('img', { name: /^logs over time/ }).waitFor();
   const marked = page

@@ -67,6 +67,10 @@ export async function steerRollout(page, fleet) {
   await button(page, 'Resume').waitFor();
   await examineState(page, 'rollout-paused');
 
+  await pressByKeyboard(
+    page,
+    page.getByRole('main').getByRole('button', { name: 'More', exact: true }),
+  );
   await pressByKeyboard(page, button(page, 'Abort'));
   const abort = page.getByRole('dialog', { name: `Abort: ${fleet}` });
   await pressByKeyboard(page, abort.getByRole('button', { name: 'Abort', exact: true }));

@@ -19,8 +19,8 @@ await page.goto(`${settings.baseUrl}/commits/${process.argv[2]}`);
 await page.getByLabel('Username').fill(settings.username);
 await page.getByLabel('Password').fill(settings.password);
 await page.getByRole('button', { name: 'Sign in', exact: true }).click();
-await region('web-production').getByText('Held', { exact: true }).waitFor();
-await region('web-production').getByRole('button', { name: 'Skip the wait…' }).waitFor();
+await region('web-production').getByText('Stopped', { exact: true }).waitFor();
+await region('Fleets').getByRole('button', { name: 'Undo…' }).waitFor();
 await examineAll('stages-commit');
 
 await region('web-production').getByRole('link', { name: 'web-production' }).click();
@@ -29,7 +29,13 @@ await region('Revision')
   .waitFor();
 await examineAll('stages-fleet');
 
-await region('Revision').getByRole('button', { name: 'Skip the wait…' }).click();
+const undo = await page.getByRole('button', { name: 'Undo…' }).boundingBox();
+assert.ok(undo && undo.y < 600, 'the question is on the first screen');
+const height = await page.evaluate(() => document.documentElement.scrollHeight);
+assert.ok(height < 1800, `the page is ${height} px high`);
+
+await page.getByRole('button', { name: 'More', exact: true }).click();
+await page.getByRole('button', { name: 'Promote waiting commits…' }).click();
 await page.getByRole('dialog').getByText('web-staging').first().waitFor();
 await examine(page, 'stages-skip');
 

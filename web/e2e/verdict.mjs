@@ -32,8 +32,10 @@ try {
   await examine(page, 'verdict');
   const stated = page.getByText(/otlp_http\/gateway.*401/).filter({ visible: true });
   assert.equal(await stated.count(), 1, 'the page states the failure once');
-  const buttons = await state.getByRole('button').allTextContents();
-  assert.deepEqual(buttons, ['Roll back', 'Other actions']);
+  await state
+    .getByRole('list', { name: 'Next step' })
+    .getByRole('button', { name: 'Undo…' })
+    .waitFor();
 
   const policy = page.getByRole('region', { name: 'Rollout policy', exact: true });
   assert.equal(await policy.count(), 0, 'the panels that do not explain the verdict are closed');
@@ -50,12 +52,17 @@ try {
   await page.emulateMedia({ colorScheme: 'light' });
   await page.setViewportSize(DESKTOP);
 
-  await state.getByRole('button', { name: 'Other actions' }).click();
+  await state.getByRole('button', { name: 'More' }).click();
   await state.getByRole('button', { name: 'Abort', exact: true }).click();
   await page.getByRole('dialog', { name: 'Abort: edge' }).waitFor();
   await page.keyboard.press('Escape');
 
-  await state.getByRole('button', rollBack).click();
+  await state.getByRole('button', { name: 'Undo…' }).click();
+  await page.getByRole('button', { name: 'Roll back instead…' }).click();
+  await page
+    .getByRole('dialog', { name: 'Roll back edge' })
+    .getByText('1 added, 1 removed')
+    .waitFor();
   await page.getByRole('dialog').getByRole('button', rollBack).click();
   await state.getByText(/^Rolled back/).waitFor();
   await examine(page, 'verdict-rolled-back');

@@ -1,7 +1,15 @@
 // From a choice in the dialog to hosts that run the version; then one whose files have vanished, a frame
 // that Git narrows, and the way out of the hold. Settings besides those of ui.mjs: REPOSITORY.
 import assert from 'node:assert/strict';
-import { DESKTOP, examine, openBrowser, PHONE, problems, settings } from './browser.mjs';
+import {
+  DESKTOP,
+  examine,
+  openBrowser,
+  openFleetDetails,
+  PHONE,
+  problems,
+  settings,
+} from './browser.mjs';
 import { commit } from './repository.mjs';
 
 const { browser, page } = await openBrowser();
@@ -60,10 +68,12 @@ await shows(/<0\.170\.0/);
 await examine(page, 'version-release');
 
 await open('/fleets/linux-hosts');
+await openFleetDetails(page);
 await shows('0.161.0 → 0.162.0');
 await button('Choose a version').click();
 await choose('0.163.0');
 await open('/fleets/linux-hosts');
+await openFleetDetails(page);
 await shows(/0\.163\.0 for linux\/amd64 could not be fetched/);
 
 commit('<0.170.0', '<0.163.0');

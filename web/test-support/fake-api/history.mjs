@@ -16,40 +16,35 @@ export const GOOD = {
 export const BAD = { sha: '9f8e7d6c'.repeat(5), subject: 'Turn off compression', author: 'Web' };
 export const URGENT = { sha: APPLIED, subject: 'Keep fewer host metrics', author: 'Payments' };
 
+/** @type {import('../../src/shared/api/types').NextStep} */
+export const QUESTION = {
+  kind: 'question',
+  text: 'is 9f8e7d6 the cause?',
+  answers: [
+    { kind: 'undo', when: 'it is bad', text: 'undo 9f8e7d6', fleet: STAGING, commit: BAD },
+    { kind: 'accept', when: 'it is fine', text: 'accept 9f8e7d6', fleet: STAGING, commit: BAD },
+  ],
+};
+
 /** @type {HistoryReason} */
 const REGRESSION = {
   code: 'regression',
   text: 'exports of logs have failed since its rollout',
   details: ['the backend answered 413'],
   hosts: ['k8s-node-fra-007'],
-  actions: [
-    {
-      kind: 'revert',
-      text: 'return the fleet to 5c4b3a2',
-      fleets: [STAGING],
-      fleet: STAGING,
-      revision: GOOD.sha,
-    },
-    { kind: 'accept', text: 'accept the failure', fleets: [PRODUCTION], fleet: STAGING },
-  ],
+  revision: BAD.sha,
+  actions: [],
+  next: QUESTION,
 };
 
-/** @param {string} revision @returns {HistoryReason} */
-const held = (revision) => ({
+/** @type {HistoryReason} */
+const HELD = {
+  ...REGRESSION,
   code: 'promotion',
   text: `9f8e7d6 failed in fleet ${STAGING}`,
   details: [REGRESSION.text],
   hosts: [],
-  actions: [
-    {
-      kind: 'git_revert',
-      text: `undo 9f8e7d6 "${BAD.subject}"`,
-      command: `git revert --no-edit ${BAD.sha}`,
-      fleets: [STAGING, PRODUCTION],
-    },
-    { kind: 'promote', text: 'promote it now', fleets: [PRODUCTION], fleet: PRODUCTION, revision },
-  ],
-});
+};
 
 /** @param {typeof GOOD} commit */
 const titleOf = ({ sha, subject, author }) => ({
@@ -68,6 +63,7 @@ function entry(commit, state, reason) {
     commitCount: 1,
     syncedAt: ago(3_600_000),
     state,
+    commitState: runs || state === 'replaced' ? 'in_effect' : state,
     well: runs && !reason,
     ran: runs || state === 'replaced',
     rolloutIds: [],
@@ -84,7 +80,7 @@ function entry(commit, state, reason) {
 /** @param {string} fleet @returns {import('../../src/shared/api/types').FleetHistoryRow} */
 export function historyOf(fleet) {
   if (fleet === PRODUCTION) {
-    const reason = held(BAD.sha);
+    const reason = HELD;
     return {
       fleet,
       after: [STAGING],
@@ -98,7 +94,7 @@ export function historyOf(fleet) {
         reason,
       },
       items: [
-        entry(URGENT, 'waiting', held(URGENT.sha)),
+        entry(URGENT, 'waiting', HELD),
         entry(BAD, 'stopped', reason),
         entry(GOOD, 'running'),
       ],
@@ -127,18 +123,6 @@ export function historyOverview(fleets) {
   return { revisions: [URGENT, BAD, GOOD].map(titleOf), fleets: fleets.map(historyOf) };
 }
 
-/** @param {string} fleet @param {string | null} revision */
-export function fleetHistory(fleet, revision) {
-  const { revisionStatus, items } = historyOf(fleet);
-  const found = items.find(({ title }) => title.revision === revision);
-  return {
-    fleet,
-    revisionStatus,
-    items,
-    lookup: found && { outcome: found.ran ? 'ran' : 'blocked', reason: found.reason, entry: found },
-  };
-}
-
 export function fakeFailures() {
   return [REGRESSION.text, 'memory use has tripled'].map((text, index) => ({
     id: `0000000${index}`,
@@ -148,47 +132,4 @@ export function fakeFailures() {
     hosts: REGRESSION.hosts,
     foundAt: ago(600_000),
   }));
-}
-
-/** @param {URLSearchParams} query @returns {import('../../src/shared/api/types').PromotionPlan} */
-export function promotionPlan(query) {
-  const hotfix = query.has('only');
-  const revision = query.get('only') ?? query.get('revision') ?? URGENT.sha;
-  const carried = [BAD, URGENT].filter(
-    (each) => each.sha === revision || (each === BAD && !hotfix),
-  );
-  const diff = carried
-    .map((each) => (each === BAD ? '-compression: gzip\n+compression: none\n' : '-paging: {}\n'))
-    .join('');
-  return {
-    fleet: PRODUCTION,
-    planId: hotfix ? 'alone' : 'together',
-    revision,
-    hotfix,
-    from: GOOD.sha,
-    to: hotfix ? `${'0'.repeat(40)}-5c4b3a2-${revision.slice(0, 7)}` : revision,
-    revisions: carried.map((each) => ({
-      revision: each.sha,
-      state: 'held',
-      failed: each === BAD,
-      message: each === BAD ? REGRESSION.text : 'it waits behind 9f8e7d6',
-      commits: [each],
-    })),
-    staysWaiting: 2 - carried.length,
-    agents: 22,
-    changed: 22,
-    changes: [
-      {
-        fromRef: 'before',
-        toRef: 'after',
-        agents: 22,
-        exampleAgentId: 'example',
-        diff,
-        diffLeftOut: false,
-      },
-    ],
-    versions: [],
-    policyName: 'default',
-    warnings: [],
-  };
 }

@@ -371,3 +371,20 @@ export function listChanges({ targets }) {
   const items = change ? [change] : [];
   return { items, total: items.length, limit: 10, offset: 0 };
 }
+
+/**
+ * @param {import('../../src/shared/api/types').Rollout} rollout
+ * @returns {import('../../src/shared/api/types').NextStep | undefined}
+ */
+export function nextStepOf({ id: rolloutId, status, finishedAt }) {
+  if (finishedAt) return undefined;
+  if (status !== 'paused') return { kind: 'wait', text: 'wait for the rollout', answers: [] };
+  return {
+    kind: 'question',
+    text: 'should the rollout continue?',
+    answers: [
+      { kind: 'resume', when: 'the change is fine', text: 'resume the rollout', rolloutId },
+      { kind: 'rollback', when: 'it is bad', text: 'roll it back', rolloutId },
+    ],
+  };
+}

@@ -14,18 +14,20 @@ import { fakeConnectionPlan, fakeConnections } from './connections.mjs';
 import { ago, COMPONENTS, freshState, fullState, sha256 } from './data.mjs';
 import { explanationOf } from './explanation.mjs';
 import { flowOf } from './flow.mjs';
-import {
-  fakeFailures,
-  fleetHistory,
-  historyOf,
-  historyOverview,
-  promotionPlan,
-} from './history.mjs';
+import { fakeFailures, historyOf, historyOverview } from './history.mjs';
 import { fakeHostSecrets, fakeRestartPlan } from './hostSecrets.mjs';
 import { fakeBundles, fakeCommands, fakeHelmCommand } from './install.mjs';
 import { fakePeople, fakeTokens, peopleSessions, refusedHosts } from './people.mjs';
+import { actionPlan, commitPlan, promotionPlan, revertPlan } from './plans.mjs';
 import { fakeChannels, fakeReleases } from './releases.mjs';
-import { act, fakeRollouts, listChanges, listRollouts, listTargets } from './rollouts.mjs';
+import {
+  act,
+  fakeRollouts,
+  listChanges,
+  listRollouts,
+  listTargets,
+  nextStepOf,
+} from './rollouts.mjs';
 import { versionOptions } from './versions.mjs';
 
 /**
@@ -540,8 +542,10 @@ export function createFakeApi(options = {}) {
         if (!second) return { items: all };
         const found = all.find(({ fleet }) => fleet.name === second) ?? missing('fleet', second);
         if (third === 'promotion') return { fleet: second, after: [], soak: '0s', waiting: [] };
-        if (third === 'history') return fleetHistory(second, query.get('revision'));
-        if (third === 'promotion-plan') return promotionPlan(query);
+        if (third === 'history') return historyOf(second);
+        if (third === 'promotion-plan') return promotionPlan(second);
+        if (third === 'revert-plan') return revertPlan(second);
+        if (third === 'unpin-plan') return actionPlan(second, 'gains', true);
         if (third === 'failures') return { items: fakeFailures() };
         if (third === 'restart-plan') return fakeRestartPlan();
         if (third === 'helm-command') return fakeHelmCommand(second);
@@ -552,7 +556,8 @@ export function createFakeApi(options = {}) {
       case 'POST fleets': {
         const found =
           state.fleets.find((fleet) => fleet.name === second) ?? missing('fleet', second);
-        if (third === 'accept' || fourth === 'promote') return { message: 'done' };
+        if (third === 'accept' || ['promote', 'revert', 'unpin'].includes(fourth ?? ''))
+          return { message: 'done' };
         const { target } = versionOptions(found);
         return fourth === 'select-version'
           ? { target, planned: false, message: 'saved; the rollout will start once it is planned' }
@@ -607,6 +612,7 @@ export function createFakeApi(options = {}) {
       case 'GET rollout-policies':
         return { items: [POLICY] };
       case 'GET commits': {
+        if (third) return commitPlan(third.replace('-plan', ''), query.getAll('fleet'));
         const all = fakeCommits(state);
         const text = (query.get('q') ?? '').toLowerCase();
         const items = all.filter(
@@ -618,9 +624,22 @@ export function createFakeApi(options = {}) {
           commit,
           issues: [WARNING],
           rollouts: commit.active ? listRollouts(rollouts, query).items : [],
+          fleetStates: commit.active
+            ? [
+                {
+                  fleetName: 'edge',
+                  commitState: 'rolling_out',
+                  commit,
+                  text: 'wave 2 is awaiting approval',
+                  next: { kind: 'wait', text: 'wait for the approval', answers: [] },
+                },
+              ]
+            : [],
         };
       }
       case 'POST commits':
+        if (fourth !== 'approve')
+          return { message: 'done', fleets: [{ fleet: 'edge', done: true, message: 'done' }] };
         return {
           items: rollouts
             .filter((each) => each.rollout.status === 'waiting_approval')
@@ -638,7 +657,8 @@ export function createFakeApi(options = {}) {
         if (third === 'targets') return listTargets(found, query);
         if (third === 'changes') return listChanges(found);
         if (third === 'timeline') return { items: found.events };
-        return found.rollout;
+        if (third === 'rollback-plan') return actionPlan(found.rollout.fleetName, 'loses');
+        return { ...found.rollout, next: nextStepOf(found.rollout) };
       }
       case 'POST rollouts': {
         const found =

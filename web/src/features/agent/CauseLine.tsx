@@ -6,6 +6,7 @@ import { revisionWord } from '../../shared/lib/history';
 import { targetStatus } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
 import type { Tone } from '../../shared/lib/status';
+import { NextStepView } from '../../shared/recovery/NextStepView';
 import { Icon } from '../../shared/ui/Icon';
 import { toneIcon } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
@@ -160,6 +161,7 @@ export function CauseLine({
             <Link to={`/rollouts/${rolloutId}`}>a rollout</Link>
           </p>
         ))}
+        {!cause.next && <NextStepView next={status?.reason?.next} />}
         {status?.reason && <ReasonDetails reason={status.reason} />}
       </div>
       {cause.since && (

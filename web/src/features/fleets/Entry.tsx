@@ -1,14 +1,26 @@
+import type { ReactNode } from 'react';
+import { Link } from 'react-router';
 import type { HistoryEntry } from '../../shared/api/types';
 import { Commits, Revision } from '../../shared/history/Commits';
-import { Reason } from '../../shared/history/Reason';
+import history from '../../shared/history/History.module.css';
 import { sourcesOf } from '../../shared/lib/gitops';
 import { entryStatus } from '../../shared/lib/history';
+import { sentence } from '../../shared/lib/sentence';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import styles from './Entry.module.css';
 
 /** One change in one fleet. */
-export function Entry({ entry }: { entry: HistoryEntry }) {
+export function Entry({
+  entry,
+  stated = '',
+  children,
+}: {
+  entry: HistoryEntry;
+  /** A sentence that the page already shows. The entry does not repeat a reason from it. */
+  stated?: string;
+  children?: ReactNode;
+}) {
   const { title, commits, commitCount, reason, rolloutIds } = entry;
   const rolloutId = reason.rolloutId ?? rolloutIds[0];
   return (
@@ -31,7 +43,13 @@ export function Entry({ entry }: { entry: HistoryEntry }) {
           </p>
         )}
       </div>
-      <Reason reason={{ ...reason, ...(rolloutId && { rolloutId }) }} />
+      <div className={history.stack}>
+        <div className={history.actions}>
+          {!stated.includes(reason.text) && <p>{sentence(reason.text)}</p>}
+          {rolloutId && <Link to={`/rollouts/${rolloutId}`}>Rollout</Link>}
+        </div>
+        {children}
+      </div>
     </div>
   );
 }

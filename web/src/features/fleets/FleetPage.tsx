@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import { Link, useParams } from 'react-router';
 import { asApiError } from '../../shared/api/problem';
 import { fleetQuery, promotionQuery } from '../../shared/api/queries/fleets';
@@ -11,6 +12,7 @@ import { revisionWord } from '../../shared/lib/history';
 import { listText } from '../../shared/lib/numbers';
 import { duration } from '../../shared/lib/policy';
 import { Breadcrumb } from '../../shared/ui/Breadcrumb';
+import { Collapsed } from '../../shared/ui/Collapsed';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Fact, Facts } from '../../shared/ui/Facts';
 import { FileLink } from '../../shared/ui/FileLink';
@@ -18,13 +20,12 @@ import { History } from '../../shared/ui/History';
 import { IssueList } from '../../shared/ui/IssueList';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
-import { PinBanner } from '../../shared/ui/PinBanner';
 import { PolicyFacts } from '../../shared/ui/PolicyFacts';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
-import { RevertButton } from '../../shared/ui/RevertDialog';
 import { Status } from '../../shared/ui/Status';
 import { VerificationStatus } from '../../shared/ui/VerificationStatus';
 import { FleetConfig } from './FleetConfig';
+import { FleetMenu } from './FleetMenu';
 import styles from './FleetPage.module.css';
 import { FleetSummary } from './FleetSummary';
 import { fleetHealth } from './fleetStatus';
@@ -65,14 +66,13 @@ export default function FleetPage() {
         actions={
           fleet.data && (
             <>
-              <RevertButton fleet={name} />
               <RestartButton detail={fleet.data} />
+              <FleetMenu detail={fleet.data} />
             </>
           )
         }
       />
-      {revision && <RevisionBanner status={revision} />}
-      <PinBanner fleet={name} />
+      {fleet.data && <RevisionBanner detail={fleet.data} />}
       {gone ? (
         <EmptyState
           icon="search"
@@ -81,7 +81,7 @@ export default function FleetPage() {
         />
       ) : (
         <QueryState query={fleet} what="this fleet" skeleton={<Skeleton lines={6} />}>
-          {(data) => <FleetView detail={data} />}
+          {(data) => <FleetView key={name} detail={data} />}
         </QueryState>
       )}
     </>
@@ -89,24 +89,48 @@ export default function FleetPage() {
 }
 
 function FleetView({ detail }: { detail: FleetDetail }) {
-  const { fleet, status } = detail;
-  const { agents } = status;
-  const gitops = useQuery(gitopsStatusQuery);
-  const promotion = useQuery(promotionQuery(fleet.name)).data;
+  const { name } = detail.fleet;
+  const { agents, revisionStatus: revision } = detail.status;
+  // Decided when the page opens, so that a live update closes no panel that is in use.
+  const [stopped] = useState(
+    revision?.state === 'stopped' || revision?.reason?.code === 'regression',
+  );
   const hasErrors = detail.issues.some(({ severity }) => severity === 'error');
   const issues = detail.issues.length > 0 && (
     <Panel title="Issues" note="in the latest revision" className={styles.wide}>
       <IssueList issues={detail.issues} />
     </Panel>
   );
+  const details = (
+    <>
+      <FleetPipelines fleet={name} />
+      <Throughput fleet={name} />
+      {!hasErrors && issues}
+      <Settings detail={detail} />
+    </>
+  );
   return (
     <div className={styles.grid}>
-      <FleetSummary fleet={fleet.name} agents={agents} revision={status.revisionStatus} />
+      <FleetSummary fleet={name} agents={agents} revision={revision} />
       {hasErrors && issues}
-      <FleetPipelines fleet={fleet.name} />
-      <HistoryPanel key={`history ${fleet.name}`} fleet={fleet.name} />
-      <Throughput fleet={fleet.name} />
-      {!hasErrors && issues}
+      <HistoryPanel fleet={name} />
+      {stopped ? (
+        <Collapsed summary="Pipelines, versions, configuration and other details">
+          <div className={styles.grid}>{details}</div>
+        </Collapsed>
+      ) : (
+        details
+      )}
+    </div>
+  );
+}
+
+function Settings({ detail }: { detail: FleetDetail }) {
+  const { fleet, status } = detail;
+  const gitops = useQuery(gitopsStatusQuery);
+  const promotion = useQuery(promotionQuery(fleet.name)).data;
+  return (
+    <>
       <div className={styles.column}>
         <Panel title="Declared in Git">
           <Facts>
@@ -173,10 +197,10 @@ function FleetView({ detail }: { detail: FleetDetail }) {
           <PolicyFacts policy={detail.configPolicy} />
         </Panel>
       </div>
-      <HostsPanel key={fleet.name} fleet={fleet.name} />
+      <HostsPanel fleet={fleet.name} />
       <FleetConfig fleet={fleet} revision={status.revisionStatus} />
 
       <History about={{ fleet: [fleet.name] }} className={styles.wide} />
-    </div>
+    </>
   );
 }

@@ -64,7 +64,7 @@ export function FleetSummary({
           {(data) => <Flow flow={data} agents={agents.total} />}
         </QueryState>
       </Panel>
-      <Rollouts fleet={fleet} />
+      <Rollouts fleet={fleet} explained={revision?.reason?.rolloutId} />
     </div>
   );
 }
@@ -116,7 +116,7 @@ function Flow({ flow, agents }: { flow: FleetFlow; agents: number }) {
 }
 
 /** The live rollouts, or else the latest one. */
-function Rollouts({ fleet }: { fleet: string }) {
+function Rollouts({ fleet, explained }: { fleet: string; explained: string | undefined }) {
   const live = useQuery(rolloutListQuery({ fleet: [fleet], active: true }));
   const past = useQuery(rolloutListQuery({ fleet: [fleet], active: false, limit: 1 }));
   return (
@@ -132,6 +132,7 @@ function Rollouts({ fleet }: { fleet: string }) {
             <RolloutList
               rollouts={items.length > 0 ? items : (past.data?.items ?? [])}
               ofOneFleet
+              explained={explained}
             />
           </>
         )}

@@ -20,7 +20,7 @@ export function HistoryPanel({ fleet }: { fleet: string }) {
   return (
     <Panel
       title="Change history"
-      note="newest first"
+      note="newest first; open a commit to undo, accept or promote it"
       actions={
         <Link to={`/commits?${new URLSearchParams({ object: `Fleet/${fleet}` })}`}>
           All commits
@@ -30,7 +30,7 @@ export function HistoryPanel({ fleet }: { fleet: string }) {
       flush
     >
       <QueryState query={history} what="the changes" skeleton={<Skeleton lines={4} />}>
-        {({ items }) =>
+        {({ items, revisionStatus }) =>
           total === 0 ? (
             <EmptyState icon="git" title="No recent changes" />
           ) : (
@@ -38,7 +38,7 @@ export function HistoryPanel({ fleet }: { fleet: string }) {
               <ol className={styles.entries}>
                 {items.slice((page - 1) * PAGE_SIZE, page * PAGE_SIZE).map((entry) => (
                   <li key={`${entry.title.revision} ${entry.syncedAt}`}>
-                    <Entry entry={entry} />
+                    <Entry entry={entry} stated={revisionStatus.text} />
                   </li>
                 ))}
               </ol>

@@ -1,28 +1,49 @@
-import type { RevisionStatus } from '../../shared/api/types';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from 'react-router';
+import { fleetHistoryQuery } from '../../shared/api/queries/fleets';
+import type { FleetDetail } from '../../shared/api/types';
 import { Revision } from '../../shared/history/Commits';
-import { ReasonActions } from '../../shared/history/Reason';
+import history from '../../shared/history/History.module.css';
 import { ReasonDetails } from '../../shared/history/ReasonDetails';
 import { revisionWord } from '../../shared/lib/history';
 import { sentence } from '../../shared/lib/sentence';
+import { NextStepView } from '../../shared/recovery/NextStepView';
+import { PinNote } from '../../shared/recovery/PinNote';
+import { Countdown } from '../../shared/ui/Countdown';
 import styles from '../../shared/ui/Revert.module.css';
 
-/** What the fleet runs, what it lacks and why, and what ends that. */
-export function RevisionBanner({ status }: { status: RevisionStatus }) {
+/** What the fleet runs, why it has stopped and at which commit, and the page's only next step. */
+export function RevisionBanner({ detail }: { detail: FleetDetail }) {
+  const { revisionStatus: status, pin } = detail.status;
+  const entries = useQuery(fleetHistoryQuery(detail.fleet.name)).data?.items;
+  if (!status) return pin && <PinNote pin={pin} />;
   const { text, running, reason } = status;
+  // The reason names the latest revision. Of several reverted or suspected commits, it may be the wrong one.
+  const ambiguous =
+    pin || (reason?.next?.answers ?? []).filter(({ kind }) => kind === 'undo').length > 1;
+  const cause = ambiguous
+    ? undefined
+    : entries?.find(({ title }) => title.revision === reason?.revision)?.title;
+  const named = cause ?? running;
   return (
     <section className={styles.banner} data-tone={revisionWord(status).tone} aria-label="Revision">
       <div className={styles.outcome}>
         <p>
           <strong>{sentence(text)}</strong>
         </p>
-        {running?.subject && (
-          <p>
-            Running: <Revision title={running} />
-          </p>
-        )}
+        <div className={history.actions}>
+          {named?.subject && (
+            <p>
+              {cause ? 'Commit' : 'Running'}: <Revision title={named} />
+            </p>
+          )}
+          {reason?.rolloutId && <Link to={`/rollouts/${reason.rolloutId}`}>Open the rollout</Link>}
+          {reason?.until && <Countdown until={reason.until} />}
+        </div>
+        {pin && <PinNote pin={pin} />}
+        <NextStepView next={reason?.next} />
         {reason && <ReasonDetails reason={reason} />}
       </div>
-      {reason && <ReasonActions reason={reason} />}
     </section>
   );
 }

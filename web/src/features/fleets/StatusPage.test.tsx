@@ -9,6 +9,7 @@ import {
   STAGING,
 } from '../../../test-support/fake-api/history.mjs';
 import { currentAddress, renderPage } from '../../../test-support/render';
+import { get } from '../../shared/api/client';
 import FleetPage from './FleetPage';
 import StatusPage from './StatusPage';
 
@@ -23,7 +24,7 @@ it('puts the fleets that are not well first among 200, with one request', async 
   ];
   api.override('/fleet-history', { status: 200, body: historyOverview(fleets) });
   renderPage(<StatusPage />, '/status');
-  await screen.findByText(/^198 of 200 fleets up to date/);
+  await screen.findByText('198 of 200 fleets up to date, 2 behind, failing or unconfirmed');
   expect(names().slice(0, 3)).toEqual([STAGING, PRODUCTION, 'app-0']);
   fireEvent.click(screen.getByText('Next'));
   expect(names()[0]).toBe('app-48');
@@ -37,27 +38,41 @@ it('opens the reason of a cell at its own address, and keeps it when an inner di
   await startApi();
   renderPage(<StatusPage />, '/status');
   fireEvent.click(await screen.findByRole('button', { name: /^Stopped 9f8e7d6/ }));
-  fireEvent.click(await usableButton('Undo in Git…'));
-  const undo = screen.getByRole('dialog', { name: 'Undo in Git' });
-  within(undo).getByText(`Changes ${STAGING} and ${PRODUCTION}`);
+  fireEvent.click(await usableButton('Undo…'));
+  const undo = screen.getByRole('dialog', { name: /^Undo 9f8e7d6/ });
+  await within(undo).findByText('Loses 2 commits');
   fireEvent(undo, new Event('close'));
   expect(currentAddress()).toBe(`/status?fleet=${PRODUCTION}&revision=${BAD.sha}`);
 });
 
 it.each([
-  [PRODUCTION, /^Runs 5c4b3a2; 2 commits behind, because/, 'Undo in Git…'],
-  [STAGING, /^Runs 9f8e7d6; exports/, `Revert ${STAGING}…`],
+  [PRODUCTION, /9f8e7d6 failed in fleet/],
+  [STAGING, /exports of logs have failed/i],
 ])(
-  'leads the page of %s with what it runs and the undo, and shows no green sync',
-  async (fleet, text, undo) => {
+  'shows the cause, the commit and the question of %s once, and no green sync',
+  async (fleet, cause) => {
     await startApi();
     renderPage(<FleetPage />, `/fleets/${fleet}`, '/fleets/:name');
     const banner = await screen.findByLabelText('Revision');
-    within(banner).getByText(text);
-    expect(
-      [...banner.querySelectorAll('[class*=primary]')].map((each) => each.textContent),
-    ).toEqual([undo]);
-    expect(screen.getByLabelText(/^Sync of/).querySelector('[data-tone=ok]')).toBeNull();
     await within(screen.getByLabelText('Change history')).findByText(BAD.subject);
+    within(banner).getByText(new RegExp(BAD.subject));
+    for (const text of [cause, 'Is 9f8e7d6 the cause?', 'Undo…'])
+      expect(banner.contains(screen.getByText(text))).toBe(true);
+    expect(screen.getByLabelText(/^Sync of/).querySelector('[data-tone=ok]')).toBeNull();
+    expect(screen.queryByText('Declared in Git')).toBeNull();
   },
 );
+
+it("names a pinned fleet's revision only by the fleet's own commit", async () => {
+  const api = await startApi();
+  const detail = await get('/fleets/{name}', { path: { name: PRODUCTION } });
+  const pin = { revision: 'e'.repeat(40), pinnedBy: 'ada', reason: 'bad mask', remaining: [] };
+  api.override(`/fleets/${PRODUCTION}/`, 'never');
+  api.override(`/fleets/${PRODUCTION}`, {
+    status: 200,
+    body: { ...detail, status: { ...detail.status, pin } },
+  });
+  renderPage(<FleetPage />, `/fleets/${PRODUCTION}`, '/fleets/:name');
+  await screen.findByText(/pinned by ada .*bad mask/);
+  expect(document.body.textContent).not.toContain('eeeeeee');
+});

@@ -1,7 +1,9 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useSearchParams } from 'react-router';
 import { historyOverviewQuery } from '../../shared/api/queries/fleets';
+import { ReasonDetails } from '../../shared/history/ReasonDetails';
 import { countText, plural } from '../../shared/lib/numbers';
+import { NextStepView } from '../../shared/recovery/NextStepView';
 import { Dialog } from '../../shared/ui/Dialog';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Choice } from '../../shared/ui/Menu';
@@ -33,6 +35,7 @@ export default function StatusPage() {
   });
   const all = overview.data?.fleets ?? [];
   const well = all.filter(({ revisionStatus }) => revisionStatus.well);
+  const unwell = all.length - well.length;
   const q = search.get('q') ?? '';
   const rows = [...all.filter(({ revisionStatus }) => !revisionStatus.well), ...well].filter(
     ({ fleet }) => fleet.includes(q.trim().toLowerCase()),
@@ -49,7 +52,7 @@ export default function StatusPage() {
         title="Fleets"
         note={
           overview.data
-            ? `${countText(well.length)} of ${plural(all.length, 'fleet')} up to date, with no known failure`
+            ? `${countText(well.length)} of ${plural(all.length, 'fleet')} up to date${unwell > 0 ? `, ${countText(unwell)} behind, failing or unconfirmed` : ''}`
             : ' '
         }
       />
@@ -111,7 +114,12 @@ export default function StatusPage() {
         wide
         onClose={() => change({ fleet: '', revision: '' })}
       >
-        {open && <Entry entry={open} />}
+        {open && (
+          <Entry entry={open}>
+            <NextStepView next={open.reason.next} />
+            <ReasonDetails reason={open.reason} />
+          </Entry>
+        )}
       </Dialog>
     </>
   );

@@ -168,8 +168,8 @@ function Stage({ stage, after, soak, behind, behindCommit, held, withoutAgents }
     <p>
       <strong>Stage {stage}</strong>
       {after.length > 0 && `, after a soak of ${duration(soak)} in ${listText(after)}`}
-      {behind && `, behind the waiting revision ${behind.slice(0, 7)}`}
-      {behindCommit && ` (commit ${behindCommit.slice(0, 7)})`}
+      {soak && after.length === 0 && ': the change gets no soak'}
+      {behind && `, behind the waiting commit ${(behindCommit ?? behind).slice(0, 7)}`}
       {held && `; held: ${held}`}.
       {withoutAgents &&
         ` The soak cannot start: there are no agents in ${listText(withoutAgents)}.`}

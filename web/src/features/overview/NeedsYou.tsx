@@ -2,6 +2,7 @@ import { Link } from 'react-router';
 import type { Stats } from '../../shared/api/types';
 import { useNow } from '../../shared/lib/clock';
 import { countText } from '../../shared/lib/numbers';
+import { NextStepView } from '../../shared/recovery/NextStepView';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Icon } from '../../shared/ui/Icon';
 import { Panel } from '../../shared/ui/Panel';
@@ -36,6 +37,11 @@ export function NeedsYou({ stats }: { stats: Stats }) {
               <div className={styles.text}>
                 <p className={styles.title}>{item.text}</p>
                 {item.details && <p className={styles.details}>{item.details}</p>}
+                {item.next && (
+                  <div className={styles.next}>
+                    <NextStepView next={item.next} />
+                  </div>
+                )}
                 {item.agents && <NamedAgents agents={item.agents} count={item.count ?? 0} />}
                 {item.runbook && (
                   <p className={styles.named}>

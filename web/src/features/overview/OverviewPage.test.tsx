@@ -108,14 +108,6 @@ describe('what needs attention', () => {
     ]);
   });
 
-  it("lists held changes without the revision, which may be another team's commit", () => {
-    const held = { heldRevisions: { web: 'd4e5f6a7' }, heldPromotions: { pay: 'd4e5f6a7' } };
-    expect(itemsOf({ ...WELL, ...held })).toMatchObject([
-      { text: 'Fleet web is pinned, which blocks a change', to: '/fleets/web' },
-      { text: 'A change is held before fleet pay', to: '/fleets/pay' },
-    ]);
-  });
-
   it('lists a completed rollout with a regression', () => {
     const rollout = {
       id: 'r1',

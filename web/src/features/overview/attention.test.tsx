@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { startApi } from '../../../test-support/api';
+import { PRODUCTION, QUESTION, STAGING } from '../../../test-support/fake-api/history.mjs';
 import { get } from '../../shared/api/client';
 import type { Stats } from '../../shared/api/types';
 import { itemsOf } from './attention';
@@ -34,4 +35,11 @@ it.each([
   };
   const items = itemsOf(stats).filter(({ runbook }) => runbook === 'dropping-data');
   expect(items.map(({ tone, text }) => `${tone} ${text}`)).toEqual(expected);
+});
+
+it('lists a failed fleet and the fleet that it holds, with their question once', async () => {
+  await startApi();
+  const items = itemsOf(await get('/stats/overview')).filter(({ id }) => id.startsWith('fleet '));
+  expect(items.map(({ id }) => id).sort()).toEqual([`fleet ${STAGING}`, `fleet ${PRODUCTION}`]);
+  expect(items.map(({ next }) => next)).toEqual([QUESTION, undefined]);
 });

@@ -1,6 +1,7 @@
 import type {
   DestinationOutage,
   GitopsStatus,
+  NextStep,
   RolloutSummary,
   Stats,
 } from '../../shared/api/types';
@@ -11,10 +12,12 @@ import {
   isHeldBack,
   placedMessage,
 } from '../../shared/lib/gitops';
+import { revisionWord } from '../../shared/lib/history';
 import { listText, plural } from '../../shared/lib/numbers';
 import { headlineOf, listedStatus, needsPerson } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
 import { stateStatus, type Tone } from '../../shared/lib/status';
+import { withoutRepeats } from '../../shared/recovery/action';
 import type { Runbook } from '../../shared/ui/RunbookLink';
 
 type Trouble = Stats['troubles'][number];
@@ -26,6 +29,7 @@ export type Item = {
   to: string;
   link: string;
   details?: string | undefined;
+  next?: NextStep | undefined;
   runbook?: Runbook;
   /** Some of the agents that it is about, and how many there are. */
   agents?: Trouble['agents'];
@@ -71,27 +75,34 @@ export function rolloutItems(rollouts: readonly RolloutSummary[]): Item[] {
   });
 }
 
-/** Names no revision: the held one ends a sync, and may be another team's commit. */
-function pinItem(fleet: string): Item {
-  return {
-    id: `pin ${fleet}`,
-    tone: 'attention',
-    text: `Fleet ${fleet} is pinned, which blocks a change`,
-    details: 'Undo the reverted change in Git, or unpin the fleet.',
-    to: `/fleets/${encodeURIComponent(fleet)}`,
-    link: 'Open fleet',
-  };
-}
-
-function promotionItem(fleet: string, why: string | undefined): Item {
-  return {
-    id: `promotion ${fleet}`,
-    tone: 'attention',
-    text: `A change is held before fleet ${fleet}`,
-    details: why && sentence(why),
-    to: `/fleets/${encodeURIComponent(fleet)}`,
-    link: 'Open fleet',
-  };
+/** The rollouts, the Git sync and the fleets that need an operator, with each next step once. */
+function changeItems(
+  stats: Pick<Stats, 'activeRollouts' | 'regressions' | 'gitopsStatus' | 'revisionStatuses'>,
+): Item[] {
+  const rollouts = [...(stats.regressions ?? []), ...stats.activeRollouts];
+  const items = [...rolloutItems(rollouts), ...gitopsItem(stats.gitopsStatus)];
+  for (const [fleet, status] of Object.entries(stats.revisionStatuses ?? {})) {
+    const { next, rolloutId, code } = status.reason ?? {};
+    // An approval is routine, and its item already links to the review.
+    if (!next || code === 'approval') continue;
+    const own = rollouts.some(({ id, fleetName }) => id === rolloutId && fleetName === fleet);
+    const item = own && items.find(({ id }) => id === rolloutId);
+    if (item) item.next = next;
+    else if (next.kind !== 'wait') {
+      const { tone, word } = revisionWord(status);
+      items.push({
+        id: `fleet ${fleet}`,
+        tone,
+        text: `Fleet ${fleet}: ${word.toLowerCase()}`,
+        details: status.reason && sentence(status.reason.text),
+        next,
+        to: `/fleets/${encodeURIComponent(fleet)}`,
+        link: 'Open fleet',
+      });
+    }
+  }
+  const steps = withoutRepeats(items.map(({ next }) => next));
+  return items.map((item, index) => ({ ...item, next: steps[index] }));
 }
 
 /** What is wrong with agents, the useful half of the text first. */
@@ -206,8 +217,6 @@ export function itemsOf(
     | 'troubles'
     | 'activeRollouts'
     | 'regressions'
-    | 'heldRevisions'
-    | 'heldPromotions'
     | 'gitopsStatus'
     | 'flow'
     | 'revisionStatuses'
@@ -216,12 +225,7 @@ export function itemsOf(
   const offline = countOf(stats.facets, 'state', 'offline');
   return [
     ...(stats.flow?.outages ?? []).map(outageItem),
-    ...rolloutItems([...(stats.regressions ?? []), ...stats.activeRollouts]),
-    ...gitopsItem(stats.gitopsStatus),
-    ...Object.keys(stats.heldRevisions ?? {}).map(pinItem),
-    ...Object.keys(stats.heldPromotions ?? {}).map((fleet) =>
-      promotionItem(fleet, stats.revisionStatuses?.[fleet]?.text),
-    ),
+    ...changeItems(stats),
     ...troubleItems(stats),
     ...(offline > 0
       ? [

@@ -9,41 +9,36 @@ import { PERMISSION, useAcceptFinding } from './rolloutActions';
 export function AcceptFindingButton({
   rollout,
   finding,
-  primary = false,
 }: {
   rollout: Rollout;
   finding: AnalysisFinding;
-  primary?: boolean;
 }) {
-  // The dialog keeps the finding that the operator chose, even if another one takes its place.
-  const [asking, setAsking] = useState<AnalysisFinding>();
+  const [asking, setAsking] = useState(false);
   const action = rollout.actions.find((each) => each.action === 'accept-finding');
   const refused = useRefusal(PERMISSION, { allowed: false, ...action, fleet: rollout.fleetName });
   return (
     <>
-      <Button
-        variant={primary ? 'primary' : 'normal'}
-        refused={refused}
-        onClick={() => setAsking(finding)}
-      >
+      <Button refused={refused} onClick={() => setAsking(true)}>
         Accept finding…
       </Button>
       {asking && (
-        <AcceptDialog id={rollout.id} finding={asking} onClose={() => setAsking(undefined)} />
+        <AcceptFindingDialog id={rollout.id} chosen={finding} onClose={() => setAsking(false)} />
       )}
     </>
   );
 }
 
-function AcceptDialog({
+export function AcceptFindingDialog({
   id,
-  finding,
+  chosen,
   onClose,
 }: {
   id: string;
-  finding: AnalysisFinding;
+  chosen: AnalysisFinding;
   onClose: () => void;
 }) {
+  // The dialog keeps the finding that the operator chose, even if another one takes its place.
+  const [finding] = useState(chosen);
   const [reason, setReason] = useState('');
   const run = useAcceptFinding(id, finding.id, onClose);
   return (

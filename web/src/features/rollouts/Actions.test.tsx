@@ -1,39 +1,37 @@
+import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { startApi } from '../../../test-support/api';
 import { usableButton } from '../../../test-support/buttons';
 import { renderPage } from '../../../test-support/render';
 import { get } from '../../shared/api/client';
 import { rememberCsrfToken } from '../../shared/api/session';
-import type { AnalysisFinding, Rollout } from '../../shared/api/types';
+import type { NextAnswer } from '../../shared/api/types';
 import { Actions } from './Actions';
 
 const PAUSED = '0199d3a0-0000-7000-8000-000000000003';
 
-it.each([
-  ['revert', 'failed', 'fail', 'Retry failed', true],
-  ['revert', 'failed', 'no', 'Retry failed', true],
-  ['restart', 'failed', 'fail', 'Retry failed', true],
-  ['restart', 'failed', 'no', 'Retry failed', true],
-  ['revert', 'running', 'pause', 'Abort', false],
-] as const)(
-  'leads a %s with a %s wave and %s finding with “%s”',
-  async (purpose, status, severity, label, isPrimary) => {
-    await startApi();
-    rememberCsrfToken((await get('/auth/me')).csrfToken);
-    const stored = await get('/rollouts/{id}', { path: { id: PAUSED } });
-    const found = { id: 'vanished:otlp', code: 'vanished', text: 'otlp stopped' } as const;
-    const where = { wave: 0, since: '2026-11-30T14:00:00Z', agents: 1, hosts: [], series: [] };
-    const findings: AnalysisFinding[] = severity === 'no' ? [] : [{ ...found, ...where, severity }];
-    const rollout: Rollout = {
-      ...stored,
-      purpose,
-      waves: stored.waves.map((wave) => ({ ...wave, status })),
-      analysis: { result: 'failed', text: '', checks: [], findings, unproven: [] },
-    };
-    renderPage(<Actions rollout={rollout} finding={findings[0]} />, '/', '/');
+async function show(answer: NextAnswer) {
+  await startApi();
+  rememberCsrfToken((await get('/auth/me')).csrfToken);
+  const stored = await get('/rollouts/{id}', { path: { id: PAUSED } });
+  const next = { kind: 'command' as const, text: answer.text, answers: [answer] };
+  renderPage(<Actions rollout={{ ...stored, next }} finding={undefined} />, '/');
+  return within(screen.getByRole('list', { name: 'Next step' }));
+}
 
-    expect(await usableButton(label)).toBe(document.querySelector('button'));
-    const primary = [...document.querySelectorAll('button[class*="primary"]')];
-    expect(primary.map((each) => each.textContent)).toEqual(isPrimary ? [label] : []);
-  },
-);
+it("has a button for the server's answer, and the other actions in the menu", async () => {
+  await show({ kind: 'retry', text: 'retry the hosts', rolloutId: PAUSED });
+  const retry = await usableButton('Retry failed');
+  const outside = [...document.querySelectorAll('button')].filter(
+    (each) => !each.closest('[popover], dialog'),
+  );
+  expect(outside.map((each) => each.textContent?.trim())).toEqual(['Retry failed', 'More']);
+  fireEvent.click(retry);
+  screen.getByRole('dialog', { name: /^Retry failed/ });
+});
+
+it('does not apply an answer about another rollout to this one', async () => {
+  const step = await show({ kind: 'abort', text: 'abort the restart', rolloutId: 'other' });
+  expect(step.queryByRole('button')).toBeNull();
+  expect(step.getByRole('link').getAttribute('href')).toBe('/rollouts/other');
+});

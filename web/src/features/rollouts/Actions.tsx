@@ -3,29 +3,33 @@ import { useState } from 'react';
 import { refusalOf } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import { meQuery } from '../../shared/api/queries/session';
-import type { AnalysisFinding, Rollout } from '../../shared/api/types';
-import { isStoppedByFailures } from '../../shared/lib/rollouts';
+import type { AnalysisFinding, NextAnswer, Rollout } from '../../shared/api/types';
+import { NextStepView } from '../../shared/recovery/NextStepView';
+import { RollbackDialog } from '../../shared/recovery/RollbackDialog';
+import { useActions } from '../../shared/recovery/useActions';
 import { Button } from '../../shared/ui/Button';
 import { ErrorNotice } from '../../shared/ui/ErrorNotice';
-import { Menu } from '../../shared/ui/Menu';
-import { AcceptFindingButton } from './AcceptFinding';
+import { MoreMenu } from '../../shared/ui/Menu';
+import { AcceptFindingDialog } from './AcceptFinding';
 import styles from './Actions.module.css';
 import { ApproveDialog } from './ApproveDialog';
 import { ConfirmDialog } from './ConfirmDialog';
-import {
-  ACTIONS,
-  ACTIONS_AFTER_FAILURES,
-  type ActionName,
-  LABELS,
-  PERMISSION,
-  useRolloutAction,
-} from './rolloutActions';
-import { answerTo, isOnlyRise } from './verdict';
+import { ACTIONS, type ActionName, LABELS, PERMISSION, useRolloutAction } from './rolloutActions';
 
-/**
- * What the person can do now as buttons; the rest in a menu, where each says why not. When a
- * finding has stopped the rollout, only the answers to it are buttons.
- */
+type Name = ActionName | 'accept-finding';
+
+const ANSWERS: Partial<Record<NextAnswer['kind'], Name>> = {
+  approve: 'approve',
+  resume: 'resume',
+  retry: 'retry-failed',
+  abort: 'abort',
+  rollback: 'rollback',
+  accept_finding: 'accept-finding',
+  override_freeze: 'override-freeze',
+  override_backlog: 'override-backlog',
+};
+
+/** The server's next step, and Pause. The other actions are in a menu, with the reason if unavailable. */
 export function Actions({
   rollout,
   finding,
@@ -33,69 +37,73 @@ export function Actions({
   rollout: Rollout;
   finding: AnalysisFinding | undefined;
 }) {
+  const { id, fleetName: fleet, next, previousRevision } = rollout;
   const me = useQuery(meQuery).data;
-  const fleet = rollout.fleetName;
-  const [asking, setAsking] = useState<ActionName>();
+  const [asking, setAsking] = useState<Name>();
   const pause = useRolloutAction(rollout, 'pause');
-  const stopped = isStoppedByFailures(rollout);
-  const answer = answerTo(rollout, finding);
-  const order =
-    stopped || finding ? [...new Set([answer.action, ...ACTIONS_AFTER_FAILURES])] : ACTIONS;
-  // Only rollouts with a data flow check have the action.
-  const isChecked = rollout.waves.some((wave) => wave.dataFlow);
-  const hasBacklogs = rollout.actions.some((each) => each.action === 'override-backlog');
-  const names = order
-    .filter((name) => isChecked || name !== 'accept-volume-drop')
-    .filter((name) => hasBacklogs || name !== 'override-backlog');
-  const all = names.map((name) => {
-    const action = rollout.actions.find((each) => each.action === name);
-    return { name, refused: refusalOf(me, PERMISSION, { allowed: false, ...action, fleet }) };
-  });
-  const allowed = all.filter(({ refused }) => refused === undefined);
-  const asksToAccept = finding?.severity === 'pause';
-  const acceptLeads = asksToAccept && !answer.isPrimary && isOnlyRise(rollout);
-  const shown = allowed.filter(({ name }) =>
-    finding
-      ? name === answer.action
-      : name !== 'override-backlog' || rollout.waiting?.code === 'backlog',
+  const planned = useActions();
+  const offer = (name: Name) => rollout.actions.find((each) => each.action === name);
+  const refusal = (name: Name) =>
+    refusalOf(me, PERMISSION, { allowed: false, ...offer(name), fleet });
+  const nameOf = (answer: NextAnswer) =>
+    answer.rolloutId === id ? ANSWERS[answer.kind] : undefined;
+  const applies: Partial<Record<Name, boolean>> = {
+    'accept-finding': finding?.severity === 'pause',
+    'accept-volume-drop': rollout.waves.some((wave) => wave.dataFlow),
+    'override-backlog': offer('override-backlog') !== undefined,
+  };
+  const names = [...ACTIONS, 'accept-finding' as const].filter(
+    (name) => applies[name] !== false && !next?.answers.map(nameOf).includes(name),
   );
-  const others = [...allowed, ...all.filter((each) => !allowed.includes(each))].filter(
-    (each) => !shown.includes(each),
-  );
-  const primary = answer.isPrimary ? answer.action : 'approve';
-  const button = ({ name, refused }: (typeof all)[number]) => (
+  const allowed = names.filter((name) => !refusal(name));
+  const shown: Name[] = allowed.filter((name) => name === 'approve' || name === 'pause');
+  const button = (name: Name) => (
     <Button
       key={name}
-      variant={name === primary && refused === undefined ? 'primary' : 'normal'}
-      refused={refused}
+      refused={refusal(name)}
       pending={name === 'pause' && pause.isPending}
       onClick={() => (name === 'pause' ? pause.mutate('') : setAsking(name))}
     >
-      {LABELS[name]}
+      {name === 'accept-finding' ? 'Accept finding…' : LABELS[name]}
     </Button>
   );
   const close = () => setAsking(undefined);
+  const dialog = () => {
+    switch (asking) {
+      case undefined:
+      case 'approve':
+      case 'pause':
+        return null;
+      case 'rollback':
+        return <RollbackDialog id={id} expectedStatus={rollout.status} onClose={close} />;
+      case 'accept-finding':
+        return finding && <AcceptFindingDialog id={id} chosen={finding} onClose={close} />;
+      default:
+        return <ConfirmDialog rollout={rollout} action={asking} onClose={close} />;
+    }
+  };
   return (
     <div className={styles.area}>
+      <NextStepView
+        next={next}
+        rolloutButton={(answer) => {
+          const name = nameOf(answer);
+          return name && button(name);
+        }}
+      />
       <div className={styles.buttons}>
         {shown.map(button)}
-        {asksToAccept && (
-          <AcceptFindingButton rollout={rollout} finding={finding} primary={acceptLeads} />
-        )}
-        {others.length > 0 && (
-          <Menu
-            label={finding ? 'Other actions' : 'Other actions, currently unavailable'}
-            button="Other actions"
-          >
-            {() => <div className={styles.others}>{others.map(button)}</div>}
-          </Menu>
-        )}
+        <MoreMenu>
+          {rollout.finishedAt &&
+            previousRevision &&
+            planned.button({ kind: 'revert', fleet, revision: previousRevision })}
+          {[...new Set([...allowed, ...names])].filter((name) => !shown.includes(name)).map(button)}
+        </MoreMenu>
       </div>
       {pause.isError && <ErrorNotice error={asApiError(pause.error)} />}
-      <ApproveDialog id={rollout.id} open={asking === 'approve'} onClose={close} />
-      {asking && asking !== 'approve' && asking !== 'pause' && (
-        <ConfirmDialog rollout={rollout} action={asking} onClose={close} />
-      )}
+      <ApproveDialog id={id} open={asking === 'approve'} onClose={close} />
+      {dialog()}
+      {planned.dialog}
     </div>
   );
 }

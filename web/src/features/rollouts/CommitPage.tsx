@@ -4,15 +4,12 @@ import { Link, useParams } from 'react-router';
 import { useRefusal } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import { commitQuery } from '../../shared/api/queries/commits';
-import { fleetHistoryQuery } from '../../shared/api/queries/fleets';
 import type { CommitDetail, RolloutSummary } from '../../shared/api/types';
 import { Commits } from '../../shared/history/Commits';
-import { ReasonActions } from '../../shared/history/Reason';
 import { commitName } from '../../shared/lib/gitops';
 import { plural } from '../../shared/lib/numbers';
 import { listedStatus } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
-
 import { AgentMoves } from '../../shared/ui/AgentMoves';
 import { Breadcrumb } from '../../shared/ui/Breadcrumb';
 import { Button } from '../../shared/ui/Button';
@@ -29,16 +26,13 @@ import { RolloutList } from '../../shared/ui/RolloutList';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import { ApproveCommitDialog } from './ApproveCommitDialog';
-import { CanaryResult } from './CanaryResult';
 import { Changes } from './Changes';
+import { CommitActions } from './CommitActions';
+import { CommitFleets } from './CommitFleets';
 import styles from './RolloutPage.module.css';
 import { PERMISSION } from './rolloutActions';
-import { StagesPanel } from './StagesPanel';
 
-/** Rollouts whose waves are loaded; the server lists the live ones first. */
-const MAX_RESULTS = 10;
-
-/** One commit: what it changes, and each fleet's rollout. */
+/** One commit: what it changes, its state in each fleet, and the actions on it. */
 export default function CommitPage() {
   const { sha = '' } = useParams();
   const detail = useQuery(commitQuery(sha));
@@ -81,6 +75,8 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
   const earlier = commit.commits?.find(
     (each) => each.sha.startsWith(sha) && each.sha !== head && each.sha !== commit.sha,
   );
+  const own = earlier?.sha ?? head;
+  const fleets = <CommitFleets sha={own} detail={detail} />;
   const { author } = earlier ?? commit;
   const { fresh, old } = splitIssues(issues);
   const applied = commit.result === 'applied';
@@ -105,10 +101,7 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
         }
         note={
           <>
-            <Hash value={earlier?.sha ?? head} what="commit hash" />
-            {(earlier || commit.lastChange) && (
-              <span>synced as revision {commit.sha.slice(0, 7)}</span>
-            )}
+            <Hash value={own} what="commit hash" />
             <span>
               {author && `by ${author}, `}
               <Time at={earlier ? commit.syncedAt : commit.time} />
@@ -121,15 +114,18 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
           </>
         }
         actions={
-          waiting.length > 0 && (
-            <Button
-              variant={failed ? 'normal' : 'primary'}
-              refused={refused}
-              onClick={() => setApproving(true)}
-            >
-              Approve {plural(waiting.length, 'waiting wave')}
-            </Button>
-          )
+          <>
+            <CommitActions key={own} sha={own} detail={detail} />
+            {waiting.length > 0 && (
+              <Button
+                variant={failed ? 'normal' : 'primary'}
+                refused={refused}
+                onClick={() => setApproving(true)}
+              >
+                Approve {plural(waiting.length, 'waiting wave')}
+              </Button>
+            )}
+          </>
         }
       />
       <div className={styles.stack}>
@@ -149,18 +145,22 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
             <IssueList issues={fresh} revision={commit.sha} />
           </Panel>
         )}
-        {detail.stages && <StagesPanel sha={commit.sha} stages={detail.stages} />}
+        {(detail.stages || !applied) && fleets}
         {applied && (
-          <div className={styles.review}>
+          <div className={detail.stages ? styles.stack : styles.review}>
             <Panel title="Changes" note={commit.changedObjects.join(', ') || 'no objects changed'}>
               {rollouts.length > 0 ? (
-                <Changes rollouts={rollouts} />
+                <div className={styles.stack}>
+                  <OtherCommits sha={own} rollouts={rollouts} />
+                  <Changes rollouts={rollouts} />
+                </div>
               ) : (
                 <p>There is no diff of configurations, because the commit has no rollout.</p>
               )}
             </Panel>
             <div className={styles.stack}>
-              <Rollouts {...detail} />
+              {!detail.stages && fleets}
+              <OtherFleets {...detail} />
             </div>
           </div>
         )}
@@ -174,6 +174,22 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
         />
       )}
     </>
+  );
+}
+
+/** The diff is that of whole rollouts, so a bad line in it can come from another commit. */
+function OtherCommits({ sha, rollouts }: { sha: string; rollouts: RolloutSummary[] }) {
+  const others = new Map(
+    rollouts.flatMap(({ commits = [] }) => commits).map((each) => [each.sha, each]),
+  );
+  others.delete(sha);
+  return (
+    others.size > 0 && (
+      <div>
+        <strong>The diff includes {plural(others.size, 'other commit')}</strong>
+        <Commits commits={[...others.values()]} />
+      </div>
+    )
   );
 }
 
@@ -202,30 +218,26 @@ function Blocked({ commit: { shippedWith, blockedBy } }: Pick<CommitDetail, 'com
   );
 }
 
-function Rollouts({ commit, rollouts, withoutRollout, stages = [] }: CommitDetail) {
+/** The fleets whose history has no state for the commit. */
+function OtherFleets({
+  commit,
+  withoutRollout,
+  stages = [],
+  fleetStates = [],
+  ...detail
+}: CommitDetail) {
+  const rollouts = detail.rollouts.filter(
+    ({ fleetName }) => !fleetStates.some((each) => each.fleetName === fleetName),
+  );
   const without = commit.fleets.filter(
-    (fleet) => ![...rollouts, ...stages].some((each) => each.fleetName === fleet),
+    (fleet) => ![...rollouts, ...stages, ...fleetStates].some((each) => each.fleetName === fleet),
   );
   return (
     <>
-      {(rollouts.length > 0 || commit.fleets.length === 0) && (
+      {(rollouts.length > 0 || commit.fleets.length + fleetStates.length === 0) && (
         <Panel title="Rollouts" note="by fleet" flush>
           {rollouts.length > 0 ? (
-            <RolloutList
-              rollouts={rollouts}
-              titled={false}
-              details={(rollout) =>
-                rollouts.indexOf(rollout) < MAX_RESULTS && (
-                  <>
-                    {!rollout.finishedAt && <CanaryResult id={rollout.id} />}
-                    {hasFailed(rollout) &&
-                      !stages.some(({ fleetName }) => fleetName === rollout.fleetName) && (
-                        <Undo fleet={rollout.fleetName} sha={commit.sha} />
-                      )}
-                  </>
-                )
-              }
-            />
+            <RolloutList rollouts={rollouts} titled={false} />
           ) : (
             <EmptyState icon="checkCircle" title="This commit affects no fleet" />
           )}
@@ -247,9 +259,4 @@ function Rollouts({ commit, rollouts, withoutRollout, stages = [] }: CommitDetai
       )}
     </>
   );
-}
-
-function Undo({ fleet, sha }: { fleet: string; sha: string }) {
-  const reason = useQuery(fleetHistoryQuery(fleet, sha)).data?.lookup?.reason;
-  return reason && <ReasonActions reason={reason} />;
 }

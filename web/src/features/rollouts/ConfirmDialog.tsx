@@ -4,9 +4,9 @@ import { plural } from '../../shared/lib/numbers';
 import { finalCount } from '../../shared/lib/rollouts';
 import { FormDialog, ReasonField } from '../../shared/ui/FormDialog';
 import { DataFlowOfLastWave } from './DataFlow';
-import { type ActionName, LABELS, useRolloutAction } from './rolloutActions';
+import { type DirectAction, LABELS, useRolloutAction } from './rolloutActions';
 
-type Asked = Exclude<ActionName, 'approve' | 'pause'>;
+type Asked = Exclude<DirectAction, 'approve' | 'pause'>;
 
 /** What the action does to how many agents. */
 export function consequenceOf(
@@ -30,8 +30,6 @@ export function consequenceOf(
       return `${plural(open, 'agent')} may be changed despite the freeze. Your reason is recorded on the rollout.`;
     case 'override-backlog':
       return `${plural(open, 'agent')} may be restarted with data still queued, in this wave and all later ones. That data is lost. Your reason is recorded on the rollout.`;
-    case 'rollback':
-      return `${plural(changed, 'agent')} will be rolled back. The change is still in Git, so revert the commit too.`;
     case 'abort':
       return `${plural(open, 'agent')} won't get the change; ${plural(changed, 'agent')} will keep it. ${kind === 'version' ? 'You can pick it up again with “Retry failed”.' : "This can't be undone; the next commit starts a new rollout."}`;
   }

@@ -46,16 +46,14 @@ function paused(waveStatus: string) {
     .firstElementChild;
 }
 
-it('names the error, the counts and the next step of a rollout that failures have paused', () => {
+it('names the error and the counts of a rollout that failures have paused', () => {
   const banner = paused('failed');
   expect(banner?.getAttribute('data-tone')).toBe('failed');
   expect(banner?.textContent).toContain('Most common error: unknown exporter type <b>otpl</b>');
   expect(banner?.textContent).toContain('1 succeeded, 2 failed, 2 skipped');
-  expect(banner?.textContent).toContain('Next: commit a fix');
 });
 
-it('does not advise a fix when an operator has paused the rollout', () => {
+it('shows no failure when an operator has paused the rollout', () => {
   const banner = paused('running');
   expect(banner?.getAttribute('data-tone')).toBe('attention');
-  expect(banner?.textContent).toContain('Next: an operator resumes');
 });

@@ -27,7 +27,7 @@ describe('the page of a rollout', () => {
     await startApi();
     show(PAUSED);
     await screen.findByText('3 of 4 agents in wave 1 ("canary") failed; the policy stops at 3');
-    screen.getByText('Next: an operator resumes, retries, rolls back or aborts');
+    screen.getByText('Should the rollout continue?');
     screen.getByText('3 of 2 allowed failures');
     screen.getByText('requires approval');
   });
@@ -98,7 +98,7 @@ describe('the page of a rollout', () => {
     fireEvent.click(await usableButton('Pause'));
     await usableButton('Resume');
     expect(api.requests).toContain(`POST /rollouts/${RUNNING}/actions/pause`);
-    fireEvent.click(await usableButton('Abort'));
+    fireEvent.click(screen.getByRole('button', { name: 'Abort', hidden: true }));
     const dialog = within(screen.getByRole('dialog', { name: 'Abort: gateways' }));
     dialog.getByText(/^8 agents won't get the change/);
     expect(api.requests).not.toContain(`POST /rollouts/${RUNNING}/actions/abort`);

@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { type ReactNode, useEffect, useState } from 'react';
-import { Link, useLocation, useParams, useSearchParams } from 'react-router';
+import { Link, useParams, useSearchParams } from 'react-router';
 import { asApiError } from '../../shared/api/problem';
 import { evidenceUrl, rolloutQuery } from '../../shared/api/queries/rollouts';
 import type { Rollout } from '../../shared/api/types';
@@ -11,6 +10,7 @@ import { packageVersion } from '../../shared/lib/hostPackages';
 import { plural } from '../../shared/lib/numbers';
 import { listedStatus, rolloutTitle } from '../../shared/lib/rollouts';
 import { Breadcrumb } from '../../shared/ui/Breadcrumb';
+import { Collapsed } from '../../shared/ui/Collapsed';
 import { CommitLink } from '../../shared/ui/CommitLink';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { History } from '../../shared/ui/History';
@@ -18,16 +18,15 @@ import { IssueList } from '../../shared/ui/IssueList';
 import { OldWarnings, splitIssues } from '../../shared/ui/OldWarnings';
 import { PageHeader } from '../../shared/ui/PageHeader';
 import { Panel } from '../../shared/ui/Panel';
-import { PinBanner } from '../../shared/ui/PinBanner';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { RelaysPanel } from '../../shared/ui/RelaysPanel';
-import { RevertButton } from '../../shared/ui/RevertDialog';
 import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import { Changes } from './Changes';
 import { DataFlowPanel } from './DataFlow';
 import { EndOfRollout } from './EndOfRollout';
 import { FindingsPanel } from './FindingsPanel';
+import { PinBanner } from './PinBanner';
 import { PolicyPanel } from './PolicyPanel';
 import styles from './RolloutPage.module.css';
 import { TargetsPanel } from './TargetsPanel';
@@ -71,7 +70,7 @@ function View({ rollout }: { rollout: Rollout }) {
   const warnings = splitIssues(rollout.warnings ?? []);
   // A finding that leads the page is stated there only; the panels that repeat it start closed.
   const hasVerdict = leadingFinding(rollout) !== undefined;
-  const offersRevert = hasVerdict && rollout.status === 'completed';
+  const hasRegression = hasVerdict && rollout.status === 'completed';
   // Under a regression, the waves' results from before it would contradict the verdict.
   const waves = (
     <Panel title="Waves" note={`${counts.succeeded} of ${plural(counts.total, 'agent')} succeeded`}>
@@ -120,22 +119,17 @@ function View({ rollout }: { rollout: Rollout }) {
           </>
         }
         actions={
-          <>
-            {rollout.finishedAt && rollout.previousRevision && !offersRevert && (
-              <RevertButton fleet={rollout.fleetName} to={rollout.previousRevision} />
-            )}
-            <a
-              href={evidenceUrl(rollout.id)}
-              download
-              title="A signed record of what each host got, when, and who approved it"
-            >
-              {' '}
-              Download signed report{' '}
-            </a>
-          </>
+          <a
+            href={evidenceUrl(rollout.id)}
+            download
+            title="A signed record of what each host got, when, and who approved it"
+          >
+            {' '}
+            Download signed report{' '}
+          </a>
         }
       />
-      {rollout.kind === 'config' && <PinBanner fleet={rollout.fleetName} />}
+      {rollout.kind === 'config' && <PinBanner rollout={rollout} />}
       <VerdictPanel rollout={rollout} />
       <div className={styles.stack}>
         <FindingsPanel rollout={rollout} />
@@ -154,11 +148,13 @@ function View({ rollout }: { rollout: Rollout }) {
           <Changes rollouts={[rollout]} />
           <OldWarnings issues={warnings.old} revision={rollout.gitCommit} />
         </Panel>
-        {!offersRevert && waves}
+        {!hasRegression && waves}
         {hasVerdict ? (
           <Collapsed summary="Agents, timeline and other details">
-            {offersRevert && waves}
-            <Details rollout={rollout} />
+            <div className={styles.stack}>
+              {hasRegression && waves}
+              <Details rollout={rollout} />
+            </div>
           </Collapsed>
         ) : (
           <Details rollout={rollout} />
@@ -194,29 +190,5 @@ function Details({ rollout }: { rollout: Rollout }) {
       </div>
       {hasVerdict && flow}
     </>
-  );
-}
-
-/**
- * Renders its panels only while open, because the graph measures its width when it mounts. An
- * address that selects agents, such as a wave's link, opens it.
- */
-function Collapsed({ summary, children }: { summary: string; children: ReactNode }) {
-  const { search } = useLocation();
-  const [open, setOpen] = useState(false);
-  useEffect(() => {
-    if (search !== '') setOpen(true);
-  }, [search]);
-  return (
-    <details
-      className={styles.collapsed}
-      open={open}
-      onToggle={(event) =>
-        event.target === event.currentTarget && setOpen(event.currentTarget.open)
-      }
-    >
-      <summary>{summary}</summary>
-      {open && <div className={styles.stack}>{children}</div>}
-    </details>
   );
 }

@@ -2,6 +2,7 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { startApi } from '../../../test-support/api';
 import { usableButton } from '../../../test-support/buttons';
+import { QUESTION } from '../../../test-support/fake-api/history.mjs';
 import { renderPage } from '../../../test-support/render';
 import { get } from '../../shared/api/client';
 import { rememberCsrfToken } from '../../shared/api/session';
@@ -76,17 +77,17 @@ function stopped({ waves }: Rollout, failedAgents: number): Partial<Rollout> {
 const primaryButtons = () =>
   [...document.querySelectorAll('button[class*="primary"]')].map((each) => each.textContent);
 
-it('states a loss once, with its hosts, a chart and one primary action', async () => {
+it('states a loss once, with its hosts, a chart and no default answer', async () => {
   const { state } = await show(PAUSED, (rollout) => ({
     ...stopped(rollout, 3),
     stillChanged: { agents: 4, failedAgents: 3, hosts: ['web-1', 'web-2', 'web-3', 'web-4'] },
   }));
-  await usableButton('Roll back');
+  await usableButton('Roll back…');
   expect(document.body.textContent?.split(LOSS.text)).toHaveLength(2);
   expect(state.textContent).toContain('on web-1, web-2 and 1 more in wave 1 ("canary")');
   screen.getByText('4 agents still have the change (3 failed): web-1, web-2, web-3 and 1 more');
   screen.getByRole('img', { name: 'Canary against control. web-1: 100%. Unchanged agents: 0%' });
-  expect(primaryButtons()).toEqual(['Roll back']);
+  expect(primaryButtons()).toEqual([]);
   expect(screen.queryByText('Accept finding…')).toBeNull();
 });
 
@@ -199,30 +200,14 @@ it('accepts only the finding whose button was pressed', async () => {
     waves: waves.map((wave) => ({ ...wave, status: 'running' })),
     analysis: analysis([fall('otlp'), fall('file_log'), { ...accepted, acceptedAt: AT }]),
   }));
-  await usableButton('Roll back');
-  expect(primaryButtons()).toEqual(['Roll back']);
+  await usableButton('Roll back…');
+  expect(primaryButtons()).toEqual([]);
   const others = within(screen.getByRole('region', { name: 'Other findings' }));
   others.getByText(/^Accepted by admin.*journald: logs fell$/);
   others.getByRole('img', { name: /web-1: 10\/s\. No unchanged agent to compare with$/ });
   fireEvent.click(others.getByRole('button', { name: 'Accept finding…' }));
   fireEvent.click(screen.getByRole('button', { name: 'Accept finding' }));
   await waitFor(() => expect(api.bodies).toEqual([{ finding: fall('file_log').id, reason: '' }]));
-});
-
-it.each([
-  [['vanished'], 'change', 'Roll back'],
-  [['memory_rose', 'new_warning'], 'change', 'Roll back'],
-  [['vanished'], 'restart', 'Abort'],
-  [['volume_rose', 'cpu_rose'], 'change', 'Accept finding…'],
-] as const)('with %j in a %s, the primary action is %s', async (codes, purpose, primary) => {
-  const { state } = await show(PAUSED, ({ waves }) => ({
-    ...(purpose === 'restart' && { purpose }),
-    waves: waves.map((wave) => ({ ...wave, status: 'running' })),
-    analysis: analysis(codes.map((code) => ({ ...fall(code), code }))),
-  }));
-  await usableButton(purpose === 'restart' ? 'Abort' : 'Roll back');
-  expect(primaryButtons()).toEqual([primary]);
-  within(state).getByRole('button', { name: 'Accept finding…' });
 });
 
 it('leads with the state while the policy tolerates a failure', async () => {
@@ -241,26 +226,17 @@ it('does not show a rollout as good when it left a part unproven', async () => {
   screen.getByText('otlp had no traces');
 });
 
-it('names the commit before a regression and offers to revert it', async () => {
+it('names the commit before a regression and shows the server’s question', async () => {
   const { state } = await show(COMPLETED, () => ({
     kind: 'config',
+    next: QUESTION,
     causedBy: { sha: 'a1b2c3d'.padEnd(40, '0'), subject: 'Rotate the key', author: 'ops' },
     analysis: analysis([{ ...LOSS, severity: 'regression' }]),
   }));
-  await usableButton('Revert…');
+  await usableButton('Undo…');
   expect(state.getAttribute('data-tone')).toBe('failed');
   expect(state.textContent).toMatch(/Regression after commit a1b2c3d.*“Rotate the key”/);
-  expect(primaryButtons()).toEqual(['Revert…']);
-});
-
-it('does not offer to undo a revert, which would bring the bad revision back', async () => {
-  await show(COMPLETED, () => ({
-    kind: 'config',
-    purpose: 'revert',
-    analysis: analysis([{ ...LOSS, severity: 'regression' }]),
-  }));
-  expect(screen.queryByRole('link', { name: 'Open the fleet' })).not.toBeNull();
-  expect(screen.queryByRole('button', { name: 'Revert…' })).toBeNull();
+  expect(primaryButtons()).toEqual([]);
 });
 
 it('offers the override while a backlog holds the rollout, and shows what restarts dropped', async () => {
@@ -275,6 +251,10 @@ it('offers the override while a backlog holds the rollout, and shows what restar
         permission: 'rollouts:operate',
       },
     ],
+    next: {
+      ...QUESTION,
+      answers: [{ kind: 'override_backlog', text: 'restart', rolloutId: PAUSED }],
+    },
     droppedByRestarts: { agents: 1, hosts: ['web-1'], text: '8,400 log records', queues: [] },
   }));
   screen.getByText('Restarts dropped 8,400 log records, on web-1.');

@@ -1,11 +1,6 @@
-import { Link } from 'react-router';
 import { useRefusal } from '../../shared/api/permissions';
 import type { Rollout } from '../../shared/api/types';
-import { AcceptButton } from '../../shared/history/AcceptButton';
-import { GitRevertAdvice } from '../../shared/history/GitRevertAdvice';
-import history from '../../shared/history/History.module.css';
 import { CommitLink } from '../../shared/ui/CommitLink';
-import { RevertButton } from '../../shared/ui/RevertDialog';
 import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { Time } from '../../shared/ui/Time';
 import { Actions } from './Actions';
@@ -57,26 +52,11 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
           {rollout.analysis?.notChecked?.map((what) => (
             <p key={what}>Not checked: {what}</p>
           ))}
-          {rollout.gitRevert && (finding || STOPPED.includes(status)) && (
-            <details className={history.more}>
-              <summary>Undo it in Git</summary>
-              <div className={history.stack}>
-                <GitRevertAdvice revert={rollout.gitRevert} />
-              </div>
-            </details>
-          )}
         </>
       }
       chart={finding && chartOf(rollout, finding)}
     >
-      {isRegression ? (
-        <>
-          <Undo rollout={rollout} />
-          <AcceptButton fleet={fleet} />
-        </>
-      ) : (
-        <Actions rollout={rollout} finding={finding} />
-      )}
+      <Actions rollout={rollout} finding={finding} />
       {(status === 'paused' || status === 'failed') && <RunbookLink name="release" />}
     </HeadlinePanel>
   );
@@ -97,13 +77,4 @@ function PrecedingChange({ rollout: { causedBy, finishedAt } }: { rollout: Rollo
       completed <Time at={finishedAt} />
     </p>
   );
-}
-
-/** A restart changes nothing, and the revision before a revert is the bad one. */
-function Undo({ rollout }: { rollout: Rollout }) {
-  const { kind, purpose, fleetName, previousRevision } = rollout;
-  if (kind === 'config' && purpose !== 'restart' && purpose !== 'revert') {
-    return <RevertButton fleet={fleetName} to={previousRevision} primary />;
-  }
-  return <Link to={`/fleets/${encodeURIComponent(fleetName)}`}>Open the fleet</Link>;
 }

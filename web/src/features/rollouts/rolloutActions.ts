@@ -18,11 +18,6 @@ export const ACTIONS = [
 /** An action on the whole rollout; a finding is accepted by its ID. */
 export type ActionName = Exclude<RolloutAction['action'], 'accept-finding'>;
 
-/** After failures the actions that spread the change any further do not come first. */
-export const ACTIONS_AFTER_FAILURES: readonly ActionName[] = [
-  ...new Set<ActionName>(['rollback', 'retry-failed', ...ACTIONS]),
-];
-
 /** Of everything that can be done with a rollout. */
 export const PERMISSION = 'rollouts:operate';
 
@@ -34,11 +29,14 @@ export const LABELS: Record<ActionName, string> = {
   'retry-failed': 'Retry failed',
   'override-freeze': 'Override freeze',
   'override-backlog': 'Override backlog',
-  rollback: 'Roll back',
+  rollback: 'Roll back…',
   abort: 'Abort',
 };
 
-const DONE: Record<ActionName, string> = {
+/** A rollback has a plan, and its own dialog. */
+export type DirectAction = Exclude<ActionName, 'rollback'>;
+
+const DONE: Record<DirectAction, string> = {
   approve: 'Wave approved',
   'accept-volume-drop': 'Volume drop accepted for this rollout',
   pause: 'Rollout paused; agents in progress are still monitored',
@@ -46,7 +44,6 @@ const DONE: Record<ActionName, string> = {
   'retry-failed': 'Retrying failed and skipped agents',
   'override-freeze': 'Freeze overridden for this rollout',
   'override-backlog': 'Restarts no longer wait for queued data in this rollout',
-  rollback: 'Rollback started',
   abort: 'Rollout aborted; agents stay as they are',
 };
 
@@ -59,7 +56,7 @@ const STOPS: readonly ActionName[] = ['pause', 'abort'];
  */
 export function useRolloutAction(
   rollout: Pick<Rollout, 'id' | 'status' | 'currentWave'>,
-  action: ActionName,
+  action: DirectAction,
   onDone?: () => void,
 ) {
   const client = useQueryClient();

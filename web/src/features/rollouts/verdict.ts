@@ -1,12 +1,6 @@
 import type { AnalysisFinding, Rollout } from '../../shared/api/types';
 import { plural } from '../../shared/lib/numbers';
-import {
-  fixText,
-  type Headline,
-  headlineOf,
-  isStoppedByFailures,
-  stepAfterFailures,
-} from '../../shared/lib/rollouts';
+import { type Headline, headlineOf, isStoppedByFailures } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
 
 /** The most severe first. */
@@ -25,36 +19,6 @@ export function leadingFinding(rollout: Rollout): AnalysisFinding | undefined {
     regression: rollout.status === 'completed',
   };
   return openFindings(rollout).find(({ severity }) => leads[severity]);
-}
-
-/**
- * Whether the open findings are all about a rise in volume or resource use. With any other one,
- * also of a code that a newer server adds, data may be lost, so accepting is not the primary action.
- */
-export function isOnlyRise(rollout: Rollout): boolean {
-  return openFindings(rollout).every(({ code }) => code.endsWith('_rose'));
-}
-
-/** A restart changes nothing to roll back, and the revision before a revert is the bad one. */
-function safeAction({ purpose }: Rollout): 'rollback' | 'abort' {
-  return purpose === 'restart' || purpose === 'revert' ? 'abort' : 'rollback';
-}
-
-/**
- * The action that answers failures or the leading finding, and whether the page recommends it.
- * Aborting a revert leaves the bad revision on the remaining agents, so it is never recommended.
- */
-export function answerTo(
-  rollout: Rollout,
-  finding: AnalysisFinding | undefined,
-): { action: 'rollback' | 'abort' | 'retry-failed'; isPrimary: boolean } {
-  const action = safeAction(rollout);
-  const failed = isStoppedByFailures(rollout);
-  if (failed && action === 'abort') return { action: 'retry-failed', isPrimary: true };
-  if (finding?.severity === 'pause') {
-    return { action, isPrimary: rollout.purpose !== 'revert' && !isOnlyRise(rollout) };
-  }
-  return { action: 'rollback', isPrimary: action === 'rollback' && (failed || !!finding) };
 }
 
 /** The name of a component keeps its case. */
@@ -98,23 +62,6 @@ export function rolledBackText(
   return `Returned to the previous ${what}: ${names}`;
 }
 
-function nextStep(rollout: Rollout, { severity }: AnalysisFinding): string {
-  const { kind, purpose } = rollout;
-  const isChange = safeAction(rollout) === 'rollback';
-  const fix = fixText(rollout);
-  switch (severity) {
-    case 'fail':
-      if (!isChange) return stepAfterFailures(rollout);
-      return `Next: roll back, or ${fix}, which replaces this rollout.`;
-    case 'pause':
-      return `Next: ${isChange ? 'roll back' : 'abort'}, or accept the finding if it is intended.`;
-    case 'regression':
-      if (purpose === 'restart') return 'Next: check the files and secrets read at startup.';
-      if (purpose === 'revert') return 'Next: check the backend, or commit a fix.';
-      return `Next: if this change is the cause, ${kind === 'config' ? 'revert it' : fix}.`;
-  }
-}
-
 /** The page's headline: the leading finding, or else the state with the verdict of the checks. */
 export function verdictHeadline(rollout: Rollout): Headline {
   const state = headlineOf(rollout);
@@ -131,7 +78,6 @@ export function verdictHeadline(rollout: Rollout): Headline {
       tone: finding.severity === 'pause' ? 'attention' : 'failed',
       text,
       ...(advice && { verdict: sentence(advice) }),
-      detail: nextStep(rollout, finding),
       error,
     };
   }

@@ -1,25 +1,24 @@
-import type { AgentSummary, HistoryEntry, HistoryReason, RevisionStatus } from '../api/types';
+import type {
+  AgentSummary,
+  CommitFleetState,
+  HistoryEntry,
+  HistoryReason,
+  RevisionStatus,
+} from '../api/types';
 import { plural } from './numbers';
 import { sentence } from './sentence';
 import type { StatusWord } from './status';
 
-const STATES: Record<HistoryEntry['state'], StatusWord> = {
+export const COMMIT_STATES: Record<CommitFleetState['commitState'], StatusWord> = {
   waiting: { tone: 'waiting', word: 'Waiting' },
   rolling_out: { tone: 'progressing', word: 'Rolling out' },
-  running: { tone: 'ok', word: 'Running' },
   stopped: { tone: 'attention', word: 'Stopped' },
-  replaced: { tone: 'offline', word: 'Replaced' },
+  in_effect: { tone: 'ok', word: 'In effect' },
+  undone: { tone: 'offline', word: 'Undone' },
 };
 
-/** The state of a change in a fleet. It is green only if the server says that it is well. */
-export function entryStatus({
-  state,
-  well,
-  reason,
-}: Pick<HistoryEntry, 'state' | 'well'> & {
-  reason?: Pick<HistoryReason, 'code'> | undefined;
-}): StatusWord {
-  if (state !== 'running' || well) return STATES[state];
+/** What is wrong with a revision that runs and is not well. */
+function faultOf(reason: HistoryReason | undefined): StatusWord {
   if (reason?.code === 'regression') return { tone: 'failed', word: 'Regression' };
   if (reason?.code === 'no_agents') return { tone: 'unknown', word: 'No agents' };
   return {
@@ -28,12 +27,23 @@ export function entryStatus({
   };
 }
 
+/** The state of a change in a fleet. The latest one in effect is green only if it is well. */
+export function entryStatus({ commitState, state, well, reason }: HistoryEntry): StatusWord {
+  // During a rolling update, an older replica sends no commitState.
+  if (!commitState) return { tone: 'unknown', word: 'Unknown' };
+  const status = COMMIT_STATES[commitState];
+  const faulty = state === 'running' ? !well : reason.code === 'regression';
+  return commitState === 'in_effect' && faulty ? { ...status, tone: faultOf(reason).tone } : status;
+}
+
 /** How a fleet or an agent compares with Git. */
 export function revisionWord(status: RevisionStatus): StatusWord {
-  const { tone, word } = entryStatus(status);
+  if (status.well) return { tone: 'ok', word: 'Up to date' };
+  const { tone, word } =
+    status.state === 'running' ? faultOf(status.reason) : COMMIT_STATES[status.state];
   if (status.commitsBehind > 0)
     return { tone, word: `${plural(status.commitsBehind, 'commit')} behind` };
-  return { tone, word: status.well ? 'Up to date' : word };
+  return { tone, word };
 }
 
 /** The lines below an agent in a list: what is wrong with it, and why it is behind. */

@@ -41,7 +41,6 @@ describe('the sentence about a rollout', () => {
     expect(headlineOf(rollout)).toEqual({
       tone: 'progressing',
       text: 'Verifying health',
-      detail: 'Next: the agent stays healthy for the bake time, or fails',
       since: rollout.waiting?.since,
       until: rollout.waiting?.until,
     });
@@ -102,18 +101,6 @@ it('countsCancelledTargetsApartFromSkippedOnes', () => {
   expect(parts).toContainEqual(expect.objectContaining({ word: 'Skipped', count: 1 }));
   expect(parts).toContainEqual(expect.objectContaining({ word: 'Cancelled', count: 4 }));
 });
-
-it.each(['restart', 'revert'] as const)(
-  'advises no commit or rollback for a failed %s',
-  (purpose) => {
-    const waiting = { code: 'operator', text: '', since: '', next: '' } as const;
-    const rollout = rolloutOf('gateways', { purpose, status: 'paused', waiting });
-    const waves = rollout.waves.map((wave) => ({ ...wave, status: 'failed' as const }));
-    const { detail } = headlineOf({ ...rollout, waves });
-    expect(detail).toContain('retry');
-    expect(detail).not.toMatch(/commit a fix|roll back/);
-  },
-);
 
 it('countsDownBySecondsInTheLastHour', () => {
   expect(countdownText(187_000)).toBe('3:07');

@@ -8,7 +8,7 @@ import type {
 } from '../api/types';
 import type { Segment } from '../ui/SplitBar';
 import { assertNever } from './assertNever';
-import { commitName, shortRevision } from './gitops';
+import { commitName } from './gitops';
 import { HOST_PACKAGE_TITLES, packageVersion } from './hostPackages';
 import { plural } from './numbers';
 import { sentence } from './sentence';
@@ -208,7 +208,7 @@ function waitingText({ code, text }: Waiting): string {
 export type Headline = {
   tone: Tone;
   text: string;
-  /** What comes next, or why it ended. */
+  /** Why it ended. */
   detail?: string | undefined;
   since?: string | undefined;
   /** When the wait ends in any case. */
@@ -240,33 +240,13 @@ function resultsText({ counts, failures }: RolloutSummary | Rollout): string {
   return `${counts.succeeded} succeeded, ${failed} failed, ${counts.skipped} skipped${unhealthy}${back}`;
 }
 
-/** What an operator does to replace a rollout with another one. */
-export function fixText({ kind, hostPackage }: RolloutSummary | Rollout): string {
-  if (hostPackage === 'secrets') return 'correct the secret’s file';
-  if (hostPackage === 'connection') return 'request another connection change';
-  return kind === 'config' || hostPackage ? 'commit a fix' : 'choose another version';
-}
-
-/** What to do after failures. A commit does not replace a restart, and a revert has no safe rollback. */
-export function stepAfterFailures(rollout: RolloutSummary | Rollout): string {
-  const { purpose } = rollout;
-  if (purpose === 'restart') {
-    return 'Next: repair the files or secrets on the hosts and retry, or abort. Commits for this fleet wait until the restart ends.';
-  }
-  if (purpose === 'revert') {
-    return 'Next: repair the hosts or the backend and retry, or revert to another revision. Agents that the revert has not reached still run the reverted change.';
-  }
-  const fix = fixText(rollout);
-  return `Next: ${fix}, which replaces this rollout, or roll back. If the fault is on the hosts, repair them and retry.`;
-}
-
 /** Where a rollout stands in one sentence: why it waits in the words of the server, or how far it is. */
 export function headlineOf(rollout: RolloutSummary | Rollout): Headline {
   const stopped = isStoppedByFailures(rollout);
   const asksOperator = rollout.status === 'paused' && rollout.waiting?.code === 'operator';
   return {
     ...stateOf(rollout),
-    ...(stopped && asksOperator && { tone: 'failed', detail: stepAfterFailures(rollout) }),
+    ...(stopped && asksOperator && { tone: 'failed' }),
     results: finalCount(rollout.counts) > 0 ? resultsText(rollout) : undefined,
     error: rollout.failures?.mostCommonError,
   };
@@ -280,7 +260,6 @@ function stateOf(rollout: RolloutSummary | Rollout): Headline {
     return {
       tone: stopped,
       text: sentence(waitingText(waiting) || rolloutStatus(status).word),
-      detail: `Next: ${waiting.next}`,
       since: waiting.since,
       until: waiting.until,
       ...(waiting.code === 'merge' && { toMerge: true }),
@@ -357,8 +336,8 @@ export function countdownText(millis: number): string {
 export function rolloutTitle(rollout: RolloutSummary | Rollout): string {
   const { kind, toRef, causedBy, purpose, expedited } = rollout;
   if (purpose === 'restart') return 'Restart';
-  if (purpose === 'revert')
-    return `${expedited ? 'Expedited revert' : 'Revert'} to ${shortRevision(toRef)}`;
+  // A revert's revision can be another team's commit, so the title has no hash.
+  if (purpose === 'revert') return expedited ? 'Expedited revert' : 'Revert';
   if (rollout.toDistribution) return `Move to ${rollout.toDistribution} ${toRef}`;
   if (rollout.hostPackage)
     return `${HOST_PACKAGE_TITLES[rollout.hostPackage]} ${packageVersion(toRef)}`;

@@ -1,5 +1,6 @@
 import { type CSSProperties, type ReactNode, useId, useRef, useState } from 'react';
 import { classNames } from '../lib/classNames';
+import { Icon } from './Icon';
 import styles from './Menu.module.css';
 
 /** A button with a panel beside it, on the native popover: Escape and a click outside close it. */
@@ -52,6 +53,22 @@ export function Menu({
         {children(() => panel.current?.hidePopover?.())}
       </div>
     </>
+  );
+}
+
+/** The buttons of a page that are rarely needed. */
+export function MoreMenu({ children }: { children: ReactNode }) {
+  return (
+    <Menu
+      label="More"
+      button={
+        <>
+          More <Icon name="chevronDown" size={12} />
+        </>
+      }
+    >
+      {() => <div className={styles.buttons}>{children}</div>}
+    </Menu>
   );
 }
 

@@ -17,14 +17,14 @@ import { Time } from './Time';
 export function RolloutList({
   rollouts,
   actions,
-  details,
+  explained,
   titled = true,
   ofOneFleet = false,
 }: {
   /** On a fleet's page, where the change names each rollout. */
   ofOneFleet?: boolean;
-  /** Shown below a rollout's line. */
-  details?: (rollout: RolloutSummary) => ReactNode;
+  /** The ID of a rollout whose state the page already explains. */
+  explained?: string | undefined;
   /** False below the title of the commit that all of them belong to. */
   titled?: boolean;
   rollouts: readonly RolloutSummary[];
@@ -37,8 +37,12 @@ export function RolloutList({
           key={rollout.id}
           className={classNames(styles.line, actions !== undefined && styles.withActions)}
         >
-          <RolloutLine rollout={rollout} titled={titled} ofOneFleet={ofOneFleet} />
-          {details && <div className={styles.details}>{details(rollout)}</div>}
+          <RolloutLine
+            rollout={rollout}
+            titled={titled}
+            ofOneFleet={ofOneFleet}
+            explained={rollout.id === explained}
+          />
           {actions && <div className={styles.actions}>{actions(rollout)}</div>}
         </li>
       ))}
@@ -51,10 +55,12 @@ function RolloutLine({
   rollout,
   titled,
   ofOneFleet,
+  explained,
 }: {
   rollout: RolloutSummary;
   titled: boolean;
   ofOneFleet: boolean;
+  explained: boolean;
 }) {
   const headline = headlineOf(rollout);
   const status = listedStatus(rollout);
@@ -104,10 +110,12 @@ function RolloutLine({
         />
       </div>
       <div className={styles.text}>
-        <p>
-          {sentence(headline.text.replace(`${status.word}: `, ''))}
-          {headline.error && `. Most common error: ${headline.error}`}
-        </p>
+        {!explained && (
+          <p>
+            {sentence(headline.text.replace(`${status.word}: `, ''))}
+            {headline.error && `. Most common error: ${headline.error}`}
+          </p>
+        )}
         <span>
           {headline.until ? <Countdown until={headline.until} /> : <Time at={headline.since} />}
         </span>

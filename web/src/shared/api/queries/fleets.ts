@@ -40,47 +40,10 @@ export function historyOverviewQuery(limit: number) {
   });
 }
 
-/** The changes of one fleet. With a revision, the answer also says where that commit is. */
-export function fleetHistoryQuery(name: string, revision?: string) {
+export function fleetHistoryQuery(name: string) {
   return queryOptions({
-    queryKey: [...fleetKeys.all, 'history', name, revision],
-    queryFn: ({ signal }) =>
-      get('/fleets/{name}/history', {
-        path: { name },
-        query: revision ? { revision } : {},
-        signal,
-      }),
-  });
-}
-
-/** What a promotion would carry. It is not refetched, so an operator confirms the plan that they read. */
-export function promotionPlanQuery(name: string, query: { revision: string } | { only: string }) {
-  return queryOptions({
-    queryKey: ['fleet-promotion-plan', name, query],
-    queryFn: ({ signal }) =>
-      get('/fleets/{name}/promotion-plan', { path: { name }, query, signal }),
-    gcTime: 0,
-    staleTime: Number.POSITIVE_INFINITY,
-  });
-}
-
-/** The open failures. They are not refetched, so an operator accepts only those that they read. */
-export function failuresQuery(name: string) {
-  return queryOptions({
-    queryKey: ['fleet-failures', name],
-    queryFn: ({ signal }) => get('/fleets/{name}/failures', { path: { name }, signal }),
-    gcTime: 0,
-    staleTime: Number.POSITIVE_INFINITY,
-  });
-}
-
-/** What a revert would change. The server renders every agent for it, so events don't refetch it. */
-export function revertPlanQuery(name: string, to: string | undefined) {
-  return queryOptions({
-    queryKey: ['fleet-revert-plan', name, to],
-    queryFn: ({ signal }) =>
-      get('/fleets/{name}/revert-plan', { path: { name }, query: to ? { to } : {}, signal }),
-    gcTime: 0,
+    queryKey: [...fleetKeys.all, 'history', name],
+    queryFn: ({ signal }) => get('/fleets/{name}/history', { path: { name }, signal }),
   });
 }
 

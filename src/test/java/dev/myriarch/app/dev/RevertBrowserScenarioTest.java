@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may revert over the API, and the revert in a browser; web/e2e/revert.mjs has its steps. */
+/** Who may revert over the API, and an undo in a browser; web/e2e/revert.mjs has its steps. */
 final class RevertBrowserScenarioTest {
 
     private static final String REVERT = "/fleets/linux-hosts/actions/revert";
@@ -20,23 +20,19 @@ final class RevertBrowserScenarioTest {
     @TempDir private Path folder;
 
     @Test
-    void finishedRolloutIsRevertedInThreeClicks() throws Exception {
+    void earlierCommitIsUndoneFromItsPage() throws Exception {
         try (QuickstartInGit fleet = new QuickstartInGit(folder, RevertBrowserScenarioTest.class)) {
             String gateway = "blueprint: linux-host\n  parameters:\n    gatewayEndpoint: ";
             fleet.edit(
                     "fleets/fleets.yaml",
                     gateway + "gateway.example.com",
                     gateway + "${env:GATEWAY}");
-            fleet.commit("Take the gateway from the environment");
-            fleet.awaitApprovals(1);
+            String bad = fleet.commit("Take the gateway from the environment");
+            String id = completeRollout(fleet);
+            fleet.edit("fleets/fleets.yaml", "${env:GATEWAY}:4317", "${env:GATEWAY}:14317");
+            fleet.commit("Use another port");
+            completeRollout(fleet);
             ApiClient api = fleet.api();
-            String id = ApiClient.text(api.get("/rollouts?status=waiting_approval"), "items.0.id");
-            assertThat(api.post("/rollouts/" + id + "/actions/approve", "{\"wave\":1}"))
-                    .isEqualTo(200);
-            Await.until(
-                    "the rollout to complete",
-                    Duration.ofMinutes(2),
-                    () -> ApiClient.text(api.get("/rollouts/" + id), "status").equals("completed"));
 
             String token =
                     ApiClient.text(
@@ -51,7 +47,23 @@ final class RevertBrowserScenarioTest {
 
             Browser.skipUnlessAvailable(getClass());
             Browser.run(
-                    fleet.server(), "revert.mjs", Map.of("FINISHED", id), Duration.ofMinutes(6));
+                    fleet.server(),
+                    "revert.mjs",
+                    Map.of("FINISHED", id, "BAD", bad.substring(0, 7)),
+                    Duration.ofMinutes(6));
         }
+    }
+
+    /** Approves the only rollout, waits for its end and returns its ID. */
+    private static String completeRollout(QuickstartInGit fleet) {
+        fleet.awaitApprovals(1);
+        ApiClient api = fleet.api();
+        String id = ApiClient.text(api.get("/rollouts?status=waiting_approval"), "items.0.id");
+        assertThat(api.post("/rollouts/" + id + "/actions/approve", "{\"wave\":1}")).isEqualTo(200);
+        Await.until(
+                "the rollout to complete",
+                Duration.ofMinutes(2),
+                () -> ApiClient.text(api.get("/rollouts/" + id), "status").equals("completed"));
+        return id;
     }
 }

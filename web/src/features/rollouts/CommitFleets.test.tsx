@@ -1,0 +1,73 @@
+import { fireEvent, screen, within } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { startApi } from '../../../test-support/api';
+import { usableButton } from '../../../test-support/buttons';
+import {
+  BAD,
+  PRODUCTION,
+  QUESTION,
+  STAGING,
+  URGENT,
+} from '../../../test-support/fake-api/history.mjs';
+import { renderPage } from '../../../test-support/render';
+import { get } from '../../shared/api/client';
+import type { CommitDetail, CommitFleetState } from '../../shared/api/types';
+import CommitPage from './CommitPage';
+
+const state = (fleetName: string, commitState: CommitFleetState['commitState']) => ({
+  fleetName,
+  commitState,
+  commit: BAD,
+  text: '',
+  next: QUESTION,
+});
+
+/** The page of a commit that was synced together with a later one. */
+async function show(change: (detail: CommitDetail) => Partial<CommitDetail>) {
+  const api = await startApi();
+  const detail = await get('/commits/{sha}', { path: { sha: URGENT.sha } });
+  const commit = { ...detail.commit, commits: [URGENT, BAD] };
+  api.override('/commits', {
+    status: 200,
+    body: { ...detail, commit, rollouts: [], ...change(detail) },
+  });
+  renderPage(<CommitPage />, '/commits/9f8e7d6', '/commits/:sha');
+  await screen.findByRole('region', { name: 'Fleets' });
+  api.restore();
+  return api;
+}
+
+it('calls a commit in effect although its rollout was superseded, and undoes that commit', async () => {
+  const api = await show(({ rollouts }) => ({
+    rollouts: rollouts.slice(0, 1).map((each) => ({
+      ...each,
+      fleetName: PRODUCTION,
+      status: 'superseded',
+      commits: [URGENT, BAD],
+    })),
+    fleetStates: [
+      {
+        ...state(PRODUCTION, 'in_effect'),
+        next: { kind: 'wait', text: 'nothing to do', answers: [] },
+      },
+    ],
+  }));
+  screen.getByText('In effect');
+  screen.getByText('The diff includes 1 other commit');
+  expect(screen.queryByText(/Superseded/)).toBeNull();
+  fireEvent.click(await usableButton('Undo…'));
+  await screen.findAllByText('Loses 2 commits');
+  expect(api.requests).toContain(`GET /commits/${BAD.sha}/undo-plan`);
+});
+
+it('asks the question of two fleets once, and links no fleet that the user cannot see', async () => {
+  await show(() => ({
+    stages: [{ stage: 1, fleetName: 'hidden', visible: false, after: [], state: 'failed' }],
+    fleetStates: [state(STAGING, 'in_effect'), state(PRODUCTION, 'stopped')],
+  }));
+  expect(screen.getAllByText('Is 9f8e7d6 the cause?')).toHaveLength(1);
+  expect(screen.getByLabelText(STAGING).querySelector('[data-tone=ok]')).toBeNull();
+  const hidden = within(screen.getByRole('region', { name: 'hidden' }));
+  hidden.getByText('Failed');
+  expect(hidden.queryByRole('link')).toBeNull();
+});

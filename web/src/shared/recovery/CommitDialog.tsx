@@ -1,0 +1,140 @@
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { Link } from 'react-router';
+import { post } from '../api/client';
+import { type CommitVerb, commitPlanQuery } from '../api/queries/plans';
+import type { CommitActionPlan, CommitActionResult } from '../api/types';
+import { listText, plural } from '../lib/numbers';
+import { sentence } from '../lib/sentence';
+import { Button } from '../ui/Button';
+import styles from '../ui/Revert.module.css';
+import { ACTION_LABELS, type CommitAction } from './action';
+import { ExpediteField, SelectField } from './fields';
+import { GitRevertAdvice } from './GitRevertAdvice';
+import { PlanDialog } from './PlanDialog';
+import { PlanView, Warnings } from './PlanView';
+import { RollbackDialog } from './RollbackDialog';
+
+/** Undoes, accepts or promotes a commit. A promotion needs a selected fleet. */
+export function CommitDialog({ action, onClose }: { action: CommitAction; onClose: () => void }) {
+  const { kind, sha } = action;
+  const [fleet, setFleet] = useState(action.fleet ?? '');
+  const [expedite, setExpedite] = useState(false);
+  const [rollback, setRollback] = useState<string>();
+  const fleets = fleet ? [fleet] : [];
+  const query = useQuery({
+    ...commitPlanQuery(kind, sha, fleets),
+    enabled: kind !== 'promote' || fleet !== '',
+  });
+  if (rollback) return <RollbackDialog id={rollback} onClose={onClose} />;
+  const delayed = kind === 'undo' && query.data?.fleets.some(({ plan }) => plan?.delays.length);
+  const send = async ({ planId, needsConsent }: CommitActionPlan, reason: string) => {
+    const body = {
+      reason,
+      ...(fleet && { fleets }),
+      ...(planId && { planId }),
+      ...(needsConsent && { allowUnmasked: true }),
+      ...(delayed && expedite && { expedite }),
+    };
+    const result = await post(`/commits/{sha}/actions/${kind}`, body, { path: { sha } });
+    const [only, ...others] = result.fleets;
+    return only?.done && others.length === 0
+      ? only
+      : { message: result.message, report: <Report {...result} /> };
+  };
+  return (
+    <PlanDialog
+      title={`${ACTION_LABELS[kind]} ${sha.slice(0, 7)} ${query.data?.commit.subject ?? ''}`}
+      submit={ACTION_LABELS[kind]}
+      query={query}
+      possible={query.data?.planId !== undefined}
+      consent={query.data && consentOf(kind, query.data)}
+      needsReason
+      selector={
+        <SelectField label="Fleet" value={fleet} onChange={setFleet}>
+          <option value="">
+            {kind === 'promote' ? 'Select a fleet' : 'All of its fleets that you may operate'}
+          </option>
+          {action.fleets.map((name) => (
+            <option key={name}>{name}</option>
+          ))}
+        </SelectField>
+      }
+      send={send}
+      onClose={onClose}
+    >
+      {(plan) => (
+        <>
+          <CommitPlan plan={plan} onRollback={setRollback} />
+          {delayed && <ExpediteField checked={expedite} onChange={setExpedite} />}
+        </>
+      )}
+    </PlanDialog>
+  );
+}
+
+function consentOf(kind: CommitVerb, { needsConsent, fleets }: CommitActionPlan) {
+  switch (kind) {
+    case 'undo': {
+      const lost = new Set(fleets.flatMap(({ plan }) => plan?.lostRequired ?? []));
+      return needsConsent ? `Send data without the required ${listText([...lost])}` : undefined;
+    }
+    case 'promote':
+      return fleets.some(({ plan }) => plan?.warnings.length)
+        ? 'Promote despite the warnings'
+        : undefined;
+    case 'accept':
+      return undefined;
+  }
+}
+
+function CommitPlan({
+  plan: { summary, fleets, otherFleets, gitRevert },
+  onRollback,
+}: {
+  plan: CommitActionPlan;
+  onRollback: (rolloutId: string) => void;
+}) {
+  return (
+    <>
+      {fleets.length === 0 && <p>{sentence(summary)}</p>}
+      <PlanView
+        fleets={fleets.map(({ failures, laterFleets, rollbackRolloutId, ...fleet }) => ({
+          ...fleet,
+          more: (
+            <>
+              <Warnings texts={failures} />
+              {laterFleets.length > 0 && <p>Also accepted in {listText(laterFleets)}</p>}
+              {rollbackRolloutId && (
+                <p>
+                  Its rollout hasn't finished, so a rollback is faster.{' '}
+                  <Button onClick={() => onRollback(rollbackRolloutId)}>Roll back instead…</Button>
+                </p>
+              )}
+            </>
+          ),
+        }))}
+      />
+      {otherFleets > 0 && (
+        <p className={styles.note}>The commit also changes {plural(otherFleets, 'other fleet')}.</p>
+      )}
+      {gitRevert && <GitRevertAdvice revert={gitRevert} />}
+    </>
+  );
+}
+
+/** An error in one fleet does not stop the action in the others, so each has its own result. */
+function Report({ fleets }: CommitActionResult) {
+  return (
+    <div className={styles.outcome}>
+      {fleets.map(({ fleet, done, message }) => (
+        <div key={fleet} {...(!done && { role: 'alert', className: styles.warning })}>
+          <h3>
+            <Link to={`/fleets/${encodeURIComponent(fleet)}`}>{fleet}</Link>
+          </h3>
+          <p>{done ? sentence(message) : `Failed: ${message}`}</p>
+        </div>
+      ))}
+    </div>
+  );
+}

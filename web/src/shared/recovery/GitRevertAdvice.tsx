@@ -1,0 +1,17 @@
+import type { GitRevert } from '../api/types';
+import { Command } from '../history/Command';
+import { sentence } from '../lib/sentence';
+import styles from '../ui/Revert.module.css';
+import { Warnings } from './PlanView';
+
+/** What a `git revert` undoes and which fleets it changes, before the command. */
+export function GitRevertAdvice({ revert: { text, warnings, command } }: { revert: GitRevert }) {
+  return (
+    <div className={styles.outcome}>
+      <h3>In Git</h3>
+      <p>{sentence(text)}</p>
+      <Warnings texts={warnings} />
+      {command && <Command text={command} />}
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+import { type UseQueryResult, useMutation, useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import { useNavigate } from 'react-router';
+import { asApiError } from '../api/problem';
+import { commitKeys } from '../api/queries/commits';
+import { fleetKeys } from '../api/queries/fleets';
+import { rolloutKeys } from '../api/queries/rollouts';
+import { systemKeys } from '../api/queries/system';
+import { announceNow } from '../lib/announce';
+import { sentence } from '../lib/sentence';
+import { Dialog } from '../ui/Dialog';
+import { DialogForm, ReasonField } from '../ui/FormDialog';
+import { QueryState, Skeleton } from '../ui/QueryState';
+import { CheckField } from './fields';
+
+type Result = {
+  message: string;
+  /** The rollout to open. */
+  rolloutId?: string | undefined;
+  /** Replaces the form, and keeps the dialog open. */
+  report?: ReactNode;
+};
+
+type Props<T> = {
+  title: string;
+  submit: string;
+  query: UseQueryResult<T, Error>;
+  /** Whether the plan can be carried out. */
+  possible: boolean;
+  /** The label of a checkbox that the operator must select first. */
+  consent?: string | undefined;
+  needsReason?: boolean;
+  /** A field that selects another plan. */
+  selector?: ReactNode;
+  send: (plan: T, reason: string) => Promise<Result>;
+  onClose: () => void;
+  children: (plan: T) => ReactNode;
+};
+
+/** Confirms an action once its plan is on screen. After a conflict, it shows the new plan. */
+export function PlanDialog<T>(props: Props<T>) {
+  const { query, possible, consent, needsReason = false, onClose } = props;
+  const client = useQueryClient();
+  const navigate = useNavigate();
+  const [reason, setReason] = useState('');
+  // Consent holds only for the plan that asked for it.
+  const [consented, setConsented] = useState<T>();
+  const run = useMutation({
+    mutationFn: (plan: T) => props.send(plan, reason),
+    onSuccess: async ({ message, rolloutId, report }) => {
+      announceNow(sentence(message));
+      for (const queryKey of [fleetKeys.all, commitKeys.all, rolloutKeys.all, systemKeys.stats])
+        void client.invalidateQueries({ queryKey });
+      if (report) return;
+      onClose();
+      if (rolloutId) await navigate(`/rollouts/${rolloutId}`);
+    },
+    onError: (error) => {
+      if (asApiError(error).status === 409) void query.refetch();
+    },
+  });
+  const ready =
+    query.isSuccess && !query.isFetching && possible && (!consent || consented === query.data);
+  return (
+    <Dialog title={props.title} open wide onClose={onClose}>
+      {run.data?.report ?? (
+        <DialogForm
+          onClose={onClose}
+          submit={props.submit}
+          onSubmit={() => ready && run.mutate(query.data)}
+          run={run}
+          incomplete={!ready}
+        >
+          {props.selector}
+          {query.isEnabled && (
+            <QueryState query={query} what="the plan" skeleton={<Skeleton lines={8} />}>
+              {props.children}
+            </QueryState>
+          )}
+          {possible && consent && (
+            <CheckField
+              checked={consented === query.data}
+              onChange={(checked) => setConsented(checked ? query.data : undefined)}
+            >
+              <strong>{consent}</strong>
+            </CheckField>
+          )}
+          {possible && <ReasonField required={needsReason} value={reason} onChange={setReason} />}
+        </DialogForm>
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,91 @@
+import type { ReactNode } from 'react';
+import type { ActionPlan } from '../api/types';
+import { Commits } from '../history/Commits';
+import { groupChanges } from '../lib/changes';
+import { listText, plural } from '../lib/numbers';
+import { sentence } from '../lib/sentence';
+import { ConfigChange } from '../ui/ConfigChange';
+import styles from '../ui/Revert.module.css';
+
+export type FleetPlan = {
+  fleet: string;
+  /** Replaces the summary of `plan`, or says why there is none. */
+  summary?: string | undefined;
+  plan?: ActionPlan | undefined;
+  more?: ReactNode;
+};
+
+/** What an action changes: each fleet's lost and gained commits, warnings and delays, then each diff once. */
+export function PlanView({ fleets }: { fleets: readonly FleetPlan[] }) {
+  const plans = fleets.flatMap(({ plan }) => (plan && !plan.refusal ? [plan] : []));
+  const changes = groupChanges(
+    plans.flatMap(({ fleet, changes }) => changes.map((change) => ({ ...change, fleet }))),
+  );
+  const omitted =
+    plans.reduce((sum, { changed }) => sum + changed, 0) -
+    changes.reduce((sum, { agents }) => sum + agents, 0);
+  return (
+    <>
+      {fleets.map(({ fleet, plan, summary = plan?.refusal ?? plan?.summary, more }) => (
+        <section key={fleet} className={styles.outcome} aria-label={`Plan for ${fleet}`}>
+          {fleets.length > 1 && <h3>{fleet}</h3>}
+          {summary && <p>{sentence(summary)}</p>}
+          {plan && !plan.refusal && <Consequences plan={plan} />}
+          {more}
+        </section>
+      ))}
+      {changes.length > 0 && (
+        <div className={styles.outcome}>
+          {changes.map((change, index) => (
+            <ConfigChange
+              key={`${change.fromRef} ${change.toRef}`}
+              change={change}
+              open={index === 0}
+              where={listText(change.fleets)}
+            />
+          ))}
+          {omitted > 0 && <p className={styles.note}>{plural(omitted, 'more agent')} not shown</p>}
+        </div>
+      )}
+    </>
+  );
+}
+
+function Consequences({ plan: { loses, gains, warnings, delays } }: { plan: ActionPlan }) {
+  return (
+    <>
+      {Object.entries({ Loses: loses, Gains: gains }).map(
+        ([verb, commits]) =>
+          commits.length > 0 && (
+            <div key={verb}>
+              <strong>
+                {verb} {plural(commits.length, 'commit')}
+              </strong>
+              <Commits commits={commits} />
+            </div>
+          ),
+      )}
+      <Warnings texts={warnings} />
+      {delays.map((delay) => (
+        <p key={delay}>
+          <strong>Can wait for:</strong> {delay}
+        </p>
+      ))}
+    </>
+  );
+}
+
+export function Warnings({ texts }: { texts: readonly string[] }) {
+  return [...new Set(texts)].map((text) => (
+    <p key={text} className={styles.warning}>
+      {sentence(text)}
+    </p>
+  ));
+}
+
+/** The consent that a plan needs if it brings back a commit that was undone. */
+export function restoreConsent(plan: ActionPlan | undefined): string | undefined {
+  const undone = plan?.gains.filter((commit) => commit.undone) ?? [];
+  if (undone.length === 0) return undefined;
+  return `Bring back ${listText(undone.map(({ sha }) => sha.slice(0, 7)))}, which the fleet had undone`;
+}

@@ -1,0 +1,77 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { post } from '../api/client';
+import { revertPlanQuery } from '../api/queries/plans';
+import { commitTitle, shortRevision } from '../lib/gitops';
+import { plural } from '../lib/numbers';
+import styles from '../ui/Revert.module.css';
+import { ExpediteField, SelectField } from './fields';
+import { PlanDialog } from './PlanDialog';
+import { PlanView, restoreConsent } from './PlanView';
+
+/** Returns a fleet to an earlier revision. Without `initial`, the server proposes one if it can. */
+export function RevertDialog({
+  name,
+  initial = '',
+  onClose,
+}: {
+  name: string;
+  initial: string | undefined;
+  onClose: () => void;
+}) {
+  const [chosen, setChosen] = useState(initial);
+  const [expedite, setExpedite] = useState(false);
+  const query = useQuery({ ...revertPlanQuery(name, chosen), placeholderData: keepPreviousData });
+  const { plan, refusal, toLabel, revisions = [] } = query.data ?? {};
+  const to = chosen || (query.data?.to ?? '');
+  const possible = plan !== undefined && !refusal;
+  const submit = plan?.changed ? `Revert ${plural(plan.changed, 'agent')}` : 'Pin the fleet';
+  return (
+    <PlanDialog
+      title={`Revert ${name}`}
+      submit={possible ? submit : 'Revert'}
+      query={query}
+      possible={possible}
+      consent={restoreConsent(plan)}
+      needsReason
+      selector={
+        <SelectField label="Revision" value={to} onChange={setChosen}>
+          {!revisions.some(({ commit }) => commit.sha === to) && (
+            <option value={to}>{to ? (toLabel ?? shortRevision(to)) : 'Select a revision'}</option>
+          )}
+          {revisions.map(({ commit, label, replacedBy, replacedByLabel }) => (
+            <option key={commit.sha} value={commit.sha}>
+              {label ?? shortRevision(commit.sha)}, before{' '}
+              {replacedBy.message
+                ? `“${commitTitle(replacedBy)}”`
+                : (replacedByLabel ?? shortRevision(replacedBy.sha))}
+            </option>
+          ))}
+        </SelectField>
+      }
+      send={(_, reason) =>
+        post(
+          '/fleets/{name}/actions/revert',
+          { to, reason, expedite, ...(plan?.planId && { planId: plan.planId }) },
+          { path: { name } },
+        )
+      }
+      onClose={onClose}
+    >
+      {({ hasApprovals, hasWindows }) => (
+        <>
+          <PlanView fleets={[{ fleet: name, summary: refusal, plan }]} />
+          {possible && (
+            <p className={styles.note}>
+              The fleet stays pinned, also for new agents, until a commit removes the change or an
+              operator unpins it.
+            </p>
+          )}
+          {possible && (hasApprovals || hasWindows) && (
+            <ExpediteField checked={expedite} onChange={setExpedite} />
+          )}
+        </>
+      )}
+    </PlanDialog>
+  );
+}

@@ -1,0 +1,28 @@
+import { useQuery } from '@tanstack/react-query';
+import { post } from '../api/client';
+import { unpinPlanQuery } from '../api/queries/plans';
+import { PlanDialog } from './PlanDialog';
+import { PlanView, restoreConsent } from './PlanView';
+
+export function UnpinDialog({ name, onClose }: { name: string; onClose: () => void }) {
+  const query = useQuery(unpinPlanQuery(name));
+  return (
+    <PlanDialog
+      title={`Unpin ${name}`}
+      submit="Unpin"
+      query={query}
+      possible={query.isSuccess && !query.data.refusal}
+      consent={restoreConsent(query.data)}
+      send={({ planId }, reason) =>
+        post(
+          '/fleets/{name}/actions/unpin',
+          { reason, ...(planId && { planId }) },
+          { path: { name } },
+        )
+      }
+      onClose={onClose}
+    >
+      {(plan) => <PlanView fleets={[{ fleet: name, plan }]} />}
+    </PlanDialog>
+  );
+}

@@ -1,0 +1,231 @@
+import { fireEvent, screen, waitFor } from '@testing-library/react';
+import { useState } from 'react';
+import { expect, it } from 'vitest';
+import { startApi, type TestApi } from '../../../test-support/api';
+import { usableButton } from '../../../test-support/buttons';
+import {
+  BAD,
+  GOOD,
+  PRODUCTION,
+  QUESTION,
+  STAGING,
+  URGENT,
+} from '../../../test-support/fake-api/history.mjs';
+import {
+  actionPlan,
+  commitPlan,
+  promotionPlan,
+  revertPlan,
+} from '../../../test-support/fake-api/plans.mjs';
+import { renderPage } from '../../../test-support/render';
+import { get } from '../api/client';
+import { rememberCsrfToken } from '../api/session';
+import type { NextStep } from '../api/types';
+import { Revision } from '../history/Commits';
+import { ACTION_LABELS, type Action } from './action';
+import { NextStepView } from './NextStepView';
+import { useActions } from './useActions';
+
+const PAUSED = '0199d3a0-0000-7000-8000-000000000003';
+const COMMIT = { sha: BAD.sha, fleets: [STAGING, PRODUCTION] };
+const UNDO_PLAN = `/commits/${BAD.sha}/undo-plan`;
+const SKIP: Action = {
+  kind: 'skip_soak',
+  fleet: PRODUCTION,
+  waiting: [{ ...URGENT, revision: URGENT.sha, label: 'a1b2c3d' }],
+};
+
+function Opener({ action }: { action: Action }) {
+  const { button, dialog } = useActions();
+  return (
+    <>
+      {button(action)}
+      {dialog}
+    </>
+  );
+}
+
+async function open(action: Action, responses: Record<string, unknown> = {}): Promise<TestApi> {
+  const api = await startApi();
+  rememberCsrfToken((await get('/auth/me')).csrfToken);
+  for (const [path, body] of Object.entries(responses)) api.override(path, { status: 200, body });
+  renderPage(<Opener action={action} />, '/');
+  fireEvent.click(await usableButton(`${ACTION_LABELS[action.kind]}…`));
+  return api;
+}
+
+const submitButton = () => document.querySelector('[type=submit]') as HTMLButtonElement;
+const closed = () => waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
+
+async function submit() {
+  fireEvent.change(await screen.findByLabelText(/^Reason/), { target: { value: 'why' } });
+  fireEvent.click(submitButton());
+}
+
+async function consent(label: RegExp) {
+  const box = await screen.findByLabelText(label);
+  expect(submitButton().disabled).toBe(true);
+  fireEvent.click(box);
+}
+
+it.each<[Action, string, RegExp | undefined, object]>([
+  [
+    { kind: 'undo', ...COMMIT, fleet: STAGING },
+    'Loses',
+    undefined,
+    { fleets: [STAGING], planId: `undo ${STAGING}` },
+  ],
+  [
+    { kind: 'promote', ...COMMIT, fleet: PRODUCTION },
+    'Gains',
+    /^Promote despite/,
+    { fleets: [PRODUCTION], planId: `promote ${PRODUCTION}` },
+  ],
+  [{ kind: 'rollback', rolloutId: PAUSED }, 'Loses', undefined, {}],
+  [
+    { kind: 'revert', fleet: STAGING },
+    'Loses',
+    undefined,
+    { to: GOOD.sha, expedite: false, planId: `plan of ${STAGING}` },
+  ],
+  [
+    { kind: 'unpin', fleet: STAGING },
+    'Gains',
+    /^Bring back 9f8e7d6,/,
+    { planId: `plan of ${STAGING}` },
+  ],
+  [SKIP, 'Gains', /^Ship the failed/, { revision: URGENT.sha, planId: `plan of ${PRODUCTION}` }],
+])(
+  'shows commits, warnings, delays and diff before it sends %j',
+  async (action, verb, asks, body) => {
+    const api = await open(action);
+    expect(submitButton().disabled).toBe(true);
+    await screen.findByText(`${verb} 2 commits`);
+    for (const text of [
+      BAD.subject,
+      URGENT.subject,
+      'One agent is offline',
+      /^wave 2 needs/,
+      /^\+compression/,
+    ])
+      screen.getByText(text);
+    if (asks) await consent(asks);
+    await submit();
+    await closed();
+    expect(api.bodies).toEqual([{ reason: 'why', ...body }]);
+  },
+);
+
+it('shows an equal diff once, and names the fleet in which the undo failed', async () => {
+  const fleets = [
+    { fleet: STAGING, done: true, message: 'reverted' },
+    { fleet: PRODUCTION, done: false, message: 'changes are stopped' },
+  ];
+  await open(
+    { kind: 'undo', ...COMMIT },
+    { [`/commits/${BAD.sha}/actions`]: { message: '', fleets } },
+  );
+  expect(await screen.findAllByText('+compression: gzip')).toHaveLength(1);
+  await submit();
+  expect((await screen.findByRole('alert')).textContent).toBe(
+    `${PRODUCTION}Failed: changes are stopped`,
+  );
+});
+
+it('removes a required mask only with consent', async () => {
+  const plan = { ...commitPlan('undo', [STAGING]), needsConsent: true };
+  plan.fleets[0]?.plan?.lostRequired.push('transform/cards');
+  const api = await open({ kind: 'undo', ...COMMIT }, { [UNDO_PLAN]: plan });
+  await consent(/without the required transform\/cards/);
+  await submit();
+  await closed();
+  expect(api.bodies).toMatchObject([{ allowUnmasked: true }]);
+});
+
+it('offers only the git revert if the server can undo nothing', async () => {
+  const plan = { ...commitPlan('undo', []), planId: undefined, fleets: [] };
+  await open({ kind: 'undo', ...COMMIT }, { [UNDO_PLAN]: plan });
+  await screen.findByText(/^git revert/);
+  expect(submitButton().disabled).toBe(true);
+});
+
+it('opens the plan of the rollback from the undo of an unfinished rollout', async () => {
+  const plan = commitPlan('undo', [STAGING]);
+  Object.assign(plan.fleets[0] ?? {}, { rollbackRolloutId: PAUSED });
+  const api = await open({ kind: 'undo', ...COMMIT }, { [UNDO_PLAN]: plan });
+  fireEvent.click(await usableButton('Roll back instead…'));
+  await submit();
+  await closed();
+  expect(api.requests.filter((each) => each.startsWith('POST'))).toEqual([
+    `POST /rollouts/${PAUSED}/actions/rollback`,
+  ]);
+});
+
+it('promotes to no fleet until one is selected', async () => {
+  const api = await open({ kind: 'promote', ...COMMIT });
+  fireEvent.change(screen.getByLabelText('Fleet'), { target: { value: PRODUCTION } });
+  await screen.findByText('Gains 2 commits');
+  expect(api.requests.filter((each) => each.includes('-plan'))).toEqual([
+    `GET /commits/${BAD.sha}/promote-plan?fleet=${PRODUCTION}`,
+  ]);
+});
+
+it('preselects no revision if the server proposes none', async () => {
+  const plan = { revisions: revertPlan(STAGING).revisions, refusal: 'name a revision' };
+  await open({ kind: 'revert', fleet: STAGING }, { [`/fleets/${STAGING}/revert-plan`]: plan });
+  await screen.findByText('Name a revision');
+  expect(screen.getByLabelText<HTMLSelectElement>('Revision').value).toBe('');
+  expect(submitButton().disabled).toBe(true);
+});
+
+it('shows the new plan and asks again when the plan has changed', async () => {
+  const api = await open(SKIP);
+  await consent(/^Ship the failed/);
+  const plan = { ...actionPlan(PRODUCTION, 'gains'), warnings: ['another plan'] };
+  api.override(`/fleets/${PRODUCTION}/promotion-plan`, {
+    status: 200,
+    body: { ...promotionPlan(PRODUCTION), plan },
+  });
+  api.override(`/fleets/${PRODUCTION}/actions`, { status: 409 });
+  await submit();
+  await screen.findByText('Another plan');
+  expect(submitButton().disabled).toBe(true);
+});
+
+it('accepts only the selected failures', async () => {
+  const api = await open({ kind: 'accept_failures', fleet: STAGING });
+  await consent(/^Memory use has tripled/);
+  await submit();
+  await closed();
+  expect(api.bodies).toEqual([{ failures: ['00000001'], reason: 'why' }]);
+});
+
+function Live() {
+  const [next, setNext] = useState<NextStep>(QUESTION);
+  const update = () => setNext({ kind: 'wait', text: 'nothing to do', answers: [] });
+  return (
+    <>
+      <NextStepView next={next} />
+      <button type="button" onClick={update}>
+        Update
+      </button>
+    </>
+  );
+}
+
+it('keeps the plan of an answer open when a live update replaces the question', async () => {
+  await startApi();
+  renderPage(<Live />, '/');
+  fireEvent.click(await usableButton('Accept…'));
+  fireEvent.click(screen.getByText('Update'));
+  screen.getByText('Next: nothing to do');
+  expect(screen.queryByText('Undo…')).toBeNull();
+  await screen.findByText('Logs fell');
+  screen.getByText(`Also accepted in ${PRODUCTION}`);
+});
+
+it("links a revision to the fleet's own commit, and not to its sync", async () => {
+  const title = { revision: 'b'.repeat(40), label: 'a1b2c3d', subject: '', author: '' };
+  renderPage(<Revision title={title} />, '/');
+  expect((await screen.findByRole('link')).getAttribute('href')).toBe('/commits/a1b2c3d');
+});
