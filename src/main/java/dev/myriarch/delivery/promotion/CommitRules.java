@@ -131,6 +131,26 @@ public final class CommitRules {
                 .observed(renamed(promotion.conditions(), earlierNames), promotion.observedAt());
     }
 
+    /**
+     * Records what an added upstream fleet got before it was added, as a change of that fleet
+     * alone. Nothing waits for it, until a commit copies one of its values.
+     */
+    public static Promotion withEarlierChange(
+            Promotion promotion, String upstream, FleetChange change) {
+        int index = promotion.lastIndex(step -> step.soak(upstream).isEmpty());
+        if (index < 0) {
+            return promotion;
+        }
+        List<Step> steps = new ArrayList<>(promotion.steps());
+        steps.set(
+                index,
+                steps.get(index)
+                        .with(
+                                upstream,
+                                Soak.of(change, versions(List.of(), upstream, change), true)));
+        return promotion.with(steps);
+    }
+
     private static <T> Map<String, T> renamed(
             Map<String, T> values, Map<String, String> earlierNames) {
         Map<String, T> next = new HashMap<>();

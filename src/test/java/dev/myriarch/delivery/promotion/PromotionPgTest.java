@@ -531,6 +531,24 @@ final class PromotionPgTest {
     }
 
     @Test
+    void aCopyOfWhatStagingGotBeforeAfterWasAddedWaitsForItsSoak() {
+        lab.fleets.put("production", "");
+        lab.start();
+        lab.fleets.put("staging", "parameters: {own: big}");
+        lab.commit();
+        lab.fleets.put("production", AFTER);
+        lab.commit();
+
+        lab.fleets.put("production", AFTER + "\nparameters: {own: big}");
+        lab.commit();
+        lab.settle();
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+
+        lab.runFor(4);
+        assertThat(lab.offered(2)).isEqualTo("a a big");
+    }
+
+    @Test
     void aChangeInTheCommitThatAddsAfterWaitsAndRemovingItReleasesTheChange() {
         lab.fleets.put("production", "");
         lab.start();

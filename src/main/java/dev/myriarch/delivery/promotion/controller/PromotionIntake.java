@@ -67,14 +67,19 @@ record PromotionIntake(
     private Promotion withActiveRevision(Fleet fleet) {
         Fleet.After after = fleet.updates().after().orElse(NO_WAIT);
         FleetRevisions own = history.of(fleet.name());
-        Promotion known =
+        Optional<Promotion> kept =
                 Optional.ofNullable(stored.get(fleet.name()))
                         .filter(each -> !isOutdated(each, own))
-                        .or(() -> inherited(own))
-                        .or(() -> running(fleet, after, own))
-                        .orElseGet(() -> created(fleet, after));
+                        .or(() -> inherited(own));
+        Promotion known =
+                kept.or(() -> running(fleet, after, own)).orElseGet(() -> created(fleet, after));
         Map<String, String> earlierNames = earlierNames(known, after);
         Promotion next = CommitRules.following(known, fleet.name(), after, earlierNames);
+        for (String upstream : after.fleets()) {
+            if (kept.isEmpty() || !earlierNames.containsKey(upstream)) {
+                next = withEarlierChange(next, upstream);
+            }
+        }
         if (next.steps().getLast().revision().equals(active().revision())) {
             return next;
         }
@@ -83,6 +88,21 @@ record PromotionIntake(
                 roomy,
                 new CommitComparison(history, comparison, roomy).ofActive(fleet, earlierNames),
                 now);
+    }
+
+    /**
+     * No step has recorded what a fleet got before it became an upstream fleet. Without that, a
+     * copy of its unsoaked or failed value would count as a change of this fleet alone.
+     */
+    private Promotion withEarlierChange(Promotion promotion, String upstream) {
+        Instant soakedBefore = now.minus(promotion.after().soak());
+        if (isSettled(upstream, soakedBefore)) {
+            return promotion;
+        }
+        return history.source(promotion.steps().getLast().revision(), upstream)
+                .flatMap(source -> changeSince(source, soakedBefore))
+                .map(change -> CommitRules.withEarlierChange(promotion, upstream, change))
+                .orElse(promotion);
     }
 
     private Snapshot active() {
@@ -189,11 +209,10 @@ record PromotionIntake(
         Instant soakedBefore = now.minus(after.soak());
         Map<String, FleetChange> unsettled = new HashMap<>();
         for (String name : after.fleets()) {
-            Fleet upstream = active().fleet(name).orElseThrow();
-            if (isAwaited(name)
-                    || !history.of(name).openMarks().isEmpty()
-                    || !observer.isSettled(history, upstream, soakedBefore)) {
-                unsettled.put(name, changeSince(upstream, soakedBefore));
+            if (!isSettled(name, soakedBefore)) {
+                var upstream = new FleetSource(active(), active().fleet(name).orElseThrow());
+                unsettled.put(
+                        name, changeSince(upstream, soakedBefore).orElse(FleetChange.UNKNOWN));
             }
         }
         return CommitRules.created(
@@ -204,23 +223,27 @@ record PromotionIntake(
                 now);
     }
 
-    /** With its settings, so that a commit that undoes it is recognized. */
-    private FleetChange changeSince(Fleet upstream, Instant time) {
-        List<FleetRevisions.Entry> entries = history.of(upstream.name()).entries();
+    private boolean isSettled(String upstream, Instant soakedBefore) {
+        return !isAwaited(upstream)
+                && observer.isSettled(
+                        history, active().fleet(upstream).orElseThrow(), soakedBefore);
+    }
+
+    /** With its settings, so that a commit that undoes or copies it is recognized. */
+    private Optional<FleetChange> changeSince(FleetSource upstream, Instant time) {
+        String name = upstream.fleet().name();
+        FleetRevisions revisions = history.of(name);
+        List<FleetRevisions.Entry> entries = revisions.entries();
         return Stream.concat(
                         entries.reversed().stream()
                                 .filter(entry ->
-                                        entry.state() == FleetRevisions.State.GOOD
-                                                && entry.at().isBefore(time))
+                                        revisions.isKnownGood(entry) && entry.at().isBefore(time))
                                 .limit(1),
                         entries.stream().limit(1))
                 .flatMap(entry -> history.source(entry.revision(), entry.declaredAs()).stream())
                 .findFirst()
-                .map(before ->
-                        comparison.ofAgents(
-                                upstream.name(), before, new FleetSource(active(), upstream)))
-                .filter(change -> !change.isEmpty())
-                .orElse(FleetChange.UNKNOWN);
+                .map(before -> comparison.ofAgents(name, before, upstream))
+                .filter(change -> !change.isEmpty());
     }
 
     private boolean isAwaited(String upstream) {
