@@ -30,7 +30,7 @@ final class GitQuestions {
         List<OwnCommit> inGit = commits.standing(undone);
         List<OwnCommit> promoted = commits.standing(commits.withReason(Code.PINNED));
         List<HistoryEntry> waiting = commits.withReason(Code.PROMOTION);
-        if (inGit.isEmpty() && promoted.isEmpty() && !waiting.isEmpty()) {
+        if (promoted.isEmpty() && !waiting.isEmpty() && (inGit.isEmpty() || isBlocked(waiting))) {
             return at.stepFor(waiting.getLast().status().reason());
         }
         List<NextAnswer> answers = new ArrayList<>();
@@ -85,7 +85,7 @@ final class GitQuestions {
         HistoryReason reason = at.reason();
         List<OwnCommit> inGit = at.commits().standing(entries);
         List<HistoryEntry> waiting = at.commits().withReason(Code.PROMOTION);
-        if (inGit.isEmpty() && !entries.isEmpty() && !waiting.isEmpty()) {
+        if (!waiting.isEmpty() && ((inGit.isEmpty() && !entries.isEmpty()) || isBlocked(waiting))) {
             return at.stepFor(waiting.getLast().status().reason());
         }
         Optional<NextAnswer> revert = at.gitRevert(inGit);
@@ -146,6 +146,11 @@ final class GitQuestions {
     private static NextAnswer fix(Situation at, List<OwnCommit> commits, String then) {
         NextAnswer fix = at.plain(Kind.FIX, "commit a fix of " + Situation.names(commits) + then);
         return commits.stream().findFirst().map(fix::about).orElse(fix);
+    }
+
+    /** A fix cannot arrive before someone answers the question of the blocked promotion. */
+    private static boolean isBlocked(List<HistoryEntry> waiting) {
+        return waiting.getLast().status().reason().outlook() == HistoryReason.Outlook.BLOCKED;
     }
 
     private static Optional<NextAnswer> awaitFix(Situation at, String text) {
