@@ -15,6 +15,7 @@ import java.time.Instant;
  */
 public record CollectorTelemetry(AgentId agent, Instant start, Instant now) {
     private static final int RECORDS_PER_SECOND = 100;
+    private static final int QUEUE_CAPACITY = 1000;
     private static final int CUMULATIVE = 2;
     private static final int WARN = 13;
     private static final int ERROR = 17;
@@ -35,6 +36,30 @@ public record CollectorTelemetry(AgentId agent, Instant start, Instant now) {
 
     /** With these numbers of log records since the start. */
     public byte[] metrics(long received, long sent, long lost) {
+        return metrics(received, sent, lost, join());
+    }
+
+    /** The same, for an exporter that has {@code queued} requests in its sending queue. */
+    public byte[] metrics(long received, long sent, long lost, long queued) {
+        return metrics(
+                received,
+                sent,
+                lost,
+                join(queueGauge("size", queued), queueGauge("capacity", QUEUE_CAPACITY)));
+    }
+
+    private UnknownFieldSet queueGauge(String name, long value) {
+        UnknownFieldSet point =
+                message(
+                        1,
+                        fixed(3, nanos(now)),
+                        fixed(6, value),
+                        attribute(7, "exporter", "otlp_grpc"),
+                        attribute(7, "data_type", "logs"));
+        return message(2, text(1, "otelcol_exporter_queue_" + name), message(5, point));
+    }
+
+    private byte[] metrics(long received, long sent, long lost, UnknownFieldSet queue) {
         UnknownFieldSet exporter = attribute(7, "exporter", "otlp_grpc");
         return request(
                 join(
@@ -44,6 +69,7 @@ public record CollectorTelemetry(AgentId agent, Instant start, Instant now) {
                                 attribute(7, "receiver", "otlp"),
                                 received),
                         counter("exporter_sent_log_records", exporter, sent),
+                        queue,
                         lost == 0
                                 ? join()
                                 : counter("exporter_send_failed_log_records", exporter, lost)));

@@ -45,6 +45,23 @@ record Advice(FleetId fleet, String kind, String text, String command, List<Stri
                 .toList();
     }
 
+    /** Such as {@code fleet revert}. */
+    String verb() {
+        return String.join(" ", arguments().subList(0, 2));
+    }
+
+    /** The fleet that a command for one fleet or rollout acts on. */
+    FleetId target() {
+        return verb().startsWith("fleet ")
+                ? FleetId.of(arguments().get(2))
+                : fleets.stream().map(FleetId::of).findFirst().orElse(fleet);
+    }
+
+    /** The commits of a {@code git revert}, in its order. */
+    List<GitBranch.Entry> commits(GitBranch git) {
+        return git.named(arguments().stream().skip(1).toList());
+    }
+
     /** Empty if the command does not have the option. */
     String option(String name) {
         Matcher option = Pattern.compile(name + "[ =](\\S+)").matcher(command);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Invariant 3: a completed change leaves a fleet only if a commit or an operator asked for that.
  */
-final class CompletedChangeInvariant {
+final class CompletedChangeInvariant implements Invariant {
     private final World world;
     private final Set<String> seenRollouts = new HashSet<>();
 
@@ -29,13 +29,19 @@ final class CompletedChangeInvariant {
 
     private final Map<FleetId, String> completedRollouts = new EnumMap<>(FleetId.class);
     private final Set<FleetId> rolledBack = EnumSet.noneOf(FleetId.class);
+    private int deliveriesAtLastRead;
 
     CompletedChangeInvariant(World world) {
         this.world = world;
     }
 
+    @Override
+    public int id() {
+        return 3;
+    }
+
     /** Reads which rollouts have completed. */
-    void observe() {
+    private void readRollouts() {
         for (Value rollout :
                 list(world.leader().get("/rollouts?status=completed&limit=8"), "items")
                         .reversed()) {
@@ -49,8 +55,16 @@ final class CompletedChangeInvariant {
         }
     }
 
-    void allowRollback(FleetId fleet) {
-        rolledBack.add(fleet);
+    @Override
+    public void requested(Request request) {
+        readRollouts();
+        FleetId fleet = request.fleet();
+        if (request.kind() == Request.Kind.ROLLBACK) {
+            rolledBack.add(fleet);
+        } else if (request.kind() == Request.Kind.REVERT || request.kind() == Request.Kind.HOTFIX) {
+            request.target(world.git)
+                    .ifPresent(requested.computeIfAbsent(fleet, _ -> new ArrayList<>())::add);
+        }
     }
 
     /**
@@ -61,11 +75,7 @@ final class CompletedChangeInvariant {
         Host host = delivery.host();
         boolean isRequested =
                 rolledBack.contains(host.fleet)
-                        || world.git
-                                .active()
-                                .tree()
-                                .values(host.fleet + "-policy")
-                                .containsKey("restore");
+                        || world.git.active().tree().hasPolicy(host.fleet, "restore");
         List<World.Delivery> own =
                 world.deliveries(0).stream().filter(each -> each.host().equals(host)).toList();
         int index = own.lastIndexOf(delivery);
@@ -79,14 +89,16 @@ final class CompletedChangeInvariant {
                                         && !text(target, "status").equals("succeeded"));
     }
 
-    void allowReturn(FleetId fleet, Settings target) {
-        requested.computeIfAbsent(fleet, _ -> new ArrayList<>()).add(target);
-    }
-
     /**
      * A host that was offline may lack the change for a while; one that has it, or is new, may not.
      */
-    void check(World.Delivery delivery) {
+    @Override
+    public void check(World.Delivery delivery) {
+        int deliveries = world.deliveries(0).size();
+        if (deliveries > deliveriesAtLastRead) {
+            deliveriesAtLastRead = deliveries;
+            readRollouts();
+        }
         Host host = delivery.host();
         String revision = completed.get(host.fleet);
         if (revision == null) {

@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Writes the commits of both teams. An edit that changes no file makes no commit. */
 final class Developers {
@@ -15,9 +16,48 @@ final class Developers {
         this.git = git;
     }
 
+    /**
+     * The first commit. The edit {@code init} gives each fleet the policy of {@code myrctl init}.
+     */
+    void addFleets(List<String> edits) {
+        Tree tree = Tree.initial();
+        if (edits.contains("init")) {
+            for (FleetId fleet : FleetId.values()) {
+                tree = withInitPolicy(tree, fleet);
+            }
+        }
+        git.commit(
+                edited(tree, edits.stream().filter(each -> !each.equals("init")).toList()),
+                "all",
+                "Add the fleets");
+    }
+
+    static Tree withInitPolicy(Tree tree, FleetId fleet) {
+        return edited(
+                tree,
+                Stream.of("canary", "strict", "restore", "joining")
+                        .map(key -> fleet + "-policy." + key + "=on")
+                        .toList());
+    }
+
     /** Each edit is FILE.KEY=VALUE; an empty value removes the key. */
     boolean edit(List<String> edits) {
-        Tree tree = git.head().tree();
+        return commit(
+                edited(git.head().tree(), edits),
+                edits.getFirst().substring(0, 3),
+                String.join(" ", edits));
+    }
+
+    /** Like {@link #edit}, but without the {@link Declarations} that all other commits have. */
+    void editUndeclared(List<String> edits) {
+        Tree tree = edited(git.head().tree(), edits);
+        if (!tree.equals(git.head().tree())) {
+            git.commit(tree, edits.getFirst().substring(0, 3), String.join(" ", edits));
+        }
+    }
+
+    private static Tree edited(Tree before, List<String> edits) {
+        Tree tree = before;
         for (String edit : edits) {
             String[] parts = edit.split("[.=]", 3);
             boolean isAfter = parts[1].equals("after") && !parts[2].isEmpty();
@@ -27,7 +67,7 @@ final class Developers {
                             parts[1],
                             isAfter ? tree.name(FleetId.of(parts[0]).staging()) : parts[2]);
         }
-        return commit(tree, edits.getFirst().substring(0, 3), String.join(" ", edits));
+        return tree;
     }
 
     /** Gives the fleet another name, or its first one again. */
@@ -87,7 +127,8 @@ final class Developers {
         edit(List.of(fleet + "-policy.freeze=" + end));
     }
 
-    void makeValid() {
+    /** False if the files are valid already. */
+    boolean makeValid() {
         Tree tree = git.head().tree();
         for (FleetId fleet : FleetId.values()) {
             tree =
@@ -97,7 +138,7 @@ final class Developers {
                                     "after",
                                     tree.hasUpstream(fleet) ? tree.name(fleet.staging()) : "");
         }
-        commit(tree, "all", "Correct typos");
+        return commit(tree, "all", "Correct typos");
     }
 
     private static String fixed(String value) {
@@ -108,7 +149,7 @@ final class Developers {
         if (tree.equals(git.head().tree())) {
             return false;
         }
-        git.commit(tree, team, subject);
+        git.commit(Declarations.addedTo(tree, git.head()), team, subject);
         return true;
     }
 }

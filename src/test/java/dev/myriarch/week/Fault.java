@@ -17,10 +17,18 @@ enum Fault {
     /** The supervisor reports a failure, and keeps the previous configuration. */
     REJECTED,
     /** The second host of a fleet runs out of memory and goes offline; the others survive. */
-    KILLS;
+    KILLS,
+    /** A component reports an error, but data flows. Only a wave check sees it. */
+    ERRS,
+    /** Every record arrives, with damaged contents. Only a person sees it. */
+    GARBLES;
 
     String suffix() {
         return "-" + name().toLowerCase(Locale.ROOT);
+    }
+
+    boolean canBeLate() {
+        return this != REJECTED && this != ERRS && this != GARBLES;
     }
 
     boolean isIn(String value) {

@@ -8,12 +8,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Invariant 2: a fault that staging has shown reaches production only if an operator promotes it or
  * a commit removes {@code after}.
  */
-final class FaultInvariant {
+final class FaultInvariant implements Invariant {
     /** The analysis needs three reports for a finding. */
     private static final int TICKS_TO_SHOW = 2;
 
@@ -22,14 +23,28 @@ final class FaultInvariant {
     private final Set<FleetValue> allowed = new HashSet<>();
     private final Map<FleetValue, Integer> harmfulSince = new HashMap<>();
 
-    private record FleetValue(FleetId production, String value) {}
-
     FaultInvariant(World world) {
         this.world = world;
     }
 
-    /** An operator has promoted these settings, or accepted their failure in staging. */
-    void allow(FleetId fleet, Settings settings) {
+    @Override
+    public int id() {
+        return 2;
+    }
+
+    @Override
+    public void requested(Request request) {
+        FleetId fleet = request.fleet();
+        if (request.skipsSoak()) {
+            request.target(world.git).ifPresent(target -> allow(fleet, target));
+        } else if (request.kind() == Request.Kind.ACCEPT && !fleet.isProduction()) {
+            world.hosts().stream()
+                    .filter(host -> host.fleet == fleet)
+                    .forEach(host -> allow(fleet, host.runs()));
+        }
+    }
+
+    private void allow(FleetId fleet, Settings settings) {
         settings.faulty().forEach(value -> allowed.add(new FleetValue(fleet.production(), value)));
     }
 
@@ -37,11 +52,13 @@ final class FaultInvariant {
      * Notes the faults of staging. One that production was given before it showed could not be
      * held.
      */
-    void observe() {
+    @Override
+    public void observe() {
         Set<FleetValue> harmful = new HashSet<>();
         for (Host host : world.hosts()) {
             if (!host.fleet.isProduction()) {
                 host.faults().stream()
+                        .filter(value -> !Fault.GARBLES.isIn(value))
                         .filter(value -> host.isOnline() || Fault.KILLS.isIn(value))
                         .forEach(value ->
                                 harmful.add(new FleetValue(host.fleet.production(), value)));
@@ -56,38 +73,38 @@ final class FaultInvariant {
                     && !shown.contains(fault)
                     && isMeasurable(fault, harmful)) {
                 shown.add(fault);
-                String promoted = world.promoted(fault.production());
-                if (!isCertain(fault)
-                        && !promoted.isEmpty()
-                        && world.git
-                                .tree(promoted)
-                                .settings(fault.production())
-                                .has(fault.value())) {
-                    allowed.add(fault);
-                }
             }
         }
     }
 
     /**
-     * A filter shows only against a clean baseline, so it counts once staging's rollout has
-     * reported it.
+     * A filter shows only against a clean baseline, and a component's error only if it is new at a
+     * wave check. So they count once staging's rollout has a finding with that code.
      */
     private boolean isMeasurable(FleetValue fault, Set<FleetValue> harmful) {
-        if (!Fault.FILTERS.isIn(fault.value())) {
+        if (isObvious(fault.value()) || Fault.KILLS.isIn(fault.value())) {
             return true;
         }
+        if (harmful.stream().filter(each -> each.fleet() == fault.fleet()).count() > 1) {
+            return false;
+        }
+        String code = Fault.FILTERS.isIn(fault.value()) ? "output_fell" : "check_failed";
         Value latest =
                 world.leader()
-                        .get("/rollouts?limit=1&fleet=" + world.name(fault.production().staging()));
-        return harmful.stream().filter(each -> each.production() == fault.production()).count() == 1
-                && list(latest, "items").stream()
-                        .anyMatch(each ->
-                                (text(each, "regression") + text(each, "statusReason"))
-                                        .contains(" fell "));
+                        .get("/rollouts?limit=1&fleet=" + world.name(fault.fleet().staging()));
+        return list(latest, "items").stream()
+                .map(each -> world.leader().get("/rollouts/" + text(each, "id")))
+                .flatMap(rollout -> list(rollout, "analysis.findings").stream())
+                .anyMatch(finding -> text(finding, "code").equals(code));
     }
 
-    void check(World.Delivery delivery) {
+    private static boolean isObvious(String value) {
+        return Stream.of(Fault.DROPS, Fault.CRASHES, Fault.REJECTED)
+                .anyMatch(fault -> fault.isIn(value));
+    }
+
+    @Override
+    public void check(World.Delivery delivery) {
         if (!delivery.host().fleet.isProduction()) {
             return;
         }
@@ -108,17 +125,8 @@ final class FaultInvariant {
      * can pass.
      */
     private boolean isCertain(FleetValue fault) {
-        return !Fault.isLate(fault.value())
-                && !Fault.KILLS.isIn(fault.value())
-                && !Fault.FILTERS.isIn(fault.value())
-                && world.git.applied().stream()
-                        .map(GitBranch.Entry::tree)
-                        .filter(tree ->
-                                tree.settings(fault.production()).has(fault.value())
-                                        || tree.settings(fault.production().staging())
-                                                .has(fault.value()))
-                        .limit(1)
-                        .anyMatch(tree ->
-                                tree.settings(fault.production().staging()).has(fault.value()));
+        return isObvious(fault.value())
+                && !Fault.isLate(fault.value())
+                && world.git.isShared(fault.fleet(), fault.value());
     }
 }

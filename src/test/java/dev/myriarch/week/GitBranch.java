@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.eclipse.jgit.lib.CommitBuilder;
@@ -34,18 +36,21 @@ final class GitBranch implements AutoCloseable {
 
     private final Repository repository = InProcessGitSource.newRepository();
     private final InstantSource clock;
+    private final Tampering tampering;
     private final List<Entry> commits = new ArrayList<>();
     private final List<Entry> applied = new ArrayList<>();
+    private final Map<Integer, Entry> revertedByIndex = new HashMap<>();
     private String pushed = "";
 
     /** A commit; the first has the index 0. */
-    record Entry(int index, String sha, Tree tree) {
+    record Entry(int index, String sha, String subject, Tree tree) {
         String shortSha() {
             return sha.substring(0, 7);
         }
     }
 
-    GitBranch(InstantSource clock) {
+    GitBranch(InstantSource clock, Tampering tampering) {
+        this.tampering = tampering;
         this.clock = clock;
     }
 
@@ -56,7 +61,9 @@ final class GitBranch implements AutoCloseable {
     void commit(Tree tree, String team, String subject) {
         try (ObjectInserter inserter = repository.newObjectInserter()) {
             Map<String, String> sorted = new TreeMap<>();
-            tree.files().forEach((file, content) -> sorted.put(file + EXTENSION, content));
+            tree.files()
+                    .forEach((file, content) ->
+                            sorted.put(file + EXTENSION, tampering.file(content)));
             var formatter = new TreeFormatter();
             for (Map.Entry<String, String> file : sorted.entrySet()) {
                 formatter.append(
@@ -76,7 +83,7 @@ final class GitBranch implements AutoCloseable {
             if (!commits.isEmpty()) {
                 commit.setParentId(ObjectId.fromString(head().sha()));
             }
-            commits.add(new Entry(commits.size(), inserter.insert(commit).name(), tree));
+            commits.add(new Entry(commits.size(), inserter.insert(commit).name(), subject, tree));
             inserter.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -92,6 +99,11 @@ final class GitBranch implements AutoCloseable {
 
     boolean isPushed() {
         return pushed.equals(head().sha());
+    }
+
+    /** Whether the last push was invalid. */
+    boolean isBlocked() {
+        return !pushed.equals(active().sha());
     }
 
     List<Entry> commits() {
@@ -113,6 +125,38 @@ final class GitBranch implements AutoCloseable {
 
     Entry parent(Entry commit) {
         return commits.get(commit.index() - 1);
+    }
+
+    /** The values that a commit gives a fleet, which it did not have before. */
+    List<String> added(Entry commit, FleetId fleet) {
+        Settings before =
+                commit.index() == 0 ? Settings.NONE : parent(commit).tree().settings(fleet);
+        return commit.tree().settings(fleet).valuesNotIn(before);
+    }
+
+    /** Whether the commit changes this key of the fleet. */
+    boolean changes(Entry commit, FleetId fleet, String key) {
+        return commit.index() > 0
+                && commit.tree()
+                        .settings(fleet)
+                        .keysThatDifferFrom(parent(commit).tree().settings(fleet))
+                        .contains(key);
+    }
+
+    /** The commit that this one reverts, if {@code git revert} has made it. */
+    Optional<Entry> revertedBy(Entry commit) {
+        return Optional.ofNullable(revertedByIndex.get(commit.index()));
+    }
+
+    /** Whether staging was given this value of production no later than production. */
+    boolean isShared(FleetId production, String value) {
+        return applied.stream()
+                .map(Entry::tree)
+                .filter(tree ->
+                        tree.settings(production).has(value)
+                                || tree.settings(production.staging()).has(value))
+                .limit(1)
+                .anyMatch(tree -> tree.settings(production.staging()).has(value));
     }
 
     Entry appliedBefore(Entry commit) {
@@ -200,6 +244,7 @@ final class GitBranch implements AutoCloseable {
         List<Tree> trees = reverted(reverts);
         for (int i = 0; i < trees.size(); i++) {
             commit(trees.get(i), "operator", "Revert " + reverts.get(i).shortSha());
+            revertedByIndex.put(head().index(), reverts.get(i));
         }
         return !trees.isEmpty();
     }

@@ -5,6 +5,7 @@ import static dev.myriarch.testing.AgentMessages.attribute;
 import dev.myriarch.lib.proto.AgentDisconnect;
 import dev.myriarch.lib.proto.AgentRemoteConfig;
 import dev.myriarch.lib.proto.AgentToServer;
+import dev.myriarch.lib.proto.ComponentHealth;
 import dev.myriarch.lib.proto.RemoteConfigStatuses;
 import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.platform.domain.AgentId;
@@ -34,19 +35,19 @@ final class Host {
     final AgentId id;
 
     private final World world;
+    private final Exporter exporter;
     private final AgentToServer.Builder state = AgentToServer.newBuilder();
     private Settings runs = Settings.NONE;
     private boolean isOnline;
     private long sequence;
     private Instant startedAt = Instant.EPOCH;
     private long received;
-    private long sent;
-    private long lost;
 
     Host(World world, FleetId fleet, int number) {
         this.world = world;
         this.fleet = fleet;
         this.number = number;
+        this.exporter = new Exporter(world.queue());
         this.id = new AgentId(UUID.nameUUIDFromBytes(name().getBytes(StandardCharsets.UTF_8)));
         state.getAgentDescriptionBuilder()
                 .addIdentifyingAttributes(attribute("service.name", "otelcol-contrib"))
@@ -133,18 +134,22 @@ final class Host {
 
     private void report() {
         long total = Duration.between(startedAt, world.now()).toSeconds() * RECORDS_PER_SECOND;
-        long exported = (total - received) / (suffers(Fault.FILTERS) ? 10 : 1);
-        if (suffers(Fault.DROPS) || world.hasOutage(this)) {
-            lost += exported;
+        long exported =
+                Math.round((total - received) * runs.intendedShare())
+                        / (suffers(Fault.FILTERS) ? 10 : 1);
+        if (world.hasOutage(this)) {
+            exporter.retryLater(exported);
+        } else if (suffers(Fault.DROPS)) {
+            exporter.fail(exported);
         } else {
-            sent += exported;
+            exporter.send(exported);
         }
         received = total;
         var telemetry = new CollectorTelemetry(id, startedAt, world.now());
         if (world.hasOutage(this) && world.areOutagesLogged()) {
             world.leader().postAsHost("/otlp/v1/logs", telemetry.connectionRefused());
         }
-        world.leader().postAsHost("/otlp/v1/metrics", telemetry.metrics(received, sent, lost));
+        world.leader().postAsHost("/otlp/v1/metrics", exporter.metrics(telemetry, received));
     }
 
     private void send(AgentToServer report) {
@@ -184,7 +189,7 @@ final class Host {
                         offer.getConfig().getConfigMapMap().values().stream()
                                 .map(file -> file.getBody().toStringUtf8())
                                 .collect(Collectors.joining()));
-        world.received(new World.Delivery(this, runs, offered));
+        world.received(new World.Delivery(this, runs, offered, world.ticks(), exporter.backlog()));
         boolean isRejected = offered.faulty().stream().anyMatch(Fault.REJECTED::isIn);
         state.getRemoteConfigStatusBuilder()
                 .setLastRemoteConfigHash(offer.getConfigHash())
@@ -202,8 +207,7 @@ final class Host {
     private void startCollector() {
         startedAt = world.now();
         received = 0;
-        sent = 0;
-        lost = 0;
+        exporter.restart();
         boolean isHealthy = !suffers(Fault.CRASHES);
         long nanos = Duration.between(Instant.EPOCH, startedAt).toNanos();
         state.getHealthBuilder()
@@ -211,6 +215,21 @@ final class Host {
                 .setStatus(isHealthy ? "StatusOK" : "StatusPermanentError")
                 .setLastError(isHealthy ? "" : "exit status 2")
                 .setStartTimeUnixNano(nanos)
-                .setStatusTimeUnixNano(nanos);
+                .setStatusTimeUnixNano(nanos)
+                .putComponentHealthMap("pipeline:logs", pipelineHealth(nanos));
+    }
+
+    private ComponentHealth pipelineHealth(long nanos) {
+        boolean hasError = suffers(Fault.ERRS);
+        ComponentHealth component =
+                ComponentHealth.newBuilder()
+                        .setHealthy(!hasError)
+                        .setStatus(hasError ? "StatusRecoverableError" : "StatusOK")
+                        .setLastError(hasError ? "lookup failed" : "")
+                        .setStatusTimeUnixNano(nanos)
+                        .build();
+        return component.toBuilder()
+                .putComponentHealthMap("processor:attributes/team", component)
+                .build();
     }
 }

@@ -27,6 +27,13 @@ final class HttpSession implements AutoCloseable {
     private InputStream in = InputStream.nullInputStream();
     private long lastRequestNanos;
 
+    /** A status from 400 to 499. */
+    static final class Rejected extends RuntimeException {
+        Rejected(String message) {
+            super(message);
+        }
+    }
+
     HttpSession(InetSocketAddress server) {
         this.server = server;
     }
@@ -66,12 +73,15 @@ final class HttpSession implements AutoCloseable {
             }
             byte[] body = in.readNBytes(length);
             if (!status.startsWith("HTTP/1.1 200")) {
-                throw new IllegalStateException(
+                String message =
                         "%s: %s %s"
                                 .formatted(
                                         methodAndPath,
                                         status,
-                                        new String(body, StandardCharsets.UTF_8)));
+                                        new String(body, StandardCharsets.UTF_8));
+                throw status.startsWith("HTTP/1.1 4")
+                        ? new Rejected(message)
+                        : new IllegalStateException(message);
             }
             return body;
         } catch (IOException e) {

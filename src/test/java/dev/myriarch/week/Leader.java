@@ -61,14 +61,20 @@ final class Leader implements AutoCloseable {
     private final ManualExecutor checks = new ManualExecutor();
     private final DirectBus bus = new DirectBus();
     private final Path directory;
+    private final Tampering tampering;
     private final Core core;
     private final String url;
     private final HttpSession http;
 
     private Leader(
-            Path directory, PooledDatabase database, RepositorySource source, InstantSource clock)
+            Path directory,
+            PooledDatabase database,
+            RepositorySource source,
+            InstantSource clock,
+            Tampering tampering)
             throws IOException {
         this.directory = directory;
+        this.tampering = tampering;
         Config config = config(directory);
         ServerSettings settings =
                 new SettingsResolver(config)
@@ -109,9 +115,13 @@ final class Leader implements AutoCloseable {
     }
 
     static Leader start(
-            Path directory, PooledDatabase database, RepositorySource source, InstantSource clock) {
+            Path directory,
+            PooledDatabase database,
+            RepositorySource source,
+            InstantSource clock,
+            Tampering tampering) {
         try {
-            return new Leader(directory, database, source, clock);
+            return new Leader(directory, database, source, clock, tampering);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -158,10 +168,8 @@ final class Leader implements AutoCloseable {
     }
 
     Value get(String path) {
-        return Json.read(
-                new String(
-                        http.send("GET /api/v1" + path, API_TOKEN, new byte[0]),
-                        StandardCharsets.UTF_8));
+        byte[] body = http.send("GET /api/v1" + path, API_TOKEN, new byte[0]);
+        return Json.read(tampering.response(new String(body, StandardCharsets.UTF_8)));
     }
 
     byte[] postAsHost(String path, byte[] message) {
@@ -178,7 +186,7 @@ final class Leader implements AutoCloseable {
                 directory,
                 Map.of("MYRCTL_SERVER", url, "MYRCTL_TOKEN", token, "HOME", directory.toString()),
                 "yes\n",
-                arguments.toArray(String[]::new));
+                tampering.command(arguments).toArray(String[]::new));
     }
 
     /**

@@ -56,14 +56,14 @@ final class ManyFleets implements AutoCloseable {
             """;
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-05-04T08:00:00Z"));
-    private final GitBranch git = new GitBranch(clock);
+    private final GitBranch git = new GitBranch(clock, Tampering.NONE);
     private final List<HealthyHost> hosts = new ArrayList<>();
     private final StringBuilder fleets = new StringBuilder();
     private final Leader leader;
     private int seconds;
 
     ManyFleets(Path directory, PooledDatabase database) {
-        leader = Leader.start(directory, database, git.source(), clock);
+        leader = Leader.start(directory, database, git.source(), clock, Tampering.NONE);
     }
 
     void enroll(int count, int hostsPerFleet) {

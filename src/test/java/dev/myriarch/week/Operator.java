@@ -1,33 +1,71 @@
 package dev.myriarch.week;
 
+import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.CommandRun;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Runs commands, and checks invariant 4: a printed command does what its text says, and lists every
  * fleet that it changes.
  */
-final class Operator {
+final class Operator implements Invariant {
     private final World world;
-    private final FaultInvariant faults;
-    private final CompletedChangeInvariant changes;
+    private final Consumer<Request> listener;
     private final Set<String> checkedReverts = new HashSet<>();
 
-    Operator(World world, FaultInvariant faults, CompletedChangeInvariant changes) {
+    private record Offer(Host host, Settings settings) {}
+
+    /**
+     * @param listener gets what each successful command has asked for
+     */
+    Operator(World world, Consumer<Request> listener) {
         this.world = world;
-        this.faults = faults;
-        this.changes = changes;
+        this.listener = listener;
+    }
+
+    @Override
+    public int id() {
+        return 4;
+    }
+
+    /**
+     * The commands of the fleet's reason, then that of its pin, unless it has a warning and would
+     * conflict.
+     */
+    List<Advice> printed(Views views, FleetId fleet) {
+        List<Advice> printed = new ArrayList<>(views.advice(fleet));
+        Value pin = views.status(fleet).at("pin");
+        Value revert = pin.at("gitRevert");
+        var advice =
+                new Advice(
+                        fleet,
+                        "git_revert",
+                        text(revert, "text"),
+                        text(pin, "gitCommand"),
+                        revert.at("fleets").textsOrEmpty());
+        if (advice.isGitRevert()
+                && (list(revert, "warnings").isEmpty()
+                        || !world.git.reverted(advice.commits(world.git)).isEmpty())) {
+            printed.add(advice);
+        }
+        return printed;
     }
 
     /** Tries every printed {@code git revert} without committing it. */
-    void check(Views views) {
+    @Override
+    public void check(Views views) {
         for (FleetId fleet : FleetId.values()) {
-            for (Advice advice : views.advice(fleet)) {
+            List<Advice> all = new ArrayList<>(printed(views, fleet));
+            views.next(fleet).answers().forEach(answer -> all.add(answer.advice()));
+            for (Advice advice : all) {
                 if (advice.isGitRevert()
                         && world.git.isPushed()
                         && checkedReverts.add(world.git.head().sha() + advice)) {
@@ -38,7 +76,7 @@ final class Operator {
     }
 
     private void checkGitRevert(Advice advice) {
-        List<Tree> trees = world.git.reverted(commits(advice));
+        List<Tree> trees = world.git.reverted(advice.commits(world.git));
         require(
                 !trees.isEmpty(),
                 "git revert stops",
@@ -57,7 +95,7 @@ final class Operator {
                     advice,
                     "it changes " + fleet);
         }
-        for (GitBranch.Entry commit : commits(advice)) {
+        for (GitBranch.Entry commit : advice.commits(world.git)) {
             Tree parent = world.git.parent(commit).tree();
             require(
                     !parent.isValid()
@@ -75,29 +113,30 @@ final class Operator {
                 || !one.name(fleet).equals(other.name(fleet));
     }
 
-    private List<GitBranch.Entry> commits(Advice advice) {
-        return world.git.named(advice.arguments().stream().skip(1).toList());
-    }
-
-    /** Runs a command that the product has printed, which must succeed. */
-    void follow(Advice advice) {
+    /**
+     * Runs a command that the product has printed, which must succeed.
+     *
+     * @param isAdvised whether it is the next step, or the true answer to its question
+     */
+    void follow(Advice advice, boolean isAdvised) {
         world.log("  $ %s # %s".formatted(advice.command(), advice.text()));
         if (advice.isGitRevert()) {
             checkGitRevert(advice);
-            world.git.revert(commits(advice));
+            world.git.revert(advice.commits(world.git));
             world.push();
             world.settle();
             return;
         }
         int known = world.deliveries(0).size();
-        Set<World.Delivery> due = dueCatchUps();
+        Set<Offer> due = dueCatchUps();
         for (Advice part : advice.parts()) {
-            CommandRun run = myrctl(part);
+            CommandRun run = myrctl(part, isAdvised);
             require(run.exitCode() == 0, "command fails", part, run.transcript());
         }
         for (World.Delivery each : world.deliveries(known)) {
             require(
-                    advice.announces(each.host().fleet) || due.contains(each),
+                    advice.announces(each.host().fleet)
+                            || due.contains(new Offer(each.host(), each.offered())),
                     "command changes an unlisted fleet",
                     advice,
                     "it changes " + each.host().name());
@@ -105,24 +144,20 @@ final class Operator {
     }
 
     /** The next planning makes these offers, with or without the command. */
-    private Set<World.Delivery> dueCatchUps() {
+    private Set<Offer> dueCatchUps() {
         Views views = Views.read(world.leader());
-        Set<World.Delivery> due = new HashSet<>();
+        Set<Offer> due = new HashSet<>();
         for (Host host : world.hosts()) {
             if (views.agent(host)
-                    .map(agent -> text(agent, "revisionStatus.reason.text"))
+                    .map(agent -> text(agent, "revisionStatus.reason.code"))
                     .orElse("")
-                    .endsWith("has not been offered the change yet")) {
-                String followed =
-                        Stream.of(pin(host.fleet), world.promoted(host.fleet))
-                                .filter(each -> !each.isEmpty())
-                                .findFirst()
-                                .orElse(world.git.active().sha());
-                Stream.of(followed, text(views.revisionStatus(host.fleet), "running.revision"))
+                    .equals("catch_up")) {
+                Stream.of(
+                                world.followed(host.fleet),
+                                text(views.revisionStatus(host.fleet), "running.revision"))
                         .filter(each -> !each.isEmpty())
                         .map(revision -> world.git.tree(revision).settings(host.fleet).on(host))
-                        .forEach(settings ->
-                                due.add(new World.Delivery(host, host.runs(), settings)));
+                        .forEach(settings -> due.add(new Offer(host, settings)));
             }
         }
         return due;
@@ -131,7 +166,7 @@ final class Operator {
     /** Runs a command of the operator's own, which the server may reject. */
     void attempt(FleetId fleet, String arguments) {
         var own = new Advice(fleet, "", "", "myrctl " + arguments + " --reason test", List.of());
-        CommandRun run = myrctl(own);
+        CommandRun run = myrctl(own, false);
         world.log(
                 "  $ %s: exit code %d %s"
                         .formatted(
@@ -141,39 +176,41 @@ final class Operator {
         require(run.exitCode() <= 1, "command fails", own, run.transcript());
     }
 
-    private CommandRun myrctl(Advice advice) {
-        List<String> arguments = advice.arguments();
-        String verb = arguments.get(0) + " " + arguments.get(1);
-        FleetId fleet =
-                verb.startsWith("fleet ")
-                        ? FleetId.of(arguments.get(2))
-                        : advice.fleets().stream()
-                                .map(FleetId::of)
-                                .findFirst()
-                                .orElse(advice.fleet());
+    private CommandRun myrctl(Advice advice, boolean isAdvised) {
+        FleetId fleet = advice.target();
         String promoted = world.promoted(fleet);
-        changes.observe();
-        CommandRun run = world.leader().myrctl(arguments);
-        if (run.exitCode() != 0) {
-            return run;
+        List<Request> requests = new Plans(world, advice, isAdvised).requests();
+        var command = new RunningCommand(world, advice, requests);
+        if (!command.awaitAccepted()) {
+            return command.result();
         }
-        switch (verb) {
-            case "fleet promote" -> checkPromotion(advice, fleet, promoted, run.out() + run.err());
+        for (Request request : requests) {
+            world.log(
+                    "  %s in %s %s"
+                            .formatted(
+                                    request.kind(),
+                                    request.fleet(),
+                                    text(request.plan(), "summary")));
+            listener.accept(request);
+        }
+        switch (advice.verb()) {
+            case "fleet promote" ->
+                    checkPromotion(
+                            advice,
+                            fleet,
+                            promoted,
+                            command.result().out() + command.result().err());
             case "fleet revert" -> checkPin(advice, fleet);
-            case "rollout rollback" -> changes.allowRollback(fleet);
             case "fleet unpin" ->
-                    require(pin(fleet).isEmpty(), "unpin", advice, "the fleet is still pinned");
-            case "fleet accept", "rollout accept-finding", "agent delete" ->
-                    world.hosts().stream()
-                            .filter(host ->
-                                    host.fleet == fleet.staging()
-                                            && (!fleet.isProduction()
-                                                    || verb.equals("agent delete")))
-                            .forEach(host -> faults.allow(fleet, host.runs()));
+                    require(
+                            world.pinned(fleet).isEmpty(),
+                            "unpin",
+                            advice,
+                            "the fleet is still pinned");
             default -> {}
         }
         world.settle();
-        return run;
+        return command.result();
     }
 
     /** The fleet gets what was asked for, and the output names each commit whose values arrive. */
@@ -220,24 +257,15 @@ final class Operator {
                     "it does not name the commit of %s=%s: %s"
                             .formatted(key, promoted.get(key), output));
         }
-        faults.allow(fleet, promoted);
-        if (!only.isEmpty()) {
-            changes.allowReturn(fleet, promoted);
-        }
     }
 
     private void checkPin(Advice advice, FleetId fleet) {
-        String pinned = pin(fleet);
+        String pinned = world.pinned(fleet);
         require(
                 !pinned.isEmpty() && pinned.startsWith(advice.option("--to")),
                 "revert",
                 advice,
                 "the fleet is pinned to \"" + pinned + "\"");
-        changes.allowReturn(fleet, world.git.tree(pinned).settings(fleet));
-    }
-
-    private String pin(FleetId fleet) {
-        return text(world.leader().get("/fleets/" + world.name(fleet)), "status.pin.revision");
     }
 
     private static void require(boolean holds, String check, Advice advice, String detail) {

@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
 record Settings(Map<String, String> values) {
     static final Settings NONE = new Settings(Map.of());
 
+    /** The keys that add a processor. The others are headers of the exporter. */
+    static final List<String> PROCESSORS = List.of("filter", "redact");
+
     private static final Pattern RENDERED =
             Pattern.compile("(" + String.join("|", Tree.KEYS) + ")\\.(v[\\w-]+)");
 
@@ -48,11 +51,23 @@ record Settings(Map<String, String> values) {
         return Tree.KEYS.stream().filter(key -> !get(key).equals(other.get(key))).toList();
     }
 
+    List<String> valuesNotIn(Settings other) {
+        return values.values().stream().filter(value -> !other.has(value)).toList();
+    }
+
     /** The values with a {@link Fault}; none if another setting ends with {@code -cures}. */
     List<String> faulty() {
         return values.values().stream().anyMatch(value -> value.endsWith("-cures"))
                 ? List.of()
                 : values.values().stream().filter(Fault::isFaulty).toList();
+    }
+
+    /**
+     * The share of records that is meant to be exported: each value with {@code -halves} halves it.
+     */
+    double intendedShare() {
+        return Math.pow(
+                0.5, values.values().stream().filter(value -> value.contains("-halves")).count());
     }
 
     @Override

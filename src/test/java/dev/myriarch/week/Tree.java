@@ -31,7 +31,7 @@ record Tree(Map<String, String> files) {
     /** The key {@code routes} stands for more settings than a bounded comparison would keep. */
     private static final int ROUTES = 200;
 
-    private static final Pattern STORED = Pattern.compile("#= (\\w+)=(\\S+)");
+    private static final String STORED = " #= ";
     private static final Pattern CONDITIONAL = Pattern.compile("(.*) #([?!]) (\\w+)");
 
     Tree {
@@ -77,6 +77,16 @@ record Tree(Map<String, String> files) {
         return new Tree(next);
     }
 
+    Tree withFile(String file, String content) {
+        Map<String, String> next = new TreeMap<>(files);
+        next.put(file, content);
+        return new Tree(next);
+    }
+
+    boolean hasPolicy(FleetId fleet, String key) {
+        return values(fleet + "-policy").containsKey(key);
+    }
+
     private static List<String> template(String file) {
         String name =
                 switch (file) {
@@ -107,7 +117,7 @@ record Tree(Map<String, String> files) {
         String rendered = value.contains("-perhost") ? value + ".[[ attr \"host.name\" ]]" : value;
         String filled =
                 conditional.group(1).replace("$VALUE", rendered)
-                        + " #= "
+                        + STORED
                         + key
                         + "="
                         + value
@@ -119,9 +129,13 @@ record Tree(Map<String, String> files) {
 
     Map<String, String> values(String file) {
         Map<String, String> values = new TreeMap<>();
-        STORED.matcher(files.getOrDefault(file, ""))
-                .results()
-                .forEach(each -> values.put(each.group(1), each.group(2)));
+        String content = files.getOrDefault(file, "");
+        for (int at = content.indexOf(STORED); at >= 0; at = content.indexOf(STORED, at + 1)) {
+            String[] entry =
+                    content.substring(at + STORED.length(), content.indexOf('\n', at))
+                            .split("=", 2);
+            values.put(entry[0], entry[1]);
+        }
         return values;
     }
 
@@ -154,6 +168,8 @@ record Tree(Map<String, String> files) {
     /** With the files that differ between the two trees, as a hotfix has them. */
     Tree withChangedFiles(Tree before, Tree after) {
         Map<String, String> next = new TreeMap<>(files);
+        next.keySet()
+                .removeIf(file -> before.files.containsKey(file) && !after.files.containsKey(file));
         after.files.forEach((file, content) -> {
             if (!content.equals(before.files.get(file))) {
                 next.put(file, content);

@@ -8,14 +8,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Invariant 1: every view names the revision that the host really runs. */
-final class ViewInvariant {
+final class ViewInvariant implements Invariant {
     private final World world;
 
     ViewInvariant(World world) {
         this.world = world;
     }
 
-    void check(Views views) {
+    @Override
+    public int id() {
+        return 1;
+    }
+
+    @Override
+    public void check(Views views) {
         for (FleetId fleet : FleetId.values()) {
             List<Host> hosts = world.online(fleet);
             hosts.forEach(host -> checkAgent(host, views.agent(host).orElseThrow()));
@@ -60,7 +66,7 @@ final class ViewInvariant {
         if (!revision.isEmpty()
                 && !hosts.isEmpty()
                 && !text(status, "reason.code").equals("catch_up")) {
-            if (text(status, "text").contains("the rollout was rolled back")
+            if (text(status, "reason.detailCode").equals("rolled_back")
                     && hosts.stream().noneMatch(host -> host.hasRejected() || runs(host, revision))
                     && world.hosts().stream()
                             .filter(host -> host.fleet == hosts.getFirst().fleet)

@@ -4,7 +4,6 @@ import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import dev.myriarch.lib.base.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,27 +32,13 @@ record Views(Value agents, Value fleets) {
         return status(fleet).at("revisionStatus");
     }
 
-    /**
-     * The commands of the fleet's reason in their order, then that of its pin, unless it comes with
-     * a warning of a conflict.
-     */
+    NextStep next(FleetId fleet) {
+        return NextStep.of(fleet, revisionStatus(fleet));
+    }
+
+    /** The commands of the fleet's reason, in their order. */
     List<Advice> advice(FleetId fleet) {
-        List<Advice> advice = new ArrayList<>(Advice.of(fleet, revisionStatus(fleet)));
-        Value pin = status(fleet).at("pin");
-        Value revert = pin.at("gitRevert");
-        boolean warnsOfConflict =
-                revert.at("warnings").textsOrEmpty().stream()
-                        .anyMatch(each -> each.contains("conflict"));
-        if (!text(pin, "gitCommand").isEmpty() && !warnsOfConflict) {
-            advice.add(
-                    new Advice(
-                            fleet,
-                            "git_revert",
-                            text(revert, "text"),
-                            text(pin, "gitCommand"),
-                            revert.at("fleets").textsOrEmpty()));
-        }
-        return advice;
+        return Advice.of(fleet, revisionStatus(fleet));
     }
 
     static boolean is(Value status, String flag) {

@@ -11,6 +11,10 @@ final class Violation extends RuntimeException {
     }
 
     Violation(int invariant, String check, String detail) {
-        this("invariant %d (%s)".formatted(invariant, check), detail);
+        this(rule(invariant, check), detail);
+    }
+
+    static String rule(int invariant, String check) {
+        return "invariant %d (%s)".formatted(invariant, check);
     }
 }

@@ -1,20 +1,17 @@
 package dev.myriarch.week;
 
-import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import dev.myriarch.lib.base.Value;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Invariant 5: whatever waits has a reason, and following that reason ends the wait. */
-final class WaitInvariant {
+final class WaitInvariant implements Invariant {
     /**
      * Longer than any timeout of the policies, and than the server waits for a host that is gone.
      */
@@ -26,32 +23,42 @@ final class WaitInvariant {
     /** An operator does not act on a reason that has just appeared. */
     private static final int REACTION_TICKS = 2;
 
-    /** The codes of reasons that promise to end without an action. */
-    private static final Set<String> TRANSIENT = Set.of("rollout", "rolling_out", "soaking");
-
-    private static final Pattern UNDO = Pattern.compile("undoes .*\\b([0-9a-f]{7,})\\b(?!\\))");
-
-    private static final Pattern ACCEPT = Pattern.compile("myrctl rollout accept-finding [^#\\n]+");
+    /**
+     * For this long after the last progress, the operator chooses to wait where a question allows
+     * it.
+     */
+    private static final int PATIENT_TICKS = 16;
 
     private final World world;
-    private final Operator operator;
-    private final Developers developers;
-    private final Map<FleetId, List<Advice>> previous = new EnumMap<>(FleetId.class);
+    private final Responder responder;
+    private final Predicate<FleetId> isUnattended;
+    private final Map<FleetId, NextStep> previous = new EnumMap<>(FleetId.class);
 
-    WaitInvariant(World world, Operator operator, Developers developers) {
+    /**
+     * @param isUnattended whether the fleet must come up to date without an operator, by invariant
+     *     9
+     */
+    WaitInvariant(World world, Responder responder, Predicate<FleetId> isUnattended) {
         this.world = world;
-        this.operator = operator;
-        this.developers = developers;
+        this.responder = responder;
+        this.isUnattended = isUnattended;
     }
 
-    void check(Views views) {
+    @Override
+    public int id() {
+        return 5;
+    }
+
+    @Override
+    public void check(Views views) {
         for (FleetId fleet : FleetId.values()) {
             for (Host host : behind(fleet)) {
                 for (Value status :
                         List.of(
                                 views.revisionStatus(fleet),
                                 views.agent(host).orElseThrow().at("revisionStatus"))) {
-                    if (text(status, "reason.text").isEmpty()) {
+                    if (text(status, "reason.text").isEmpty()
+                            || text(status, "reason.next.kind").isEmpty()) {
                         throw new Violation(
                                 5,
                                 "no reason",
@@ -72,7 +79,7 @@ final class WaitInvariant {
     }
 
     /**
-     * Restarts dead hosts, and otherwise does only what the reasons say, until every fleet runs
+     * Restarts dead hosts, and otherwise does only what the next steps say, until every fleet runs
      * what Git declares.
      */
     void followReasons(Runnable tick, Supplier<Views> check) {
@@ -94,115 +101,39 @@ final class WaitInvariant {
             if (world.ticks() >= Math.min(end, progressAt + MAX_IDLE_TICKS)) {
                 Value status = views.revisionStatus(waiting.getFirst());
                 throw new Violation(
-                        5,
+                        isUnattended.test(waiting.getFirst()) ? 9 : 5,
                         "wait does not end: " + text(status, "reason.code"),
                         waiting.getFirst() + " " + text(status, "text"));
             }
             int deliveries = world.deliveries(0).size();
-            boolean hasActed = followOneReason(waiting, views);
+            boolean hasActed =
+                    followOneReason(waiting, views, world.ticks() < progressAt + PATIENT_TICKS);
             for (int i = 0; i < REACTION_TICKS; i++) {
                 tick.run();
             }
-            if (hasActed || !world.deliveries(deliveries).isEmpty()) {
+            if (hasActed || awaitsUptime(views) || !world.deliveries(deliveries).isEmpty()) {
                 progressAt = world.ticks();
             }
         }
     }
 
+    /** A fix of a late fault has to run for as long as the fault took to show. */
+    private static boolean awaitsUptime(Views views) {
+        return Stream.of(FleetId.values())
+                .anyMatch(fleet ->
+                        text(views.revisionStatus(fleet), "reason.code").equals("regression")
+                                && views.next(fleet).answers().isEmpty());
+    }
+
     /** Only one, because it outdates the others. */
-    private boolean followOneReason(List<FleetId> waiting, Views views) {
+    private boolean followOneReason(List<FleetId> waiting, Views views, boolean mayWait) {
         boolean hasActed = false;
         for (FleetId fleet : waiting) {
-            Value cause = views.revisionStatus(fleet);
-            if (text(cause, "reason.text").contains("a later commit awaits its promotion")) {
-                cause =
-                        list(world.history(fleet), "items").stream()
-                                .filter(entry -> text(entry, "reason.code").equals("promotion"))
-                                .findFirst()
-                                .orElse(cause);
-            }
-            boolean isTransient =
-                    TRANSIENT.contains(text(cause, "reason.code"))
-                            || TRANSIENT.contains(text(cause, "reason.detailCode"));
-            List<Advice> actions = isTransient ? List.of() : Advice.of(fleet, cause);
-            if (actions.equals(previous.put(fleet, actions)) && !hasActed) {
-                hasActed = follow(actions, views.status(fleet), text(cause, "reason.code"));
-                previous.remove(fleet);
+            NextStep next = views.next(fleet);
+            if (next.equals(previous.put(fleet, next)) && !hasActed && !isUnattended.test(fleet)) {
+                hasActed = responder.respond(views, fleet, mayWait);
             }
         }
         return hasActed;
-    }
-
-    /** Takes the first action that is possible: a wait, a command, or a commit. */
-    private boolean follow(List<Advice> actions, Value status, String code) {
-        for (Advice advice : actions) {
-            if (advice.text().startsWith("wait for the collectors")) {
-                return true;
-            }
-            if (advice.kind().equals("rollback") && acceptFindingOfFix(advice.fleet(), status)) {
-                return true;
-            }
-            if (!advice.command().isEmpty()) {
-                operator.follow(advice);
-                return true;
-            }
-            if (advice.kind().equals("commit")
-                    && (fixOrUndo(advice, status, code)
-                            || (advice.equals(actions.getLast())
-                                    && developers.touch(advice.fleet())))) {
-                world.log("  " + advice.fleet() + ": " + advice.text());
-                world.push();
-                world.settle();
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Removing a faulty filter raises the volume, which pauses the rollout. The operator knows that
-     * it is intended.
-     */
-    private boolean acceptFindingOfFix(FleetId fleet, Value status) {
-        if (!world.declared(fleet).faulty().isEmpty()) {
-            return false;
-        }
-        String shown =
-                world.leader()
-                        .myrctl(
-                                List.of(
-                                        "rollout",
-                                        "show",
-                                        text(status, "revisionStatus.reason.rolloutId")))
-                        .out();
-        Matcher command = ACCEPT.matcher(shown);
-        if (!command.find()) {
-            return false;
-        }
-        operator.follow(
-                new Advice(
-                        fleet, "accept", "accept the finding", command.group().strip(), List.of()));
-        return true;
-    }
-
-    private boolean fixOrUndo(Advice advice, Value status, String code) {
-        FleetId fleet = advice.fleet();
-        // A fix cannot pass staging while that has a fault of its own.
-        boolean hasFixedStaging = developers.fix(fleet.staging());
-        if (developers.fix(fleet) || hasFixedStaging) {
-            return true;
-        }
-        Matcher named = UNDO.matcher(advice.text());
-        if (code.equals("promotion") && named.find()) {
-            return developers.restore(
-                    fleet, world.git.appliedBefore(world.git.find(named.group(1))).tree());
-        }
-        String pinned = text(status, "pin.revision");
-        return developers.restore(
-                fleet,
-                world.git.tree(
-                        pinned.isEmpty()
-                                ? text(status, "revisionStatus.running.revision")
-                                : pinned));
     }
 }

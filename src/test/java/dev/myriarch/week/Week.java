@@ -4,6 +4,7 @@ import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import dev.myriarch.lib.base.Value;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -24,33 +25,53 @@ final class Week {
     private static final int BASELINE_TICKS = 2;
 
     private final World world;
-    private final String invariants;
     private final Developers developers;
-    private final ViewInvariant views;
-    private final FaultInvariant faults;
-    private final CompletedChangeInvariant changes;
     private final Operator operator;
+    private final Responder responder;
+    private final ViewInvariant views;
     private final WaitInvariant waits;
+    private final List<Invariant> invariants = new ArrayList<>();
     private final Map<FleetId, String> logged = new EnumMap<>(FleetId.class);
     private int checkedDeliveries;
 
     /**
-     * @param invariants the numbers of those to check after each step, such as {@code 12345}
+     * @param numbers of the invariants to check, such as {@code 123}
      */
-    Week(World world, String invariants) {
+    Week(World world, String numbers) {
         this.world = world;
-        this.invariants = invariants;
         developers = new Developers(world.git);
+        operator =
+                new Operator(world, request -> invariants.forEach(each -> each.requested(request)));
+        responder = new Responder(world, operator, developers);
         views = new ViewInvariant(world);
-        faults = new FaultInvariant(world);
-        changes = new CompletedChangeInvariant(world);
-        operator = new Operator(world, faults, changes);
-        waits = new WaitInvariant(world, operator, developers);
+        var unattended = new UnattendedInvariant(world);
+        waits =
+                new WaitInvariant(
+                        world,
+                        responder,
+                        fleet -> invariants.contains(unattended) && unattended.appliesTo(fleet));
+        Stream.of(
+                        views,
+                        new FaultInvariant(world),
+                        new CompletedChangeInvariant(world),
+                        operator,
+                        waits,
+                        new PlanInvariant(world),
+                        new UndoneValueInvariant(world),
+                        new SoakInvariant(world),
+                        new BacklogInvariant(world),
+                        unattended)
+                .filter(each -> numbers.contains(Integer.toString(each.id())))
+                .forEach(invariants::add);
     }
 
     /** Every fleet has hosts that run the first commit. */
     void start() {
-        world.git.commit(Tree.initial(), "all", "Add the fleets");
+        start(List.of());
+    }
+
+    private void start(List<String> edits) {
+        developers.addFleets(edits);
         world.push();
         world.settle();
         for (FleetId fleet : FleetId.values()) {
@@ -64,6 +85,9 @@ final class Week {
     void run(String step) {
         world.log(step);
         List<String> words = List.of(step.split(" +", -1));
+        if (world.hosts().isEmpty() && !words.getFirst().equals("start")) {
+            start();
+        }
         act(words.getFirst(), words.subList(1, words.size()));
         world.settle();
         check();
@@ -72,6 +96,8 @@ final class Week {
     private void act(String verb, List<String> arguments) {
         String first = arguments.isEmpty() ? "" : arguments.getFirst();
         switch (verb) {
+            case "start" -> start(arguments);
+            case "push-undeclared" -> push(() -> developers.editUndeclared(arguments));
             case "commit" -> developers.edit(arguments);
             case "push" -> push(() -> developers.edit(arguments));
             case "fix" -> push(() -> developers.fix(FleetId.of(first)));
@@ -97,9 +123,26 @@ final class Week {
             }
             case "expect" -> expect(first, 0);
             case "until" -> expect(first, MAX_TICKS_UNTIL);
+            case "undo", "accept", "promote-commit" ->
+                    commit(first)
+                            .ifPresent(commit ->
+                                    actOn(
+                                            commit,
+                                            verb.replace("-commit", ""),
+                                            arguments.subList(1, arguments.size())));
             case "finish" -> finish();
             default -> operate(verb, FleetId.of(first), arguments.getLast());
         }
+    }
+
+    private void actOn(GitBranch.Entry commit, String action, List<String> fleets) {
+        String options =
+                fleets.stream()
+                        .map(each -> " --fleet " + world.name(FleetId.of(each)))
+                        .collect(Collectors.joining());
+        operator.attempt(
+                fleets.stream().map(FleetId::of).findFirst().orElse(FleetId.WEB_STAGING),
+                "commit " + action + " " + commit.sha() + options);
     }
 
     private void operate(String verb, FleetId fleet, String argument) {
@@ -119,6 +162,7 @@ final class Week {
                                                     + commit.sha()));
             case "pipeline" -> commit(argument).ifPresent(commit -> views.checkWait(fleet, commit));
             case "label" -> expectLabel(fleet, argument);
+            case "next" -> responder.respond(synced(), fleet, true);
             case "follow" -> follow(fleet, argument);
             default -> throw new IllegalArgumentException("unknown step " + verb);
         }
@@ -154,16 +198,22 @@ final class Week {
         world.push();
     }
 
-    /** Runs the printed command of this kind, or at this position. */
-    private void follow(FleetId fleet, String choice) {
+    /** Advice is about the pushed commits, so the operator pushes the others first. */
+    private Views synced() {
         if (!world.git.isPushed()) {
             world.push();
             world.settle();
         }
+        return check();
+    }
+
+    /** Runs the printed command of this kind, or at this position. */
+    private void follow(FleetId fleet, String choice) {
+        Views shown = synced();
         Value history = world.history(fleet);
         List<Advice> printed =
                 Stream.concat(
-                                check().advice(fleet).stream(),
+                                operator.printed(shown, fleet).stream(),
                                 list(history, "items").stream()
                                         .flatMap(entry -> Advice.of(fleet, entry).stream()))
                         .filter(each -> !each.command().isEmpty())
@@ -171,7 +221,7 @@ final class Week {
                         .toList();
         if (choice.matches("\\d+")) {
             if (!printed.isEmpty()) {
-                operator.follow(printed.get(Integer.parseInt(choice) % printed.size()));
+                operator.follow(printed.get(Integer.parseInt(choice) % printed.size()), false);
             }
         } else {
             operator.follow(
@@ -181,7 +231,8 @@ final class Week {
                             .orElseThrow(() ->
                                     new Violation(
                                             "expectation",
-                                            "no %s among %s".formatted(choice, printed))));
+                                            "no %s among %s".formatted(choice, printed))),
+                    false);
         }
     }
 
@@ -217,7 +268,7 @@ final class Week {
     private void finish() {
         world.endOutage();
         push(developers::makeValid);
-        if (invariants.contains("5")) {
+        if (invariants.contains(waits)) {
             waits.followReasons(() -> tick(1), this::check);
         }
     }
@@ -225,44 +276,28 @@ final class Week {
     private void tick(int ticks) {
         for (int i = 0; i < ticks; i++) {
             checkDeliveries();
+            invariants.forEach(Invariant::beforeTick);
             world.tick();
         }
     }
 
     private void checkDeliveries() {
-        faults.observe();
+        invariants.forEach(Invariant::observe);
         List<World.Delivery> deliveries = world.deliveries(checkedDeliveries);
         checkedDeliveries += deliveries.size();
-        if (invariants.contains("2")) {
-            deliveries.forEach(faults::check);
-        }
-        if (invariants.contains("3") && !deliveries.isEmpty()) {
-            changes.observe();
-            deliveries.forEach(changes::check);
-        }
+        deliveries.forEach(delivery -> invariants.forEach(each -> each.check(delivery)));
     }
 
     private Views check() {
         Views shown = Views.read(world.leader());
         for (FleetId fleet : FleetId.values()) {
-            String line =
-                    text(shown.revisionStatus(fleet), "text")
-                            + " "
-                            + shown.advice(fleet).stream().map(Advice::kind).toList();
+            String line = text(shown.revisionStatus(fleet), "text") + " " + shown.next(fleet);
             if (!line.equals(logged.put(fleet, line))) {
                 world.log("    " + fleet + " " + line);
             }
         }
         checkDeliveries();
-        if (invariants.contains("1")) {
-            views.check(shown);
-        }
-        if (invariants.contains("4")) {
-            operator.check(shown);
-        }
-        if (invariants.contains("5")) {
-            waits.check(shown);
-        }
+        invariants.forEach(each -> each.check(shown));
         return shown;
     }
 }

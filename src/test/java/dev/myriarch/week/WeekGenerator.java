@@ -3,8 +3,6 @@ package dev.myriarch.week;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Draws the steps of a week from a seed. Most concern one team, so that they interfere with each
@@ -18,10 +16,16 @@ final class WeekGenerator {
     private final String busyTeam;
 
     /**
-     * Whether collectors send their logs, and every policy has {@code rollbackFailedAgents}, as
-     * {@code myrctl init} writes it.
+     * Whether collectors send their logs, and every fleet has the policy that {@code myrctl init}
+     * writes.
      */
     private final boolean isLikeInit;
+
+    /**
+     * Whether the week has only events that need no operator, so that invariant 9 applies to all of
+     * it.
+     */
+    private final boolean isHarmless;
 
     private final List<String> steps = new ArrayList<>();
     private final List<String> values = new ArrayList<>();
@@ -33,6 +37,7 @@ final class WeekGenerator {
         random = new SplittableRandom(seed);
         busyTeam = random.nextBoolean() ? "web" : "pay";
         isLikeInit = seed % 2 == 0;
+        isHarmless = seed % 5 == 0;
     }
 
     static List<String> steps(long seed) {
@@ -40,14 +45,11 @@ final class WeekGenerator {
     }
 
     private List<String> draw() {
-        if (isLikeInit) {
+        steps.add(start());
+        if (isLikeInit || isHarmless) {
             steps.add("log-outages");
-            steps.add(
-                    Stream.of(FleetId.values())
-                            .map(fleet -> fleet + "-policy.restore=on")
-                            .collect(Collectors.joining(" ", "push ", "")));
         }
-        steps.add("push " + policy() + " " + policy() + " " + edit(busyTeam, ""));
+        steps.add("push " + edit(busyTeam, ""));
         for (int event = 0; event < EVENTS; event++) {
             if (!steps.getLast().startsWith("commit") && chance(60)) {
                 steps.add("wait " + pick(List.of(1, 2, 3, 4, 5, 6, 8)));
@@ -61,8 +63,79 @@ final class WeekGenerator {
         return List.copyOf(steps);
     }
 
+    private String start() {
+        List<String> words = new ArrayList<>(List.of("start", policy(), policy()));
+        if (isLikeInit) {
+            words.add("init");
+        }
+        if (chance(75)) {
+            words.add(pick(List.of("all.memoryQueue=on", "all.storedQueue=on")));
+        }
+        if (chance(50)) {
+            words.add("all.variable=on");
+        }
+        if (chance(30)) {
+            words.add(busyTeam + "-staging-policy.checks=on");
+        }
+        if (chance(50)) {
+            words.add(busyTeam + ".redact=v0-initial");
+        }
+        return String.join(" ", words);
+    }
+
+    /** The other team stays unchanged, as the control group of an outage. */
+    private String harmlessEvent() {
+        return switch (random.nextInt(12)) {
+            case 0, 1 -> "push " + edit(busyTeam, "");
+            case 2 -> "commit " + edit(busyTeam, "");
+            case 3 -> "push " + edit(busyTeam + "-production", "");
+            case 4, 5, 6 -> "push " + processor();
+            case 7, 8 -> "git-revert " + recentValue();
+            case 9, 10 -> then("outage", "recover");
+            default -> pick(List.of("leader", "join " + fleet(), "freeze " + fleet()));
+        };
+    }
+
+    /** Adds, replaces or removes one. */
+    private String processor() {
+        return busyTeam
+                + "."
+                + pick(Settings.PROCESSORS)
+                + "="
+                + (chance(40) ? "" : value(chance(30) ? "-halves" : ""));
+    }
+
+    /** A person finds a fault after the checks have passed, undoes it, and later repairs Git. */
+    private String unseenFault() {
+        String value = value(Fault.GARBLES.suffix());
+        steps.add("push " + busyTeam + "." + pick(Settings.PROCESSORS) + "=" + value);
+        steps.add("wait " + pick(List.of(5, 10, 14)));
+        if (chance(50)) {
+            steps.add("push " + edit(busyTeam, ""));
+            steps.add("wait " + pick(List.of(1, 5)));
+        }
+        String production = busyTeam + "-production";
+        sequels.add("next " + production);
+        return then("undo " + value, pick(List.of("git-revert " + value, "fix " + production)));
+    }
+
+    /**
+     * Staging is reverted about when production starts the change, and production's backend is
+     * down.
+     */
+    private String withdrawal() {
+        steps.add("push " + busyTeam + ".filter=" + value(""));
+        steps.add("wait " + random.nextInt(7, 11));
+        steps.add(then("outage " + busyTeam + "-production", "recover"));
+        steps.add("wait 1");
+        return revert(FleetId.of(busyTeam + "-staging"));
+    }
+
     private String event() {
-        return switch (random.nextInt(25)) {
+        if (isHarmless) {
+            return harmlessEvent();
+        }
+        return switch (random.nextInt(32)) {
             case 0, 1, 2 -> "push " + edits("");
             case 3, 4 -> "commit " + edits("");
             case 5, 6, 7, 8 ->
@@ -71,7 +144,8 @@ final class WeekGenerator {
                             pick(
                                     List.of(
                                             "fix " + fleet(),
-                                            "follow " + fleet() + " 0",
+                                            "next " + fleet(),
+                                            "next " + fleet(),
                                             "follow " + fleet() + " " + random.nextInt(6))));
             case 9 -> stagingFirst();
             case 10 -> temporary(pick(List.of("web", "pay")) + ".typo=");
@@ -86,12 +160,24 @@ final class WeekGenerator {
             case 21 -> "leader";
             case 22 -> "follow " + fleet() + " " + random.nextInt(6);
             case 23 -> "pipeline " + fleet() + " " + recentValue();
+            case 24 -> "push " + processor();
+            case 25 -> then("push-undeclared " + processor(), "next " + fleet());
+            case 26 -> unseenFault();
+            case 27 ->
+                    then(
+                            "undo " + recentValue() + (chance(50) ? " " + fleet() : ""),
+                            "next " + fleet());
+            case 28 ->
+                    chance(50)
+                            ? "accept " + recentValue()
+                            : "promote-commit " + recentValue() + " " + fleet().production();
+            case 29 -> "next " + fleet();
             default -> rare(fleet());
         };
     }
 
     private String rare(FleetId fleet) {
-        return switch (random.nextInt(5)) {
+        return switch (random.nextInt(6)) {
             case 0 ->
                     then(
                             "push " + fleet.production() + ".after=",
@@ -99,6 +185,7 @@ final class WeekGenerator {
             case 1 -> "promote " + fleet.production();
             case 2 -> "rollback " + fleet;
             case 3 -> "abort " + fleet;
+            case 4 -> withdrawal();
             default ->
                     "push "
                             + pick(List.of(fleet.team, fleet.toString()))
@@ -125,17 +212,26 @@ final class WeekGenerator {
 
     private String hotfix(FleetId fleet) {
         steps.add("push " + edit(fleet.toString(), ""));
-        return "hotfix " + fleet + " " + values.getLast();
+        return chance(50)
+                ? "hotfix " + fleet + " " + values.getLast()
+                : "promote-commit " + values.getLast() + " " + fleet;
     }
 
     private String revert(FleetId fleet) {
-        return then("revert " + fleet, chance(80) ? "follow " + fleet + " 0" : "unpin " + fleet);
+        return then(
+                "revert " + fleet,
+                pick(
+                        List.of(
+                                "next " + fleet,
+                                "next " + fleet,
+                                "follow " + fleet + " 0",
+                                "unpin " + fleet)));
     }
 
     private String policy() {
         return fleet()
                 + "-policy."
-                + pick(List.of("rollback", "joining", "canary", "restore"))
+                + pick(List.of("rollback", "joining", "canary", "restore", "checks"))
                 + "=on";
     }
 
@@ -147,7 +243,7 @@ final class WeekGenerator {
     private String edit(String file, String fault) {
         String key = pick(SCALARS);
         if (List.of("web", "pay").contains(file) && chance(35)) {
-            key = pick(List.of("filter", "redact"));
+            key = pick(Settings.PROCESSORS);
         } else if (file.contains("-") && fault.isEmpty() && chance(20)) {
             return file + ".zone=" + value("");
         }
@@ -159,7 +255,7 @@ final class WeekGenerator {
         if (fault == Fault.KILLS) {
             sequels.add("return");
         }
-        return fault != Fault.REJECTED && chance(45)
+        return fault.canBeLate() && chance(45)
                 ? then(fault.suffix() + "-late", "peak")
                 : fault.suffix();
     }

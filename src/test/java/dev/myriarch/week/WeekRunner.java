@@ -21,7 +21,7 @@ final class WeekRunner implements AutoCloseable {
     private final WeekDatabase database = WeekDatabase.create();
     private final LogCapture log = LogCapture.of("dev.myriarch");
     private final Path directory;
-    private final String invariants = System.getProperty("week.invariants", "12345");
+    private final String invariants = System.getProperty("week.invariants", "123456789");
 
     /**
      * @param steps up to the one that failed
@@ -50,12 +50,18 @@ final class WeekRunner implements AutoCloseable {
     }
 
     Result run(List<String> steps) {
+        return run(steps, invariants, Tampering.NONE);
+    }
+
+    /**
+     * @param numbers of the invariants to check
+     */
+    Result run(List<String> steps, String numbers, Tampering tampering) {
         List<String> trace = new ArrayList<>();
         List<String> started = new ArrayList<>();
         int errors = log.lines().size();
-        try (World world = new World(directory, database.emptied(), trace::add)) {
-            var week = new Week(world, invariants);
-            week.start();
+        try (World world = new World(directory, database.emptied(), trace::add, tampering)) {
+            var week = new Week(world, numbers);
             for (String step : steps) {
                 started.add(step);
                 week.run(step);

@@ -29,4 +29,25 @@ class WeekSimulationTest {
                                 }))
                 .onClose(runner::close);
     }
+
+    @TestFactory
+    Stream<DynamicTest> eachInvariantFindsItsPlantedMistake(@TempDir Path directory) {
+        assertThat(Stream.of(PlantedMistake.values()).map(each -> each.invariant))
+                .containsOnly(1, 2, 3, 4, 5, 6, 7, 8, 9);
+        var runner = new WeekRunner(directory);
+        return Stream.of(PlantedMistake.values())
+                .map(mistake ->
+                        DynamicTest.dynamicTest(mistake.name(), () -> assertFound(runner, mistake)))
+                .onClose(runner::close);
+    }
+
+    private static void assertFound(WeekRunner runner, PlantedMistake mistake) {
+        String invariant = Integer.toString(mistake.invariant);
+        WeekRunner.Result planted = runner.run(mistake.steps, invariant, mistake.tampering);
+        assertThat(planted.rule())
+                .as("%s%n%s", planted.summary(), String.join("\n", planted.trace()))
+                .contains(mistake.rule);
+        assertThat(runner.run(mistake.steps, invariant, Tampering.NONE).summary())
+                .isEqualTo("passed");
+    }
 }

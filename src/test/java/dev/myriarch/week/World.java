@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The server, the repository, the hosts and their backend. Nothing happens between two calls. Not
@@ -49,14 +50,26 @@ final class World implements AutoCloseable {
     private Leader leader;
     private int ticks;
 
-    /** A host was offered a configuration. */
-    record Delivery(Host host, Settings before, Settings offered) {}
+    /**
+     * A host was offered a configuration.
+     *
+     * @param backlog the queued records that its restart has discarded
+     */
+    record Delivery(Host host, Settings before, Settings offered, int tick, long backlog) {
+        List<String> changedKeys() {
+            return before.keysThatDifferFrom(offered);
+        }
+    }
 
     World(Path directory, PooledDatabase database, Consumer<String> trace) {
+        this(directory, database, trace, Tampering.NONE);
+    }
+
+    World(Path directory, PooledDatabase database, Consumer<String> trace, Tampering tampering) {
         this.trace = trace;
-        git = new GitBranch(clock);
+        git = new GitBranch(clock, tampering);
         RepositorySource source = git.source();
-        leaders = () -> Leader.start(directory, database, source, clock);
+        leaders = () -> Leader.start(directory, database, source, clock, tampering);
         leader = leaders.get();
     }
 
@@ -88,6 +101,19 @@ final class World implements AutoCloseable {
     /** Empty for a fleet without an upstream fleet. */
     String promoted(FleetId fleet) {
         return text(leader.get("/fleets/" + name(fleet) + "/promotion"), "revision");
+    }
+
+    /** Empty for a fleet without a pin. */
+    String pinned(FleetId fleet) {
+        return text(leader.get("/fleets/" + name(fleet)), "status.pin.revision");
+    }
+
+    /** The revision that the fleet is meant to get now. */
+    String followed(FleetId fleet) {
+        return Stream.of(pinned(fleet), promoted(fleet))
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElse(git.active().sha());
     }
 
     Value history(FleetId fleet) {
@@ -126,6 +152,25 @@ final class World implements AutoCloseable {
         return List.copyOf(deliveries.subList(known, deliveries.size()));
     }
 
+    /** Whether the host was offered the same settings before. */
+    boolean isReturn(Delivery delivery) {
+        return deliveries.subList(0, deliveries.lastIndexOf(delivery)).stream()
+                .anyMatch(each ->
+                        each.host().equals(delivery.host())
+                                && each.offered().equals(delivery.offered()));
+    }
+
+    boolean mayBePolicyRollback(Delivery delivery) {
+        return isReturn(delivery)
+                && Stream.of("restore", "rollback")
+                        .anyMatch(key -> git.active().tree().hasPolicy(delivery.host().fleet, key));
+    }
+
+    /** The first commit decides it for the whole week. */
+    Exporter.Queue queue() {
+        return Exporter.Queue.of(git.commits().getFirst().tree());
+    }
+
     /** Triggers the late faults that some host runs now, for good. */
     void peak() {
         hosts.forEach(host -> triggered.addAll(host.runs().faulty()));
@@ -160,7 +205,7 @@ final class World implements AutoCloseable {
     /** The server syncs, but does not plan yet. */
     void push() {
         git.push();
-        log("  pushed " + git.head().shortSha());
+        log("  pushed " + git.head().shortSha() + " " + git.head().subject());
         clock.advance(LATENCY);
         leader.run("gitops");
     }

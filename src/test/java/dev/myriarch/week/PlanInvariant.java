@@ -1,0 +1,146 @@
+package dev.myriarch.week;
+
+import static dev.myriarch.myrctl.remote.ResponseFields.list;
+import static dev.myriarch.myrctl.remote.ResponseFields.text;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Invariant 6: an action assigns the revisions that its plan named. */
+final class PlanInvariant implements Invariant {
+    private final World world;
+
+    /** What the next offer to each host must be. */
+    private final Map<Host, Promise> promises = new HashMap<>();
+
+    /**
+     * Hosts that were offline during a change. A plan lists what the fleet gains, not what they
+     * have missed.
+     */
+    private final Set<Host> catchingUp = new HashSet<>();
+
+    /** It holds until a later commit, promotion or command gives the fleet another revision. */
+    private record Promise(
+            Request request, Settings target, int tick, String active, String promoted) {}
+
+    PlanInvariant(World world) {
+        this.world = world;
+    }
+
+    @Override
+    public int id() {
+        return 6;
+    }
+
+    @Override
+    public void requested(Request request) {
+        FleetId fleet = request.fleet();
+        promises.keySet().removeIf(host -> host.fleet == fleet || host.fleet == fleet.production());
+        Optional<Settings> target = request.target(world.git);
+        if (target.isEmpty()) {
+            require(
+                    !request.skipsSoak()
+                            && request.kind() != Request.Kind.REVERT
+                            && request.kind() != Request.Kind.UNPIN,
+                    "no plan",
+                    request,
+                    "the command succeeded");
+            return;
+        }
+        checkCommits(request, target.get());
+        request.commit().ifPresent(commit -> checkUndo(request, commit, target.get()));
+        var promise =
+                new Promise(
+                        request,
+                        target.get(),
+                        world.ticks(),
+                        world.git.active().sha(),
+                        world.promoted(fleet));
+        world.online(fleet).forEach(host -> promises.put(host, promise));
+    }
+
+    /** For each setting that changes on a host, the plan lists a commit that changes it. */
+    private void checkCommits(Request request, Settings target) {
+        if (!Views.is(request.plan(), "commitsKnown")) {
+            return;
+        }
+        List<GitBranch.Entry> listed =
+                Stream.of("loses", "gains")
+                        .flatMap(field -> list(request.plan(), field).stream())
+                        .map(each -> world.git.find(text(each, "sha")))
+                        .toList();
+        for (Host host : world.online(request.fleet())) {
+            for (String key : host.runs().keysThatDifferFrom(target.on(host))) {
+                require(
+                        host.hasRejected()
+                                || catchingUp.contains(host)
+                                || listed.stream()
+                                        .anyMatch(commit ->
+                                                world.git.changes(commit, host.fleet, key)),
+                        "plan hides a commit",
+                        request,
+                        "%s goes from %s to %s"
+                                .formatted(host.name(), host.runs(), target.on(host)));
+            }
+        }
+    }
+
+    private void checkUndo(Request request, GitBranch.Entry commit, Settings target) {
+        List<String> added = world.git.added(commit, request.fleet());
+        boolean isRepeated =
+                world.git.commits().stream()
+                        .anyMatch(each ->
+                                each.index() != commit.index()
+                                        && !Collections.disjoint(
+                                                world.git.added(each, request.fleet()), added));
+        require(
+                !request.takesBack() || isRepeated || added.stream().noneMatch(target::has),
+                "undo keeps the commit",
+                request,
+                "that revision has " + target);
+    }
+
+    @Override
+    public void check(World.Delivery delivery) {
+        Host host = delivery.host();
+        world.hosts().stream()
+                .filter(each -> each.fleet == host.fleet && !each.isOnline())
+                .forEach(catchingUp::add);
+        catchingUp.remove(host);
+        Promise promise = promises.remove(host);
+        if (promise == null || promise.target().on(host).equals(delivery.offered())) {
+            return;
+        }
+        boolean isOutdated =
+                !promise.active().equals(world.git.active().sha())
+                        || (delivery.tick() > promise.tick()
+                                && (!promise.promoted().equals(world.promoted(host.fleet))
+                                        || world.mayBePolicyRollback(delivery)));
+        require(
+                isOutdated,
+                "another revision",
+                promise.request(),
+                "%s received %s instead of %s"
+                        .formatted(host.name(), delivery.offered(), promise.target().on(host)));
+    }
+
+    private static void require(boolean holds, String check, Request request, String detail) {
+        if (!holds) {
+            throw new Violation(
+                    6,
+                    check,
+                    "the plan of %s in %s says \"%s\", but %s"
+                            .formatted(
+                                    request.kind(),
+                                    request.fleet(),
+                                    text(request.plan(), "summary"),
+                                    detail));
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.myriarch.week;
+
+import java.util.List;
+
+/**
+ * For each invariant, a mistake that it must find. The steps pass with a correct server; the {@link
+ * Tampering} makes it look faulty.
+ */
+enum PlantedMistake {
+    ALWAYS_UP_TO_DATE(
+            1,
+            "agent is up to date",
+            "push pay.batch=v1",
+            inResponses("\"upToDate\":false", "\"upToDate\":true")),
+    IGNORES_AFTER(
+            2, "fault reaches production", "push pay.batch=v1-drops", inFiles(" +after: .*", "")),
+    RENDERS_WITHOUT_AN_EARLIER_CHANGE(
+            3,
+            "completed change is lost",
+            "push pay-production.queue=v1; wait 2; push pay-production.retry=v2",
+            inFiles("(?s)queue\\.v1(?=.*retry\\.v2)", "queue.v0")),
+    LISTS_NO_FLEETS(
+            4,
+            "git revert changes an unlisted fleet",
+            "push all.batch=v1-rejected; wait 1",
+            inResponses("\"fleets\":\\[[^]]*]", "\"fleets\":[]")),
+    GIVES_NO_NEXT_STEP(
+            5, "no reason", "push pay.batch=v1", inResponses("\"next\":", "\"omitted\":")),
+    PROMOTES_MORE_THAN_THE_HOTFIX(
+            6,
+            "another revision",
+            "push pay.batch=v1; push pay-production.queue=v2; promote-commit v2 pay-production",
+            inCommands("commit promote \\S+ --fleet", "fleet promote")),
+    HIDES_LOST_COMMITS(
+            6,
+            "plan hides a commit",
+            "push pay-production.queue=v1; wait 2; undo v1",
+            inResponses("\"loses\":", "\"omitted\":")),
+    ADVISES_TO_UNPIN(
+            7,
+            "undone value returns",
+            "push pay-production.queue=v1-garbles; wait 2; undo v1-garbles; wait 2; next pay-production",
+            inResponses(
+                    "\"command\":\"git revert [^\"]+",
+                    "\"command\":\"myrctl fleet unpin pay-production --reason REASON")),
+    SKIPS_THE_SOAK(8, "no soak", "push pay.batch=v1", inFiles(" +after: .*", "")),
+    TAKES_A_MEMORY_QUEUE_FOR_STORED(
+            8,
+            "backlog is lost",
+            "start all.memoryQueue=on; outage pay; wait 1; push pay.filter=v1",
+            inFiles(
+                    "(?s)1000}(.*)service: \\{",
+                    "1000, storage: file_storage}$1extensions: {file_storage: {directory: /state}}\n    service: {extensions: [file_storage], ")),
+    IGNORES_DECLARATIONS(
+            9,
+            "operator needed",
+            "start init web.redact=v1; push web.redact=; wait 3",
+            inFiles("effect: removed", "effect: new"));
+
+    final int invariant;
+    final String rule;
+    final List<String> steps;
+    final Tampering tampering;
+
+    PlantedMistake(int invariant, String check, String steps, Tampering tampering) {
+        this.invariant = invariant;
+        this.rule = Violation.rule(invariant, check);
+        this.steps = List.of(steps.split("; ", -1));
+        this.tampering = tampering;
+    }
+
+    private static Tampering inFiles(String regex, String replacement) {
+        return new Tampering() {
+            @Override
+            public String file(String content) {
+                return content.replaceAll(regex, replacement);
+            }
+        };
+    }
+
+    private static Tampering inResponses(String regex, String replacement) {
+        return new Tampering() {
+            @Override
+            public String response(String json) {
+                return json.replaceAll(regex, replacement);
+            }
+        };
+    }
+
+    private static Tampering inCommands(String regex, String replacement) {
+        return new Tampering() {
+            @Override
+            public List<String> command(List<String> arguments) {
+                return List.of(
+                        String.join(" ", arguments).replaceAll(regex, replacement).split(" ", -1));
+            }
+        };
+    }
+}

@@ -1,0 +1,154 @@
+package dev.myriarch.week;
+
+import static dev.myriarch.myrctl.remote.ResponseFields.list;
+import static dev.myriarch.myrctl.remote.ResponseFields.text;
+
+import dev.myriarch.week.NextStep.Answer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An operator who follows the next step literally. This operator knows which values are faulty and
+ * whether the backend is down, and so answers each question truthfully.
+ */
+final class Responder {
+    /** Where several answers are true, the first of these. */
+    private static final List<String> PREFERENCE =
+            List.of(
+                    "undo",
+                    "git_revert",
+                    "wait",
+                    "unpin",
+                    "retry",
+                    "accept",
+                    "accept_finding",
+                    "accept_failures",
+                    "approve",
+                    "revert",
+                    "resume");
+
+    /**
+     * Where none is true, as after the revert of a harmless commit, the operator gives the change
+     * up or vouches for it.
+     */
+    private static final List<String> LAST_RESORTS =
+            List.of("git_revert", "promote", "fix", "undo");
+
+    private final World world;
+    private final Operator operator;
+    private final Developers developers;
+
+    Responder(World world, Operator operator, Developers developers) {
+        this.world = world;
+        this.operator = operator;
+        this.developers = developers;
+    }
+
+    /**
+     * @param mayWait false once waiting has not helped
+     * @return whether the operator has done anything
+     */
+    boolean respond(Views views, FleetId fleet, boolean mayWait) {
+        NextStep next = views.next(fleet);
+        if (next.answers().isEmpty()) {
+            return false;
+        }
+        if (next.isCommand()) {
+            return take(next.answers().getFirst(), views);
+        }
+        Optional<Answer> answer =
+                inOrder(next, PREFERENCE).filter(each -> isTrue(each, mayWait)).findFirst();
+        if (answer.isPresent()) {
+            return take(answer.get(), views);
+        }
+        return pushIf(fixFaults(fleet))
+                || inOrder(next, LAST_RESORTS).anyMatch(each -> take(each, views));
+    }
+
+    private static Stream<Answer> inOrder(NextStep next, List<String> kinds) {
+        return kinds.stream()
+                .flatMap(kind -> next.answers().stream().filter(each -> each.kind().equals(kind)));
+    }
+
+    private boolean isTrue(Answer answer, boolean mayWait) {
+        FleetId fleet = answer.fleet();
+        boolean isDown = world.online(fleet).stream().anyMatch(world::hasOutage);
+        return switch (answer.kind()) {
+            case "undo" -> isBad(world.git.find(answer.commit()), fleet) && !losesGitRevert(answer);
+            case "git_revert" ->
+                    answer.advice().commits(world.git).stream()
+                            .allMatch(each -> isBad(each, fleet));
+            case "wait" ->
+                    isDown
+                            || (mayWait
+                                    && Stream.of(fleet, fleet.staging())
+                                            .allMatch(each ->
+                                                    world.declared(each).faulty().isEmpty()));
+            case "unpin" -> isFine(answer.commit(), fleet);
+            case "revert" -> isFine(answer.advice().option("--to"), fleet);
+            default -> !isDown && isFine(world.followed(fleet), fleet);
+        };
+    }
+
+    private boolean isBad(GitBranch.Entry commit, FleetId fleet) {
+        return Stream.of(fleet, fleet.staging())
+                .flatMap(each -> world.git.added(commit, each).stream())
+                .anyMatch(Fault::isFaulty);
+    }
+
+    /**
+     * The operator reads the plan, and declines an undo that says it takes a {@code git revert}
+     * back.
+     */
+    private boolean losesGitRevert(Answer undo) {
+        return new Plans(world, undo.advice(), true)
+                .requests().stream()
+                        .flatMap(request -> list(request.plan(), "loses").stream())
+                        .anyMatch(commit ->
+                                world.git
+                                        .revertedBy(world.git.find(text(commit, "sha")))
+                                        .isPresent());
+    }
+
+    private boolean isFine(String revision, FleetId fleet) {
+        return world.git.tree(revision).settings(fleet).faulty().isEmpty();
+    }
+
+    private boolean take(Answer answer, Views views) {
+        if (!answer.advice().command().isEmpty()) {
+            operator.follow(answer.advice(), true);
+            return true;
+        }
+        if (!answer.kind().equals("fix")) {
+            return false;
+        }
+        FleetId fleet = answer.fleet();
+        world.log("  " + fleet + ": " + answer.advice().text());
+        return pushIf(
+                developers.makeValid()
+                        || fixFaults(fleet)
+                        || developers.restore(fleet, lastGood(fleet, views))
+                        || developers.touch(fleet));
+    }
+
+    /** A fix cannot pass staging while that has a fault of its own. */
+    private boolean fixFaults(FleetId fleet) {
+        boolean hasFixedStaging = developers.fix(fleet.staging());
+        return developers.fix(fleet) || hasFixedStaging;
+    }
+
+    private Tree lastGood(FleetId fleet, Views views) {
+        String pinned = world.pinned(fleet);
+        return world.git.tree(
+                pinned.isEmpty() ? text(views.revisionStatus(fleet), "running.revision") : pinned);
+    }
+
+    private boolean pushIf(boolean hasCommitted) {
+        if (hasCommitted) {
+            world.push();
+            world.settle();
+        }
+        return hasCommitted;
+    }
+}

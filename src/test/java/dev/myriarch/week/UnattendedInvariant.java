@@ -1,0 +1,136 @@
+package dev.myriarch.week;
+
+import static dev.myriarch.myrctl.remote.ResponseFields.text;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Invariant 9: without approvals, declared harmless commits with traffic need no operator, and
+ * neither do recognized outages. It applies to a team until something else happens to one of its
+ * fleets.
+ */
+final class UnattendedInvariant implements Invariant {
+    /** A control group must be unchanged for five minutes. */
+    private static final int CONTROL_TICKS = 30;
+
+    /** Until then, the server may ask whether the backend is down. */
+    private static final int TICKS_TO_RECOGNIZE = 3;
+
+    private final World world;
+    private final Set<String> attendedTeams = new HashSet<>();
+    private int seenCommits = 1;
+    private int outageTicks;
+
+    UnattendedInvariant(World world) {
+        this.world = world;
+    }
+
+    @Override
+    public int id() {
+        return 9;
+    }
+
+    boolean appliesTo(FleetId fleet) {
+        return !attendedTeams.contains(fleet.team);
+    }
+
+    private void exemptIf(boolean holds, FleetId fleet, String cause) {
+        if (holds && attendedTeams.add(fleet.team)) {
+            world.log("  team %s may need an operator: %s".formatted(fleet.team, cause));
+        }
+    }
+
+    @Override
+    public void requested(Request request) {
+        exemptIf(true, request.fleet(), "a command");
+    }
+
+    @Override
+    public void observe() {
+        world.hosts().forEach(host -> exemptIf(!host.isOnline(), host.fleet, "a dead host"));
+        List<GitBranch.Entry> commits = world.git.commits();
+        for (GitBranch.Entry commit : commits.subList(seenCommits, commits.size())) {
+            for (FleetId fleet : FleetId.values()) {
+                exemptIf(!commit.tree().settings(fleet).faulty().isEmpty(), fleet, "a fault");
+                exemptIf(!isDeclared(commit, fleet), fleet, "an undeclared effect");
+                exemptIf(
+                        fleet.isProduction() && cannotSoak(commit.tree(), fleet),
+                        fleet,
+                        "a value that staging has dropped");
+            }
+        }
+        seenCommits = commits.size();
+    }
+
+    /** The exact inverse of a revision needs no declaration. */
+    private boolean isDeclared(GitBranch.Entry commit, FleetId fleet) {
+        return Declarations.cover(commit.tree(), world.git.parent(commit), fleet)
+                || (isSyncedAlone(commit)
+                        && world.git.revertedBy(commit).filter(this::isSyncedAlone).isPresent());
+    }
+
+    private boolean isSyncedAlone(GitBranch.Entry commit) {
+        return world.git.applied().containsAll(List.of(commit, world.git.parent(commit)));
+    }
+
+    private boolean cannotSoak(Tree tree, FleetId production) {
+        return tree.settings(production).valuesNotIn(tree.settings(production.staging())).stream()
+                .anyMatch(value ->
+                        world.git.isShared(production, value)
+                                && world.online(production).stream()
+                                        .noneMatch(host -> host.runs().has(value)));
+    }
+
+    @Override
+    public void beforeTick() {
+        List<Host> failing =
+                world.hosts().stream()
+                        .filter(host -> host.fleet.hasSelfTelemetry() && world.hasOutage(host))
+                        .toList();
+        outageTicks = failing.isEmpty() ? 0 : outageTicks + 1;
+        failing.forEach(host ->
+                exemptIf(!isRecognizable(failing), host.fleet, "an outage without evidence"));
+    }
+
+    /** By the rules in docs/reference/data-flow-rules.md. */
+    private boolean isRecognizable(List<Host> failing) {
+        List<FleetId> fleets =
+                failing.stream()
+                        .filter(host -> host.isOnline() && host.faults().isEmpty())
+                        .map(host -> host.fleet)
+                        .distinct()
+                        .toList();
+        return (world.areOutagesLogged() || world.queue() != Exporter.Queue.NONE)
+                && fleets.size() >= 2
+                && fleets.stream()
+                        .anyMatch(fleet ->
+                                isUnchangedSince(
+                                        fleet, world.ticks() - outageTicks - CONTROL_TICKS));
+    }
+
+    /** The first configuration is no change. */
+    private boolean isUnchangedSince(FleetId fleet, int tick) {
+        int since = Math.max(0, tick);
+        return world.deliveries(0).stream()
+                .noneMatch(each -> each.host().fleet == fleet && each.tick() > since);
+    }
+
+    @Override
+    public void check(Views views) {
+        for (FleetId fleet : FleetId.values()) {
+            NextStep next = views.next(fleet);
+            boolean blamesCommit = next.offers("undo") && outageTicks >= TICKS_TO_RECOGNIZE;
+            if (appliesTo(fleet)
+                    && !world.git.isBlocked()
+                    && (blamesCommit || !next.allowsWaiting())) {
+                throw new Violation(
+                        9,
+                        "operator needed",
+                        "%s has the next step %s: %s"
+                                .formatted(fleet, next, text(views.revisionStatus(fleet), "text")));
+            }
+        }
+    }
+}
