@@ -102,7 +102,7 @@ final class DiffRevisionsTest {
 
         assertThat(CommandRun.in(folder, "diff", "now/gitops", "next/gitops").out())
                 .contains("remove-secrets")
-                .doesNotContain("--full");
+                .doesNotContain("--full", "REDACTED");
         assertThat(
                         CommandRun.in(folder, "diff", "now/gitops", "next/gitops", "-o", "markdown")
                                 .out())

@@ -34,13 +34,21 @@ final class MaskingRules {
     private static final Pattern BEFORE_PATTERN =
             Pattern.compile("(?<=[=:])(?= ?\\(?(?:[A-Za-z]{1,4}[_-]){0,2}" + CHARACTER_CLASS + ")");
 
-    /** An OTTL string, with the bracket before it if it is a key. */
+    /**
+     * An OTTL string, with what precedes it if it is a key, or a keyword that the catalogue's masks
+     * search for.
+     */
     private static final Pattern LITERAL =
-            Pattern.compile("((?:[\\w\\]]\\[)?)\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+            Pattern.compile("((?:cache\\[\"lower\"], |[\\w\\]]\\[)?)\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
     /** A regular expression, or the name of an attribute such as {@code user.email}. */
     private static final Pattern PATTERN_OR_NAME =
             Pattern.compile(CHARACTER_CLASS + "|\\(\\?|\\\\|^[a-z_]++\\.[a-z_.]++$");
+
+    /** A replacement such as {@code $$1****}, or a fixed argument of an OTTL function. */
+    private static final Pattern MASK_OR_MODE =
+            Pattern.compile(
+                    "0?(?:\\$\\{?\\d|REDACTED|[\\p{Punct} ])*+|key|value|insert|update|upsert");
 
     private static final Pattern SETS_TEXT =
             Pattern.compile("set\\([^,]*+,\\s*+\"(?!REDACTED\")\\w");
@@ -119,7 +127,7 @@ final class MaskingRules {
                         .filter(literal -> literal.group(1).isEmpty())
                         .map(literal -> literal.group(2))
                         .anyMatch(value ->
-                                KnownSecrets.isDistinctive(value)
+                                !MASK_OR_MODE.matcher(value).matches()
                                         && !PATTERN_OR_NAME.matcher(value).find());
     }
 

@@ -26,6 +26,7 @@ final class MaskingRulesTest {
                     redaction/secrets; blocked_key_patterns; passcode
                     redaction; blocked_values; secret=[a-z]+
                     transform/mask; log_statements; replace_pattern(log.body, "token=ORD-\\\\d+", "****")
+                    transform/tokens; log_statements; replace_all_patterns(log.attributes, "value", "(a)[0-9]+", "$$1****")
                     transform/tokens; log_statements; set(log.attributes["x-auth-token"], "****")
                     """)
     void showsARuleThatStoredReportsHide(String processor, String setting, String rule) {
@@ -48,6 +49,9 @@ final class MaskingRulesTest {
                     transform/token; log_statements; set(log.body, Concat(["My-hunter2-Key", log.body], ""))
                     transform; log_statements; replace_pattern(log.body, "token=[a-z]+", "token=hunter2")
                     transform; log_statements; replace_pattern(log.body, "https://a:hunter2@b/.*", "")
+                    transform/secrets; log_statements; set(log.body, "****") where log.attributes["a"] == "hunter2"
+                    transform/secrets; log_statements; replace_pattern(log.body, "hunter2", "*")
+                    filter/secrets; log_conditions; IsMatch(log.body, "hunter2")
                     custom/secrets; blocked_values; hunter2[a-z]+
                     """)
     void hidesALiteralSecret(String processor, String setting, String rule) {
