@@ -29,6 +29,9 @@ public record CheckFinding(
     /** In the text of a finding about items that an exporter loses without an error. */
     public static final String SILENT_LOSS = " lost: neither sent, failed nor queued";
 
+    /** Starts the text of a finding whose figures are another fleet's, and only set its limit. */
+    public static final String IN_ADVANCE = "expected from an earlier stage: ";
+
     public static final Comparator<CheckFinding> ORDER =
             Comparator.comparing((CheckFinding each) -> !each.isOpen())
                     .thenComparing(CheckFinding::severity)
@@ -97,6 +100,9 @@ public record CheckFinding(
 
     /** This finding for a reader who sees these fleets. */
     public CheckFinding shownTo(Predicate<String> seesFleet) {
+        if (text.startsWith(IN_ADVANCE)) {
+            return new CheckFinding(subject, severity, text, extent, Optional.empty(), acceptance);
+        }
         return otherFleet
                 .filter(other -> seesFleet.test(other.name))
                 .map(other ->

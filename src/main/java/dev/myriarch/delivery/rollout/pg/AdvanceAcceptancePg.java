@@ -4,7 +4,6 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
-import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.marks.AdvanceAcceptance;
 import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
 import dev.myriarch.lib.base.Sha256;
@@ -80,13 +79,13 @@ public final class AdvanceAcceptancePg implements AdvanceAcceptance {
                 });
     }
 
-    /** Without the hosts, which belong to another fleet. */
+    /** Without the text and the hosts, which belong to another fleet. */
     private static byte[] stored(CheckFinding finding, String by, Instant now) {
         var copy =
                 new CheckFinding(
                         finding.subject(),
                         CheckFinding.Severity.PAUSE,
-                        "in an earlier stage, " + Expectations.withoutAdvice(finding.text()),
+                        CheckFinding.IN_ADVANCE + finding.subject().id(),
                         new CheckFinding.Extent(0, now, 0, List.of()),
                         finding.measurement(),
                         Optional.empty());
