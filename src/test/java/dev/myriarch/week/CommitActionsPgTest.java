@@ -2,8 +2,10 @@ package dev.myriarch.week;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.ApiClient;
 import java.nio.file.Path;
 import java.util.List;
@@ -159,6 +161,19 @@ final class CommitActionsPgTest {
 
         run("until web-production.filter=v1-filters; wait 12");
         assertThat(myrctl(0, "status web-production")).contains("up to date");
+        Value rollout =
+                world.leader()
+                        .get("/rollouts?fleet=web-production")
+                        .at("items")
+                        .elementsOrEmpty()
+                        .getFirst();
+        Value analysis =
+                world.leader()
+                        .get("/rollouts/" + ResponseFields.text(rollout, "id"))
+                        .at("analysis");
+        assertThat(Json.write(analysis.at("findings")))
+                .contains("expected from an earlier stage")
+                .doesNotContain("%", "\"before\"");
     }
 
     @Test
@@ -189,6 +204,18 @@ final class CommitActionsPgTest {
                 .contains("cannot be promoted alone", "together with " + waiting)
                 .doesNotContain(fix + " (");
         run("wait 1; expect pay-production.batch=v1; expect pay-production.retry=v3");
+    }
+
+    @Test
+    void promoteCarriesNoOtherCommitThatWasUndone() {
+        String bad = run("push pay.batch=v1; wait 1; revert pay-staging; wait 1");
+        String sameFile = run("push pay.retry=v2");
+
+        assertThat(myrctl(1, "commit promote %s --fleet pay-production --reason test", sameFile))
+                .contains("cannot be promoted without " + bad, "myrctl fleet promote");
+        run("wait 1; expect pay-production.batch=v0");
+
+        myrctl(0, "fleet promote pay-production --revision %s --reason test", sameFile);
     }
 
     @Test

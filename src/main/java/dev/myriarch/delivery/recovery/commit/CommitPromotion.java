@@ -1,9 +1,11 @@
 package dev.myriarch.delivery.recovery.commit;
 
+import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.promotion.PromotionChoice;
 import dev.myriarch.delivery.promotion.SoakSkips;
 import dev.myriarch.delivery.recovery.plan.PromotionPlanner;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,13 +63,33 @@ public record CommitPromotion(SoakSkips skips, PromotionPlanner planner) {
                     FleetAction.Reason.REFUSED,
                     "fleet %s: %s".formatted(fleet, refusal.get()));
         }
-        choice.carried().stream()
-                .filter(PromotionChoice.Carried::hasFailed)
-                .map(each -> planner.planner().labels().label(fleet, each.stage().revision()))
-                .forEach(label ->
-                        notes.add(
-                                "this promotes %s, which has failed or was reverted in an upstream fleet"
-                                        .formatted(label)));
+        List<String> failed =
+                choice.carried().stream()
+                        .filter(PromotionChoice.Carried::hasFailed)
+                        .map(each -> each.stage().revision())
+                        .toList();
+        RevisionLabels labels = planner.planner().labels();
+        List<String> others =
+                failed.stream()
+                        .filter(each -> !each.equals(revision))
+                        .map(each -> labels.label(fleet, each))
+                        .toList();
+        if (!others.isEmpty()) {
+            return new FleetAction.Skip(
+                    fleet,
+                    FleetAction.Reason.REFUSED,
+                    "fleet %s: the commit cannot be promoted without %s, which failed or was undone in an upstream fleet; fix that in Git and let the fix soak. If it is fixed and you cannot wait, check the diff of: myrctl fleet promote %s --revision %s --dry-run"
+                            .formatted(
+                                    fleet,
+                                    String.join(", ", others),
+                                    fleet,
+                                    ShortRevision.of(revision)));
+        }
+        if (!failed.isEmpty()) {
+            notes.add(
+                    "this promotes %s, which has failed or was reverted in an upstream fleet"
+                            .formatted(labels.label(fleet, revision)));
+        }
         return new FleetAction.Promote(
                 fleet,
                 choice,
