@@ -1,6 +1,8 @@
 package dev.myriarch.delivery.preview;
 
 import dev.myriarch.lib.base.Bulkhead;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,6 +22,9 @@ public final class RenderLimiter {
 
     private static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(5);
 
+    /** After that a request starts no further fleet. */
+    private static final Duration MAX_REQUEST_DURATION = Duration.ofSeconds(20);
+
     private final Bulkhead bulkhead = new Bulkhead(MAX_CONCURRENT, ACQUIRE_TIMEOUT);
     private final InstantSource clock;
 
@@ -29,13 +34,44 @@ public final class RenderLimiter {
 
     /**
      * @param rendering is notified when its time limit expires
-     * @throws dev.myriarch.lib.base.MyriarchException when others take too long, or the server
-     *     stops
+     * @throws MyriarchException when others take too long, or the server stops
      */
     public <T> T take(Function<BooleanSupplier, T> rendering) {
         return bulkhead.take(() -> {
             Instant end = clock.instant().plus(MAX_DURATION);
             return rendering.apply(() -> clock.instant().isAfter(end));
         });
+    }
+
+    /**
+     * For an action that needs no diff: on a busy server, the rendering runs with its time limit
+     * already expired.
+     */
+    public <T> T takeOrExpire(Function<BooleanSupplier, T> rendering) {
+        try {
+            return take(rendering);
+        } catch (MyriarchException e) {
+            if (e.code() != ErrorCode.TOO_MANY_REQUESTS) {
+                throw e;
+            }
+            return rendering.apply(() -> true);
+        }
+    }
+
+    /**
+     * Gives all calls of the planner one time limit, from now. A later call throws, because a plan
+     * without a diff would miss lost masking.
+     */
+    public <T> Function<String, T> acrossFleets(Function<String, T> planner) {
+        Instant end = clock.instant().plus(MAX_REQUEST_DURATION);
+        return fleet -> {
+            if (clock.instant().isAfter(end)) {
+                throw new MyriarchException(
+                        ErrorCode.PRECONDITION_FAILED,
+                        "the plan reached its limit of %d seconds before fleet %s, and nothing was changed; name fewer fleets with myrctl's --fleet"
+                                .formatted(MAX_REQUEST_DURATION.toSeconds(), fleet));
+            }
+            return planner.apply(fleet);
+        };
     }
 }

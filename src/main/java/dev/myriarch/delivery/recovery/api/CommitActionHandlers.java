@@ -75,7 +75,9 @@ public record CommitActionHandlers(
         return new CommitPlan(
                 verb,
                 found,
-                found.plan(fleet -> planFleet(verb, found, fleet, isExpedited)),
+                found.plan(
+                        renderings.acrossFleets(
+                                fleet -> planFleet(verb, found, fleet, isExpedited))),
                 verb == Verb.UNDO ? undo.inGit(found.active(), found.commit()) : Optional.empty());
     }
 

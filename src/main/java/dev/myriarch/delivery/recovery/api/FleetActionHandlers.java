@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -159,13 +160,13 @@ public final class FleetActionHandlers {
     }
 
     private ApiResponse showUnpinPlan(ApiRequest request) {
-        ActionPlan plan = unpinPlan(RequestedFleet.of(snapshot, request));
+        ActionPlan plan = renderings.take(unpinPlan(RequestedFleet.of(snapshot, request)));
         return ApiResponse.json(bodies.actions().plan(plan, plan.id(), "").toValue());
     }
 
-    private ActionPlan unpinPlan(RequestedFleet found) {
+    private Function<BooleanSupplier, ActionPlan> unpinPlan(RequestedFleet found) {
         Pin pin = reverts.requirePin(found.name());
-        return renderings.take(isOver -> planner.unpin(found.active(), found.fleet(), pin, isOver));
+        return isOver -> planner.unpin(found.active(), found.fleet(), pin, isOver);
     }
 
     private ApiResponse unpin(ApiRequest request) throws IOException {
@@ -174,7 +175,7 @@ public final class FleetActionHandlers {
                 UnpinFleetRequestDto.read(
                         request.body().length == 0 ? Value.emptyMapping() : request.json());
         RequestedFleet found = RequestedFleet.of(snapshot, request);
-        ActionPlan plan = unpinPlan(found);
+        ActionPlan plan = renderings.takeOrExpire(unpinPlan(found));
         ActionChecks.requireShown(body.planId().orElse(""), plan.id());
         Pin pin = reverts.unpin(found.name(), caller.reference(), body.reason().orElse("").strip());
         return result(

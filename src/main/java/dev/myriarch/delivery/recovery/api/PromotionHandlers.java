@@ -31,6 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -68,18 +70,24 @@ public record PromotionHandlers(
     private ApiResponse showPlan(ApiRequest request) {
         RequestedFleet found = RequestedFleet.of(snapshot, request);
         Query query = request.required(Query.class);
-        PromotionPlan plan =
-                plan(
+        PromotionChoice choice =
+                preview(
                         found,
                         wanted(query.text("revision").orElse(""), query.text("only").orElse(null)));
+        PromotionPlan plan = renderings.take(plan(found, choice));
         return ApiResponse.json(bodies.plan(plan, found.refusals()).toValue());
     }
 
-    private PromotionPlan plan(RequestedFleet found, PromotionChoice.Request wanted) {
-        // A hotfix is validated, which renders the sample agents.
-        PromotionChoice choice = renderings.take(_ -> skips.preview(found.name(), wanted));
-        return renderings.take(
-                isOver -> planner.plan(found.active(), found.fleet(), choice, List.of(), isOver));
+    /** A hotfix is validated, which renders the sample agents. */
+    private PromotionChoice preview(RequestedFleet found, PromotionChoice.Request wanted) {
+        return wanted.isHotfix()
+                ? renderings.take(_ -> skips.preview(found.name(), wanted))
+                : skips.preview(found.name(), wanted);
+    }
+
+    private Function<BooleanSupplier, PromotionPlan> plan(
+            RequestedFleet found, PromotionChoice choice) {
+        return isOver -> planner.plan(found.active(), found.fleet(), choice, List.of(), isOver);
     }
 
     private ApiResponse promote(ApiRequest request) throws IOException {
@@ -87,13 +95,18 @@ public record PromotionHandlers(
         PromoteFleetRequestDto body = PromoteFleetRequestDto.read(request.json());
         String reason = ActionChecks.reason(body.reason());
         RequestedFleet found = RequestedFleet.of(snapshot, request);
-        PromotionPlan plan =
-                plan(found, wanted(body.revision().orElse(""), body.only().orElse(null)));
-        PromotionChoice choice = plan.choice();
-        require(choice, found);
-        ActionChecks.requireShown(body.planId().orElse(""), choice.id());
+        PromotionChoice.Request wanted =
+                wanted(body.revision().orElse(""), body.only().orElse(null));
+        PromotionChoice expected = preview(found, wanted);
+        require(expected, found);
+        // Planned first, because the leader may start the rollout as soon as the choice is stored.
+        PromotionPlan plan = renderings.takeOrExpire(plan(found, expected));
+        PromotionChoice choice = store(found, wanted, body.planId().orElse(""), reason);
+        if (!choice.id().equals(expected.id())) {
+            plan = renderings.takeOrExpire(plan(found, choice));
+        }
         ActionPlan action = plan.action().orElseThrow();
-        String message = promote(found, choice, action, reason);
+        String message = message(found, action);
         List<String> warnings = new ArrayList<>(action.warnings());
         if (choice.isHotfix()
                 ? choice.carried().getFirst().hasFailed()
@@ -115,14 +128,28 @@ public record PromotionHandlers(
      * @throws MyriarchException if the promotion would now carry something else
      */
     String promote(RequestedFleet found, PromotionChoice choice, ActionPlan plan, String reason) {
-        require(
+        store(
+                found,
+                new PromotionChoice.Request(choice.revision(), choice.isHotfix()),
+                choice.id(),
+                reason);
+        return message(found, plan);
+    }
+
+    private PromotionChoice store(
+            RequestedFleet found, PromotionChoice.Request wanted, String planId, String reason) {
+        PromotionChoice stored =
                 skips.skip(
                         found.name(),
-                        new PromotionChoice.Request(choice.revision(), choice.isHotfix()),
-                        choice.id(),
-                        new Step.Skip(found.caller().reference(), reason, clock.instant())),
-                found);
+                        wanted,
+                        planId,
+                        new Step.Skip(found.caller().reference(), reason, clock.instant()));
+        require(stored, found);
         bus.publish(new BusEvent.FleetVersionChanged(found.name()));
+        return stored;
+    }
+
+    private static String message(RequestedFleet found, ActionPlan plan) {
         return "fleet %s will get revision %s without waiting, under its own policy%s"
                 .formatted(found.name(), plan.revisionName(), plan.consequences());
     }

@@ -114,8 +114,10 @@ public record ActionPlanner(
         }
         if (!diff.complete()) {
             warnings.add(
-                    "the fleet is too large to compare in time; the diff covers "
-                            + Plural.of(diff.agents(), "agent"));
+                    diff.agents() == 0
+                            ? "the server was too busy to compare the configurations, or to check for lost masking"
+                            : "the fleet is too large to compare in time; the diff covers "
+                                    + Plural.of(diff.agents(), "agent"));
         }
         return warnings;
     }
