@@ -6,17 +6,22 @@ import dev.myriarch.testing.RawServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an action prints for a given response of the server. */
 final class ActionOutputServerTest {
+    private static final Pattern CONTENT_LENGTH = Pattern.compile("(?i)content-length: (\\d+)");
     private static final String ID = "01990000-0000-7000-8000-0000aabbccdd";
     private static final String PAUSED =
             """
@@ -25,6 +30,8 @@ final class ActionOutputServerTest {
              "analysis": {"findings": [{"id": "vanished:b", "severity": "pause", "text": "b stopped"},
                                        {"id": "vanished:a", "severity": "pause", "text": "a stopped"%s}]}}
             """;
+
+    private final List<String> bodies = new CopyOnWriteArrayList<>();
 
     @TempDir private Path folder;
 
@@ -133,6 +140,44 @@ final class ActionOutputServerTest {
         assertThat(run.out()).contains("restart requested");
     }
 
+    @Test
+    void aRollbackRunsWhenItsPreviewGetsNoValidResponse() throws IOException {
+        String rollout = PAUSED.formatted(ID, "");
+        CommandRun run =
+                run(
+                        rollout,
+                        rollout,
+                        "rollout rollback " + ID + " --yes",
+                        head -> head.contains("rollback-plan") ? 0 : 200);
+
+        assertThat(run.exitCode()).as(run.transcript()).isZero();
+        assertThat(run.err()).contains("no preview");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, '', 0", "true, '', 1", "false, '\"redaction\"', 1"})
+    void unpinAsksOnlyAboutAnUndoneCommitOrLostMasking(boolean isUndone, String masks, int exitCode)
+            throws IOException {
+        String plan =
+                "{\"gains\": [{\"undone\": %s}], \"lostMasks\": [%s]}".formatted(isUndone, masks);
+        CommandRun run = run(plan, "{}", "fleet unpin web");
+
+        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"revert", "unpin"})
+    void anActionWithoutAPromptIsNotLimitedToItsPlan(String verb) throws IOException {
+        run(
+                "{\"to\": \"a\", \"planId\": \"1\", \"plan\": {\"planId\": \"1\"}}",
+                "{}",
+                "fleet " + verb + " web --reason test --yes");
+
+        assertThat(bodies)
+                .anyMatch(each -> each.contains("reason"))
+                .noneMatch(each -> each.contains("planId"));
+    }
+
     private CommandRun run(String toGet, String toPost, String arguments) throws IOException {
         return run(toGet, toPost, arguments, _ -> 200);
     }
@@ -149,22 +194,32 @@ final class ActionOutputServerTest {
         try (RawServer server =
                 new RawServer(socket -> {
                     String head = RawServer.head(socket);
+                    // Closing with an unread request body would reset the connection.
+                    int length =
+                            CONTENT_LENGTH
+                                    .matcher(head)
+                                    .results()
+                                    .mapToInt(each -> Integer.parseInt(each.group(1)))
+                                    .sum();
+                    bodies.add(
+                            new String(
+                                    socket.getInputStream().readNBytes(length),
+                                    StandardCharsets.UTF_8));
                     String body = response.apply(head);
                     socket.getOutputStream()
                             .write(
                                     "HTTP/1.1 %d Status\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
                                             .formatted(status.applyAsInt(head), body.length(), body)
                                             .getBytes(StandardCharsets.US_ASCII));
-                    // Closing with an unread request body would reset the connection.
-                    socket.getInputStream().readAllBytes();
                 })) {
-            return CommandRun.in(
+            return CommandRun.typing(
                     folder,
                     Map.of(
                             "MYRCTL_SERVER",
                             "http://127.0.0.1:" + server.port(),
                             "MYRCTL_TOKEN",
                             "myra_x"),
+                    "no",
                     arguments.split(" "));
         }
     }

@@ -18,6 +18,10 @@ public final class ConfirmationPrompt {
             description = "Skips the confirmation prompt. Required in CI.")
     private boolean isGiven;
 
+    public boolean isSkipped() {
+        return isGiven;
+    }
+
     /**
      * @param question without a question mark
      */

@@ -187,30 +187,13 @@ enum Tool {
      * Long lists lose their end on the way to the assistant. A few releases have hundreds of
      * changes, and the one that matters must not be among those.
      */
-    Value arranged(Value whole) {
-        Value answer = withoutOperations(whole);
+    Value arranged(Value answer) {
         return switch (this) {
             case TOP_AGENT -> withLatest(answer, "history");
             case ROLLOUT -> verdictFirst(answer);
             case WHAT_BREAKS -> byConcern(answer);
             default -> answer;
         };
-    }
-
-    /** An assistant would take the possible operations beside a next step for advice. */
-    private static Value withoutOperations(Value value) {
-        if (value instanceof Value.Sequence(var elements)) {
-            return new Value.Sequence(elements.stream().map(Tool::withoutOperations).toList());
-        }
-        if (!(value instanceof Value.Mapping(var entries))) {
-            return value;
-        }
-        Map<String, Value> fields = new LinkedHashMap<>(entries);
-        if (fields.containsKey("code") && value.at("next") instanceof Value.Mapping) {
-            fields.remove("actions");
-        }
-        fields.replaceAll((_, each) -> withoutOperations(each));
-        return new Value.Mapping(fields);
     }
 
     private static Value withLatest(Value object, String list) {

@@ -37,7 +37,8 @@ public final class PlanRequests {
                                     : "");
             return plan;
         } catch (RemoteException e) {
-            if (e.status() != NOT_FOUND
+            if (e.kind() != RemoteException.Kind.UNREACHABLE
+                    && e.status() != NOT_FOUND
                     && e.status() != TOO_MANY_REQUESTS
                     && e.status() < SERVER_ERROR) {
                 throw e;
@@ -47,6 +48,13 @@ public final class PlanRequests {
         } finally {
             cli.err().flush();
         }
+    }
+
+    /** Whether the plan brings back an undone commit, or loses masking. */
+    public static boolean restoresOrUnmasks(Value plan) {
+        return !ResponseFields.list(plan, "lostMasks").isEmpty()
+                || ResponseFields.list(plan, "gains").stream()
+                        .anyMatch(each -> each.at("undone").equals(Value.of(true)));
     }
 
     /** The field that limits an action to the plan; none if the server gave no ID. */

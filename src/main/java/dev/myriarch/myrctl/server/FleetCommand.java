@@ -88,7 +88,9 @@ public final class FleetCommand {
                 cli.err().flush();
                 confirmation.ask(cli, "Revert fleet " + fleet);
                 body.put("to", plan.at("to"));
-                body.putAll(PlanRequests.id(plan.at("plan")));
+                if (!confirmation.isSkipped()) {
+                    body.putAll(PlanRequests.id(plan.at("plan")));
+                }
                 body.put("expedite", Value.of(expedite));
                 options.print(
                         cli,
@@ -179,9 +181,10 @@ public final class FleetCommand {
                 cli,
                 server -> {
                     Map<String, Value> body = reason.body();
-                    body.putAll(PlanRequests.id(PlanRequests.show(cli, () -> plan.apply(server))));
-                    if (cli.hasPerson() && !isConfirmed) {
+                    Value shown = PlanRequests.show(cli, () -> plan.apply(server));
+                    if (cli.hasPerson() && !isConfirmed && PlanRequests.restoresOrUnmasks(shown)) {
                         ConfirmationPrompt.prompt(cli, "Unpin fleet " + OutputText.plain(fleet));
+                        body.putAll(PlanRequests.id(shown));
                     }
                     return server.post(Operation.UNPIN_FLEET, path, new Value.Mapping(body));
                 },

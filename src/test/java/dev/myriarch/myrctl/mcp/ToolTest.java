@@ -27,6 +27,13 @@ class ToolTest {
     }
 
     @Test
+    void aReasonKeepsItsActionsBesideTheNextStep() {
+        Value history = Json.read("{\"reason\": {\"code\": \"a\", \"next\": {}, \"actions\": []}}");
+
+        assertThat(Tool.FLEET_HISTORY.arranged(history)).isEqualTo(history);
+    }
+
+    @Test
     void theVerdictSurvivesWhenALargeRolloutIsShortened() {
         Map<String, Value> rollout = new LinkedHashMap<>();
         IntStream.range(0, 40)
