@@ -166,6 +166,16 @@ public final class Notices {
                 .orElseGet(() -> histories.label(change.fleet(), change.to()));
     }
 
+    /** The revision, and the fleet's own commit if that is another one. */
+    static Map<String, String> revisionFacts(String revision, String ownCommit) {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("Configuration", ShortRevision.compact(revision));
+        if (!facts.containsValue(ownCommit)) {
+            facts.put("Fleet commit", ownCommit);
+        }
+        return facts;
+    }
+
     private static Map<String, String> facts(
             NotificationEvent event, Rollout rollout, String target, RolloutFailures failures) {
         Map<String, String> facts = new LinkedHashMap<>();
@@ -173,7 +183,11 @@ public final class Notices {
                 .kind()
                 .hostPackage()
                 .ifPresent(each -> facts.put("Host package", each.text()));
-        facts.put(isConfig(rollout) ? "Configuration" : "Version", target);
+        if (isConfig(rollout)) {
+            facts.putAll(revisionFacts(rollout.change().to(), target));
+        } else {
+            facts.put("Version", target);
+        }
         RolloutPurpose purpose = rollout.purpose();
         if (purpose != RolloutPurpose.CHANGE) {
             facts.put(

@@ -21,7 +21,7 @@ public final class PromotionNotices {
         String revision = histories.label(event.fleet(), event.revision());
         String text = RevisionLabels.withOwnCommits(event.text(), histories.of(event.fleet()));
         String key = String.join(" ", event.fleet(), event.revision(), event.text());
-        Map<String, String> facts = Map.of("Configuration", revision);
+        Map<String, String> facts = Notices.revisionFacts(event.revision(), revision);
         String path = "commits/" + event.revision();
         return switch (event.type()) {
             case PROMOTED ->

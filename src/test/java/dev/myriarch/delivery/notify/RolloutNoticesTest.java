@@ -58,7 +58,7 @@ class RolloutNoticesTest {
         TargetCounts counts = new TargetCounts(Map.of(TargetStatus.PENDING, 5), 0);
 
         assertThat(facts("rollout.started", counts, RolloutFailures.NONE))
-                .containsOnlyKeys("Configuration", "Agents");
+                .containsOnlyKeys("Configuration", "Fleet commit", "Agents");
     }
 
     @ParameterizedTest
@@ -69,7 +69,9 @@ class RolloutNoticesTest {
                 notice(purpose, "rollout.regression", TargetCounts.NONE, RolloutFailures.NONE);
 
         assertThat(notice.title()).isEqualTo("Regression in linux after " + cause);
-        assertThat(notice.facts()).containsEntry("Configuration", "0e1f2a3");
+        assertThat(notice.facts())
+                .containsEntry("Configuration", "c0ffee")
+                .containsEntry("Fleet commit", "0e1f2a3");
         assertThat(notice.summary()).containsOnlyOnce("myrctl").contains("myrctl rollout show");
     }
 
