@@ -1,21 +1,21 @@
 package dev.myriarch.delivery.history.api;
 
-import dev.myriarch.platform.gen.CommitFleetStateDto;
-import dev.myriarch.platform.gen.NextStepDto;
-import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.history.CommitStates;
 import dev.myriarch.delivery.history.HistoryAction;
 import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.HistoryReason;
 import dev.myriarch.delivery.history.RevisionStatus;
+import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.CommitFleetStateDto;
 import dev.myriarch.platform.gen.CommitTitleDto;
 import dev.myriarch.platform.gen.HistoryActionDto;
 import dev.myriarch.platform.gen.HistoryEntryDto;
 import dev.myriarch.platform.gen.HistoryReasonDto;
+import dev.myriarch.platform.gen.NextStepDto;
 import dev.myriarch.platform.gen.RevisionLookupDto;
 import dev.myriarch.platform.gen.RevisionStatusDto;
 import dev.myriarch.platform.gen.RevisionTitleDto;
@@ -23,6 +23,7 @@ import dev.myriarch.platform.gen.RolloutSummaryDto;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Turns a fleet's history into bodies of the API, without what the caller may not see of other
@@ -83,7 +84,13 @@ public record HistoryBodies(
                 latest.map(HistoryEntry.OwnCommit::author).orElse(""));
     }
 
-    HistoryEntryDto entry(HistoryEntry entry) {
+    /** Reads the commit states once, for any number of entries. */
+    Function<HistoryEntry, HistoryEntryDto> entryMapper() {
+        CommitStates commits = new CommitStates(view.of(fleet));
+        return each -> entry(each, commits);
+    }
+
+    private HistoryEntryDto entry(HistoryEntry entry, CommitStates commits) {
         HistoryEntry.Status status = entry.status();
         return new HistoryEntryDto(
                 title(entry, scope),
@@ -95,7 +102,7 @@ public record HistoryBodies(
                 status.ran(),
                 reason(status.reason()),
                 status.rollouts().stream().map(RolloutId::uuid).toList(),
-                Optional.of(text(new CommitStates(view.of(fleet)).stateOf(entry))));
+                Optional.of(text(commits.stateOf(entry))));
     }
 
     RevisionLookupDto lookup(HistoryReader.Lookup lookup, List<RolloutSummaryDto> rollouts) {
@@ -113,7 +120,7 @@ public record HistoryBodies(
                 lookup.ran() ? "ran" : outcome,
                 isHeld ? Optional.of(true) : Optional.empty(),
                 reason(reason),
-                lookup.entry().map(this::entry),
+                lookup.entry().map(entryMapper()),
                 Optional.of(rollouts));
     }
 

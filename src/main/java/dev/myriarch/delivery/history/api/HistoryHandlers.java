@@ -111,7 +111,7 @@ public record HistoryHandlers(
                             bodies.status(view.status(fleet.name())),
                             columns.stream()
                                     .flatMap(each -> Stream.ofNullable(own.get(each.revision())))
-                                    .map(bodies::entry)
+                                    .map(bodies.entryMapper())
                                     .toList()));
         }
         return ApiResponse.json(new FleetHistoryOverviewDto(columns, rows).toValue());
@@ -143,7 +143,7 @@ public record HistoryHandlers(
                                 fleet,
                                 bodies.status(view.status(fleet)),
                                 view.of(fleet).listed().reversed().stream()
-                                        .map(bodies::entry)
+                                        .map(bodies.entryMapper())
                                         .toList(),
                                 lookup)
                         .toValue());
