@@ -9,7 +9,7 @@ import { ExpediteField, SelectField } from './fields';
 import { PlanDialog } from './PlanDialog';
 import { PlanView, restoreConsent } from './PlanView';
 
-/** Returns a fleet to an earlier revision. Without `initial`, the server proposes one if it can. */
+/** Returns a fleet to an earlier revision. Without `initial`, only the latest can be preselected. */
 export function RevertDialog({
   name,
   initial = '',
@@ -22,8 +22,12 @@ export function RevertDialog({
   const [chosen, setChosen] = useState(initial);
   const [expedite, setExpedite] = useState(false);
   const query = useQuery({ ...revertPlanQuery(name, chosen), placeholderData: keepPreviousData });
-  const { plan, refusal, toLabel, revisions = [] } = query.data ?? {};
-  const to = chosen || (query.data?.to ?? '');
+  const { to: proposed = '', toLabel, revisions = [] } = query.data ?? {};
+  // A default that skips revisions takes back more commits, so the operator has to choose.
+  const mustChoose = !chosen && proposed !== '' && proposed !== revisions[0]?.commit.sha;
+  const to = mustChoose ? '' : chosen || proposed;
+  const plan = mustChoose ? undefined : query.data?.plan;
+  const refusal = mustChoose ? 'select a revision to see its plan' : query.data?.refusal;
   const possible = plan !== undefined && !refusal;
   const submit = plan?.changed ? `Revert ${plural(plan.changed, 'agent')}` : 'Pin the fleet';
   return (

@@ -178,6 +178,14 @@ it('preselects no revision if the server proposes none', async () => {
   expect(submitButton().disabled).toBe(true);
 });
 
+it('preselects no default that skips a revision', async () => {
+  const plan = { ...revertPlan(STAGING), to: 'older' };
+  await open({ kind: 'revert', fleet: STAGING }, { [`/fleets/${STAGING}/revert-plan`]: plan });
+  await screen.findByText('Select a revision to see its plan');
+  expect(screen.getByLabelText<HTMLSelectElement>('Revision').value).toBe('');
+  expect(submitButton().disabled).toBe(true);
+});
+
 it('shows the new plan and asks again when the plan has changed', async () => {
   const api = await open(SKIP);
   await consent(/^Ship the failed/);
