@@ -43,7 +43,7 @@ it('calls a commit in effect although its rollout was superseded, and undoes tha
       ...each,
       fleetName: PRODUCTION,
       status: 'superseded',
-      commits: [URGENT, BAD],
+      commits: [URGENT, BAD].map((one) => ({ ...one, revision: URGENT.sha, fleets: [PRODUCTION] })),
     })),
     fleetStates: [
       {

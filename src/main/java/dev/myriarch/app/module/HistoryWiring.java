@@ -1,13 +1,12 @@
 package dev.myriarch.app.module;
 
-import dev.myriarch.delivery.history.api.NextStepBodies;
-import dev.myriarch.delivery.history.advice.NextSteps;
-import java.util.function.Supplier;
 import dev.myriarch.delivery.history.FleetObserver;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.HistoryRecorder;
 import dev.myriarch.delivery.history.RevisionLabels;
+import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.history.api.HistoryHandlers;
+import dev.myriarch.delivery.history.api.NextStepBodies;
 import dev.myriarch.delivery.history.pg.HistoryStorePg;
 import dev.myriarch.delivery.rollout.api.RolloutHandlers;
 import dev.myriarch.fleet.agent.AgentStore;
@@ -26,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * Builds the histories of fleets on behalf of {@link RolloutCapability}, and decides when the

@@ -1,15 +1,15 @@
 package dev.myriarch.delivery.history;
 
+import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.marks.RolloutMarks;
 import dev.myriarch.fleet.assignment.Mark;
-import dev.myriarch.delivery.rollout.check.CheckFinding;
-import dev.myriarch.delivery.rollout.DataFlowNotes;
-import dev.myriarch.delivery.rollout.TargetStatus;
-import dev.myriarch.delivery.rollout.RolloutOrigin;
-import dev.myriarch.delivery.rollout.Rollout;
 import java.util.EnumSet;
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What the leader knows about a {@link HistoryReason} beyond its text. A replica chooses the next

@@ -1,17 +1,17 @@
 package dev.myriarch.delivery.history;
 
-import dev.myriarch.delivery.rollout.RolloutId;
-import java.util.HashMap;
-import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
-import java.util.stream.Stream;
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Set;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads a history by commit: the state of each one, and which ones undo others. Immutable. */
 public final class CommitStates {

@@ -1,10 +1,6 @@
 package dev.myriarch.delivery.history;
 
-import dev.myriarch.lib.base.names.ShortRevision;
-import dev.myriarch.fleet.gitops.model.FleetCommit;
-import dev.myriarch.fleet.gitops.model.RejectedRevision;
 import dev.myriarch.delivery.history.Circumstances.Fact;
-import java.util.stream.IntStream;
 import dev.myriarch.delivery.history.HistoryAction.Kind;
 import dev.myriarch.delivery.history.HistoryReason.Cause;
 import dev.myriarch.delivery.history.HistoryReason.Code;
@@ -14,6 +10,9 @@ import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.RejectedRevision;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.FleetScope;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The reasons that come from Git, promotions, pins and failures. Pure. */

@@ -1,12 +1,12 @@
 package dev.myriarch.delivery.history;
 
-import dev.myriarch.platform.domain.FleetScope;
-import dev.myriarch.lib.base.Plural;
-import java.util.ArrayList;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.lib.base.output.ShellWords;
+import dev.myriarch.platform.domain.FleetScope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.history;
 
-import dev.myriarch.platform.domain.FleetScope;
-import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.lib.base.names.HotfixId;
+import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.platform.domain.FleetScope;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

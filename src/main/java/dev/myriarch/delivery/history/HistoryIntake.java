@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.history;
 
-import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.delivery.history.EntryComparison.Difference;
 import dev.myriarch.delivery.history.HistoryStore.Sync;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -9,6 +8,7 @@ import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;

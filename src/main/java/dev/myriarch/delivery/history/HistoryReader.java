@@ -1,7 +1,5 @@
 package dev.myriarch.delivery.history;
 
-import dev.myriarch.lib.base.names.ShortRevision;
-import java.time.Instant;
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryReason.Outlook;
 import dev.myriarch.fleet.agent.Agent;
@@ -11,8 +9,10 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
+import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,5 @@
 package dev.myriarch.delivery.history;
 
-import dev.myriarch.delivery.rollout.check.CheckFinding;
-import dev.myriarch.lib.base.output.ShellWords;
-import java.util.stream.Collectors;
 import dev.myriarch.delivery.history.HistoryAction.Kind;
 import dev.myriarch.delivery.history.HistoryReason.Cause;
 import dev.myriarch.delivery.history.HistoryReason.Code;
@@ -14,9 +11,12 @@ import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.lib.base.output.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

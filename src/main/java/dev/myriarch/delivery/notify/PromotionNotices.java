@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.notify;
 
-import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.history.HistoryReader;
+import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.promotion.PromotionEvent;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutOrigin;

@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.server;
 
-import dev.myriarch.myrctl.view.NextStepText;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
@@ -8,6 +7,7 @@ import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.myrctl.view.NextStepText;
 import dev.myriarch.platform.gen.Operation;
 import java.util.HashSet;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.myriarch.myrctl.view;
 
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import java.util.HashSet;
-import java.util.Set;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** {@code myrctl status}. It prints the server's states and reasons, and derives none. */
 public final class HistoryDescription {

@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.view;
 
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
-import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.List;
 

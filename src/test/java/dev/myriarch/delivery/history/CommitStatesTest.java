@@ -1,28 +1,28 @@
 package dev.myriarch.delivery.history;
 
-import dev.myriarch.testing.Seeds;
-import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.delivery.history.Circumstances.Fact;
+import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.advice.NextAnswer;
 import dev.myriarch.delivery.history.advice.NextStep;
 import dev.myriarch.delivery.history.advice.NextSteps;
-import dev.myriarch.delivery.history.Circumstances.Fact;
-import dev.myriarch.delivery.history.HistoryReason.Code;
-import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
-import java.util.UUID;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.testing.Seeds;
 import java.time.Instant;
-import java.util.Random;
-import java.util.Optional;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import static org.assertj.core.api.Assertions.assertThat;
 
 final class CommitStatesTest {
     private static final RolloutId ROLLOUT = new RolloutId(new UUID(1, 1));

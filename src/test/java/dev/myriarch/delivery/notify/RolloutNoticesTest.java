@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.notify;
 
-import dev.myriarch.delivery.history.FleetHistory;
 import dev.myriarch.delivery.history.ChangeSample;
-import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.FleetHistory;
 import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryReader;
+import dev.myriarch.delivery.history.HistoryReason;
 import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.history.advice;
 
-import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import dev.myriarch.delivery.rollout.RolloutId;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.List;
 
 /**
  * One thing that an operator can do. A text is empty if it does not apply.

@@ -1,20 +1,20 @@
 package dev.myriarch.delivery.history.advice;
 
-import java.util.function.Supplier;
-import dev.myriarch.delivery.history.RolloutReasons;
-import dev.myriarch.delivery.rollout.Waiting;
-import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.history.FleetHistory;
-import java.util.stream.Stream;
-import dev.myriarch.platform.domain.FleetScope;
-import dev.myriarch.delivery.history.HistoryReader.View;
-import dev.myriarch.delivery.history.CommitStates;
-import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import dev.myriarch.delivery.history.Circumstances.Fact;
+import dev.myriarch.delivery.history.CommitStates;
+import dev.myriarch.delivery.history.FleetHistory;
 import dev.myriarch.delivery.history.HistoryAction;
+import dev.myriarch.delivery.history.HistoryReader.View;
 import dev.myriarch.delivery.history.HistoryReason;
-import java.util.Optional;
+import dev.myriarch.delivery.history.RolloutReasons;
+import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.platform.domain.FleetScope;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Chooses the next step for every page, command and notification. An operation that can do harm is

@@ -1,17 +1,17 @@
 package dev.myriarch.delivery.history.advice;
 
-import java.util.stream.Stream;
-import dev.myriarch.delivery.history.CommitStates;
-import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import dev.myriarch.delivery.history.Circumstances.Fact;
+import dev.myriarch.delivery.history.CommitStates;
 import dev.myriarch.delivery.history.HistoryAction;
-import dev.myriarch.delivery.history.HistoryReason.Code;
-import dev.myriarch.delivery.history.HistoryReason;
-import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
 import dev.myriarch.delivery.history.HistoryEntry;
-import java.util.Optional;
+import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The next step for a rollout, and for a failure that is open after it. Immutable. */
 final class RolloutQuestions {

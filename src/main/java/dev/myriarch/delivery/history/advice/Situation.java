@@ -1,17 +1,17 @@
 package dev.myriarch.delivery.history.advice;
 
-import java.util.stream.Collectors;
+import dev.myriarch.delivery.history.CommitStates;
+import dev.myriarch.delivery.history.HistoryAction;
+import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
+import dev.myriarch.delivery.history.HistoryReader.View;
+import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.lib.base.output.ShellWords;
 import dev.myriarch.platform.domain.FleetScope;
-import dev.myriarch.delivery.history.HistoryReader.View;
-import dev.myriarch.delivery.history.CommitStates;
-import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
-import dev.myriarch.delivery.history.HistoryAction;
-import dev.myriarch.delivery.history.HistoryReason;
-import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A reason in a fleet, as one caller sees it. Builds the answers and their commands. Pure. */
 record Situation(

@@ -1,11 +1,11 @@
 package dev.myriarch.delivery.history.api;
 
+import dev.myriarch.delivery.history.advice.NextAnswer;
+import dev.myriarch.delivery.history.advice.NextStep;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.NextAnswerDto;
 import dev.myriarch.platform.gen.NextStepDto;
-import dev.myriarch.delivery.history.advice.NextAnswer;
-import dev.myriarch.delivery.history.advice.NextStep;
 import java.util.Optional;
 
 /** Turns a next step into its body of the API. Pure. */

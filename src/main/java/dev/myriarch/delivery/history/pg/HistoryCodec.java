@@ -1,8 +1,7 @@
 package dev.myriarch.delivery.history.pg;
 
-import dev.myriarch.delivery.history.Circumstances;
-import java.util.List;
 import dev.myriarch.delivery.history.ChangeSample;
+import dev.myriarch.delivery.history.Circumstances;
 import dev.myriarch.delivery.history.FleetHistory;
 import dev.myriarch.delivery.history.FleetHistory.Completed;
 import dev.myriarch.delivery.history.FleetHistory.Rejection;
@@ -19,6 +18,7 @@ import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.notify.trigger;
 
 import dev.myriarch.delivery.history.HistoryReader;
-import java.util.function.Supplier;
 import dev.myriarch.delivery.notify.PromotionNotices;
 import dev.myriarch.delivery.notify.io.Notifier;
 import dev.myriarch.delivery.promotion.pg.PendingPromotionEvents;
+import java.util.function.Supplier;
 
 /**
  * Sends the pending notifications of promotions, including those that a leader stored and did not

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.api;
 
-import dev.myriarch.platform.gen.NextStepDto;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.Person;
@@ -31,6 +30,7 @@ import dev.myriarch.platform.gen.ChangedHostsDto;
 import dev.myriarch.platform.gen.DroppedByRestartsDto;
 import dev.myriarch.platform.gen.DroppedQueueDto;
 import dev.myriarch.platform.gen.NewReferenceDto;
+import dev.myriarch.platform.gen.NextStepDto;
 import dev.myriarch.platform.gen.RolledBackHostsDto;
 import dev.myriarch.platform.gen.RolloutActionDto;
 import dev.myriarch.platform.gen.RolloutCommitDto;

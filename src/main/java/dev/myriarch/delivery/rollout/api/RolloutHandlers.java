@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.api;
 
-import dev.myriarch.platform.gen.NextStepDto;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
@@ -39,6 +38,7 @@ import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.gen.FindingAcceptanceDto;
+import dev.myriarch.platform.gen.NextStepDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.Query;
 import dev.myriarch.platform.gen.RolloutActionRequestDto;
