@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code myrctl commit undo}, {@code accept} and {@code promote}, and the plans of the actions on
@@ -89,6 +91,19 @@ final class CommitActionsPgTest {
 
         run(
                 "wait 2; expect pay-production.redact=; expect pay-production.queue=v0; expect pay-staging.redact=v2");
+    }
+
+    /** After another edit of the same file, only its subject identifies the revert. */
+    @ParameterizedTest
+    @ValueSource(strings = {"wait 1", "push pay-production.batch=v2; wait 2"})
+    void undoKeepsAGitRevertWhoseRolloutHasNotCompleted(String between) {
+        run("push pay-production.queue=v1; wait 2; " + between);
+        String bad =
+                run("git-revert v1; push pay-production.retry=v3; expect pay-production.retry=v3");
+
+        myrctl(0, "commit undo %s --reason test", bad);
+
+        run("wait 2; expect pay-production.retry=; expect pay-production.queue=v0");
     }
 
     @Test

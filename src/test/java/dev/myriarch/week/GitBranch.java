@@ -243,7 +243,7 @@ final class GitBranch implements AutoCloseable {
     boolean revert(List<Entry> reverts) {
         List<Tree> trees = reverted(reverts);
         for (int i = 0; i < trees.size(); i++) {
-            commit(trees.get(i), "operator", "Revert " + reverts.get(i).shortSha());
+            commit(trees.get(i), "operator", "Revert \"" + reverts.get(i).subject() + '"');
             revertedByIndex.put(head().index(), reverts.get(i));
         }
         return !trees.isEmpty();

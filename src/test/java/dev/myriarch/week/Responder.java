@@ -1,6 +1,5 @@
 package dev.myriarch.week;
 
-import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import dev.myriarch.week.NextStep.Answer;
@@ -75,7 +74,7 @@ final class Responder {
         FleetId fleet = answer.fleet();
         boolean isDown = world.online(fleet).stream().anyMatch(world::hasOutage);
         return switch (answer.kind()) {
-            case "undo" -> isBad(world.git.find(answer.commit()), fleet) && !losesGitRevert(answer);
+            case "undo" -> isBad(world.git.find(answer.commit()), fleet);
             case "git_revert" ->
                     answer.advice().commits(world.git).stream()
                             .allMatch(each -> isBad(each, fleet));
@@ -95,20 +94,6 @@ final class Responder {
         return Stream.of(fleet, fleet.staging())
                 .flatMap(each -> world.git.added(commit, each).stream())
                 .anyMatch(Fault::isFaulty);
-    }
-
-    /**
-     * The operator reads the plan, and declines an undo that says it takes a {@code git revert}
-     * back.
-     */
-    private boolean losesGitRevert(Answer undo) {
-        return new Plans(world, undo.advice(), true)
-                .requests().stream()
-                        .flatMap(request -> list(request.plan(), "loses").stream())
-                        .anyMatch(commit ->
-                                world.git
-                                        .revertedBy(world.git.find(text(commit, "sha")))
-                                        .isPresent());
     }
 
     private boolean isFine(String revision, FleetId fleet) {

@@ -61,7 +61,9 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
         List<String> notes = new ArrayList<>();
         Optional<String> to = target(commits, commit.commit(), notes);
         if (to.isEmpty()) {
-            return onlyInGit(fleet, "the server has kept no good revision without it");
+            return onlyInGit(
+                    fleet,
+                    "the server has kept no good revision that lacks it and brings back nothing that was undone");
         }
         RevertPlan revert =
                 reverts.plan(
@@ -165,11 +167,13 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
      */
     private static boolean undoes(FleetCommits commits, String revision, FleetCommit commit) {
         Optional<String> reverted = commits.log().revertedBy(commit);
+        CommitDelta delta = commits.to(revision);
         return commits.log()
                         .commitsOf(commits.fleet(), commits.parts(), revision)
                         .filter(all -> !all.contains(commit))
                         .isPresent()
-                && commits.to(revision).restored().stream()
+                && delta.unmatchedReverts().stream().allMatch(commit::equals)
+                && delta.restored().stream()
                         .allMatch(each -> reverted.equals(Optional.of(each.sha())));
     }
 

@@ -34,7 +34,7 @@ public record CommitDelta(
      * identifies a revert behind another edit of the same file, or that of a commit older than the
      * log.
      */
-    List<FleetCommit> unmatchedReverts() {
+    public List<FleetCommit> unmatchedReverts() {
         List<String> matched =
                 Stream.concat(loses.stream(), restored.stream())
                         .map(each -> REVERT + each.subject() + '"')

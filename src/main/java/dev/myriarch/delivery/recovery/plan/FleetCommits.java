@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * Compares revisions by the commits of one fleet. Pure.
  *
  * @param parts only commits that change one of these count
- * @param current the revisions that its agents may run; several until a rollout has completed
+ * @param current the revisions that its agents may run, the oldest first; several until a rollout
+ *     has completed
  * @param undone the revisions that were reverted or stopped in the fleet
  */
 public record FleetCommits(
@@ -61,6 +62,8 @@ public record FleetCommits(
             loses.addAll(withoutReverted(minus(own, target)));
             gains.addAll(withoutReverted(minus(target, own)));
             seen.addAll(own);
+            // A revert counts from the start of its rollout, although some agents still lack it.
+            own.forEach(running::remove);
             running.addAll(withoutReverted(own));
         }
         undone.forEach(each -> seen.addAll(of(each)));

@@ -34,11 +34,15 @@ final class FleetCommitsTest {
     }
 
     private CommitDelta delta(String from, String to) {
+        return delta(List.of(from), to);
+    }
+
+    private CommitDelta delta(List<String> current, String to) {
         return new FleetCommits(
                         new CommitLog(syncs, List.of(), Optional.empty()),
                         "f",
                         ActionPlanner.CONFIG,
-                        List.of(from),
+                        current,
                         List.of())
                 .to(to);
     }
@@ -88,6 +92,18 @@ final class FleetCommitsTest {
                                             .filter(each -> each.startsWith("-"))
                                             .toList());
                 }));
+    }
+
+    @Test
+    void aRevertCountsBeforeItsRolloutHasCompleted() {
+        sync("bad", "f", "0", "1");
+        sync("revert", "f", "1", "0");
+        sync("again", "f", "0", "1");
+
+        assertThat(delta(List.of("bad", "revert"), "bad").restored())
+                .extracting(FleetCommit::sha)
+                .containsExactly("bad");
+        assertThat(delta(List.of("bad", "revert", "again"), "bad").restored()).isEmpty();
     }
 
     @Test
