@@ -234,6 +234,34 @@ final class CommitActionsPgTest {
     }
 
     @Test
+    void nextStepOffersNoPromoteThatWouldCarryAnUndoneCommit() {
+        String bad = run("push pay.batch=v1; wait 1; revert pay-staging; wait 1");
+        String sameFile = run("push pay.retry=v2");
+        String team = token("--role operator --fleet pay-production");
+
+        assertThat(nextStep(team, bad)).contains("myrctl commit promote " + bad);
+        assertThat(nextStep(team, sameFile))
+                .contains("commit a fix", "myrctl fleet promote")
+                .doesNotContain("myrctl commit promote");
+    }
+
+    @Test
+    void withoutEvidenceTheNextStepPromotesAFailedCommitAndItsFixByTheFleet() {
+        run("push web.batch=v1-drops; wait 6; push web.queue=v2-cures; wait 6");
+        run("die web-staging-1; die web-staging-2; wait 1");
+
+        NextStep next = Views.read(world.leader()).next(FleetId.of("web-production"));
+
+        assertThat(next.answers())
+                .noneMatch(each -> each.advice().command().contains("commit promote"));
+        String command = next.answers().getLast().advice().command();
+        assertThat(command)
+                .as("%s", next)
+                .startsWith("myrctl fleet promote web-production --revision");
+        myrctl(0, command.substring("myrctl ".length()));
+    }
+
+    @Test
     void promotionOfAFleetEndsWithTheRevisionThatItsHostsGet() {
         String named = run("push pay.batch=v1");
         String later = run("push pay-production.queue=v2");
@@ -330,6 +358,19 @@ final class CommitActionsPgTest {
         world.tick();
         world.tick();
         return world.git.head().shortSha();
+    }
+
+    /** Of this commit in pay-production, as JSON. */
+    private String nextStep(String token, String commit) {
+        return ResponseFields.list(
+                        new ApiClient(world.leader().url(), token)
+                                .get("/fleets/pay-production/history"),
+                        "items")
+                .stream()
+                .filter(each -> ResponseFields.text(each, "title.revision").startsWith(commit))
+                .map(each -> Json.write(each.at("reason").at("next")))
+                .findFirst()
+                .orElseThrow();
     }
 
     private String token(String options) {

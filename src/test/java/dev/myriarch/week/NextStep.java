@@ -45,10 +45,12 @@ record NextStep(FleetId fleet, String kind, List<Answer> answers) {
                                 answer.at("fleets").textsOrEmpty().stream())
                         .distinct()
                         .toList();
+        // The server calls this promotion manual, because it is no action on a commit.
+        boolean promotesFleet = text(answer, "command").startsWith("myrctl fleet promote ");
         return new Answer(
                 new Advice(
                         fleet,
-                        text(answer, "kind"),
+                        promotesFleet ? "promote" : text(answer, "kind"),
                         text(answer, "text"),
                         text(answer, "command"),
                         fleets),

@@ -43,6 +43,10 @@ public record Circumstances(Set<Fact> facts, List<HistoryAction> partialUndos) {
          * The fault has not shown since a later change, and ends if the collectors keep running.
          */
         AWAITS_UPTIME,
+        /**
+         * Skipping the wait would also promote another commit that failed or was undone upstream.
+         */
+        CARRIES_FAILURE,
         /** Besides this reason, the server applies no commits. */
         BLOCKED_SYNC,
         /** Everything that awaits a confirmation or an approval is a change of this fleet. */

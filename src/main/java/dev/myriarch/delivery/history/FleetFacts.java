@@ -57,6 +57,9 @@ record FleetFacts(
 
         /** What ends the wait for a promotion. */
         List<HistoryAction> of(Stage stage);
+
+        /** See {@link Circumstances.Fact#CARRIES_FAILURE}. */
+        boolean carriesFailure(Stage stage);
     }
 
     HistoryStore.Hosts hostsOf(RolloutKind kind) {

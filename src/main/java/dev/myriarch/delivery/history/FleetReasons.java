@@ -233,7 +233,8 @@ final class FleetReasons {
                 Stream.concat(stage.details(FleetScope.EVERYTHING).stream(), recheck.stream())
                         .toList(),
                 facts.remedies().of(stage),
-                Circumstances.NONE);
+                Circumstances.NONE.plus(
+                        Fact.CARRIES_FAILURE, facts.remedies().carriesFailure(stage)));
     }
 
     /**

@@ -34,17 +34,20 @@ final class FleetRemedies implements FleetFacts.Remedies {
     private final AssignmentHistory assignments;
     private final Function<String, CommitLog> logSince;
     private final Predicate<String> isAcceptedAsHotfix;
+    private final Predicate<String> carriesOtherFailure;
     private final Map<List<String>, HistoryAction> undos = new HashMap<>();
 
     FleetRemedies(
             FleetHistory history,
             AssignmentHistory assignments,
             Function<String, CommitLog> logSince,
-            Predicate<String> isAcceptedAsHotfix) {
+            Predicate<String> isAcceptedAsHotfix,
+            Predicate<String> carriesOtherFailure) {
         this.history = history;
         this.assignments = assignments;
         this.logSince = logSince;
         this.isAcceptedAsHotfix = isAcceptedAsHotfix;
+        this.carriesOtherFailure = carriesOtherFailure;
     }
 
     @Override
@@ -166,6 +169,14 @@ final class FleetRemedies implements FleetFacts.Remedies {
                                         "",
                                         Optional.empty())));
         return actions;
+    }
+
+    @Override
+    public boolean carriesFailure(Stage stage) {
+        return stage.remedies().stream()
+                .filter(each -> each.kind() == Stage.Remedy.Kind.PROMOTE)
+                .map(Stage.Remedy::revision)
+                .anyMatch(carriesOtherFailure);
     }
 
     private Optional<HistoryAction> of(Stage.Remedy remedy) {

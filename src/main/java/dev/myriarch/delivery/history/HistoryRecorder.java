@@ -2,6 +2,7 @@ package dev.myriarch.delivery.history;
 
 import dev.myriarch.delivery.promotion.HotfixCheck;
 import dev.myriarch.delivery.promotion.Promotion;
+import dev.myriarch.delivery.promotion.PromotionChoice;
 import dev.myriarch.delivery.promotion.PromotionStore;
 import dev.myriarch.delivery.promotion.Stage;
 import dev.myriarch.delivery.promotion.Stages;
@@ -268,7 +269,12 @@ public final class HistoryRecorder {
                                                     .filter(each ->
                                                             sources.hotfixes()
                                                                     .accepts(each, revision))
-                                                    .isPresent())));
+                                                    .isPresent(),
+                                    promotion
+                                            .map(each ->
+                                                    PromotionChoice.carriesOtherFailure(
+                                                            each, assignments::of))
+                                            .orElse(_ -> false))));
         }
 
         private FleetFacts.Followed followed(FleetRevisions own, Optional<Promotion> promotion) {

@@ -1,6 +1,8 @@
 package dev.myriarch.delivery.promotion;
 
 import dev.myriarch.delivery.promotion.hotfix.PromotionOutcome;
+import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
@@ -10,6 +12,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,7 +53,7 @@ public record PromotionChoice(
     public record Carried(String parent, Stage stage, boolean hasFailed) {}
 
     /**
-     * @param failed the revisions whose own rollout has an open failure in an upstream fleet
+     * @param failed see {@link #failedUpstream}
      * @throws MyriarchException when that revision does not wait
      */
     static PromotionChoice of(
@@ -64,13 +68,7 @@ public record PromotionChoice(
                     hotfixes.check(promotion, index),
                     List.of(carried(promotion, index, failed)));
         }
-        // Later revisions that wait only for these are promoted with them.
-        Promotion next =
-                PromotionRules.advance(
-                        PromotionRules.skip(promotion, index, PREVIEW),
-                        Optional.empty(),
-                        promotion.observedAt());
-        int last = Math.max(index, promotion.indexOf(next.base().revision()));
+        int last = lastCarried(promotion, index);
         return new PromotionChoice(
                 promotion,
                 revision,
@@ -84,6 +82,51 @@ public record PromotionChoice(
                         .filter(each -> isWaiting(promotion, promotion.steps().get(each)))
                         .mapToObj(each -> carried(promotion, each, failed))
                         .toList());
+    }
+
+    /** Later revisions that wait only for those up to this one are promoted with them. */
+    private static int lastCarried(Promotion promotion, int index) {
+        Promotion next =
+                PromotionRules.advance(
+                        PromotionRules.skip(promotion, index, PREVIEW),
+                        Optional.empty(),
+                        promotion.observedAt());
+        return Math.max(index, promotion.indexOf(next.base().revision()));
+    }
+
+    /**
+     * Tests whether the promotion of a waiting revision, except as a hotfix, carries another one
+     * that has failed.
+     */
+    public static Predicate<String> carriesOtherFailure(
+            Promotion promotion, Function<String, FleetRevisions> fleets) {
+        Set<String> marked = failedUpstream(promotion, fleets);
+        List<Integer> failed =
+                IntStream.range(promotion.promotedIndex() + 1, promotion.steps().size())
+                        .filter(each -> isWaiting(promotion, promotion.steps().get(each)))
+                        .filter(each -> carried(promotion, each, marked).hasFailed())
+                        .boxed()
+                        .toList();
+        return revision -> {
+            int index = promotion.indexOf(revision);
+            return index > promotion.promotedIndex()
+                    && failed.stream()
+                            .filter(each -> each != index)
+                            .findFirst()
+                            .filter(first ->
+                                    first < index || first <= lastCarried(promotion, index))
+                            .isPresent();
+        };
+    }
+
+    /** The revisions whose own rollout has an open failure in an upstream fleet. */
+    static Set<String> failedUpstream(
+            Promotion promotion, Function<String, FleetRevisions> fleets) {
+        return promotion.after().fleets().stream()
+                .flatMap(upstream -> fleets.apply(upstream).openMarks().stream())
+                .filter(Mark::isOfConfiguration)
+                .map(Mark::revision)
+                .collect(Collectors.toSet());
     }
 
     private static boolean isWaiting(Promotion promotion, Step step) {

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.promotion;
 
-import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Stores an operator's decision not to wait, on any replica; the leader promotes. Thread-safe. */
 public record SoakSkips(PromotionStore store, RevisionStore revisions, HotfixCheck hotfixes) {
@@ -33,14 +31,7 @@ public record SoakSkips(PromotionStore store, RevisionStore revisions, HotfixChe
                                         "no revision is waiting for fleet " + fleet));
         RevisionStore.State state = revisions.read();
         return PromotionChoice.of(
-                promotion,
-                request,
-                hotfixes,
-                promotion.after().fleets().stream()
-                        .flatMap(upstream -> state.of(upstream).openMarks().stream())
-                        .filter(Mark::isOfConfiguration)
-                        .map(Mark::revision)
-                        .collect(Collectors.toSet()));
+                promotion, request, hotfixes, PromotionChoice.failedUpstream(promotion, state::of));
     }
 
     /**

@@ -259,6 +259,11 @@ final class HistoryRulesTest {
 
     private static final class RangeRemedies implements FleetFacts.Remedies {
         @Override
+        public boolean carriesFailure(Stage stage) {
+            return false;
+        }
+
+        @Override
         public HistoryAction undo(String from, String to) {
             return HistoryAction.manual(HistoryAction.Kind.GIT_REVERT, from + ".." + to);
         }

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.history.advice;
 
+import dev.myriarch.delivery.history.Circumstances.Fact;
 import dev.myriarch.delivery.history.CommitStates;
 import dev.myriarch.delivery.history.HistoryAction;
 import dev.myriarch.delivery.history.HistoryEntry;
@@ -31,7 +32,10 @@ final class PromotionQuestions {
     private static NextStep ofSoak(Situation at) {
         CommitStates commits = at.commits();
         List<HistoryEntry> behindOthers =
-                commits.withReason(Code.PROMOTION).stream().skip(1).toList();
+                commits.withReason(Code.PROMOTION).stream()
+                        .skip(1)
+                        .filter(each -> canPromote(each.status().reason()))
+                        .toList();
         return commits.standing(behindOthers).stream()
                 .filter(commits::undoesCommitInEffect)
                 .findFirst()
@@ -61,11 +65,7 @@ final class PromotionQuestions {
                         .onlyIf("it can"));
         at.offer(HistoryAction.Kind.OTHER, Kind.MANUAL)
                 .ifPresent(each -> answers.add(each.onlyIf("only its offline hosts prevent that")));
-        promote(at, HistoryAction.Kind.PROMOTE)
-                .ifPresent(each ->
-                        answers.add(
-                                each.onlyIf(
-                                        "it cannot, and you have checked the change yourself")));
+        skipWait(at, "it cannot, and you have checked the change yourself").ifPresent(answers::add);
         return NextStep.ask("can fleet %s still test the change?".formatted(upstream), answers);
     }
 
@@ -123,13 +123,24 @@ final class PromotionQuestions {
                         .onlyIf("you can correct the fault");
         answers.add(suspects.stream().findFirst().map(fix::about).orElse(fix));
         hotfix(at)
-                .or(() ->
-                        promote(at, HistoryAction.Kind.PROMOTE)
-                                .map(each ->
-                                        each.onlyIf(
-                                                "you know that the waiting commits are fine for this fleet")))
+                .or(() -> skipWait(at, "you know that the waiting commits are fine for this fleet"))
                 .ifPresent(answers::add);
         return NextStep.ask("is %s bad?".formatted(Situation.names(suspects)), answers);
+    }
+
+    /**
+     * Only {@code fleet promote} carries a failed commit together with a fix that the server cannot
+     * recognize.
+     */
+    private static Optional<NextAnswer> skipWait(Situation at, String condition) {
+        if (!at.reason().has(Fact.CARRIES_FAILURE)) {
+            return promote(at, HistoryAction.Kind.PROMOTE).map(each -> each.onlyIf(condition));
+        }
+        return at.offer(HistoryAction.Kind.PROMOTE, Kind.MANUAL)
+                .map(each ->
+                        each.onlyIf(
+                                condition
+                                        + ", and --dry-run shows that each failed commit is fixed"));
     }
 
     private static Optional<NextAnswer> hotfix(Situation at) {
@@ -137,6 +148,14 @@ final class PromotionQuestions {
                 .map(each ->
                         each.onlyIf(
                                 each.arguments().commit().orElseThrow().label() + " is urgent"));
+    }
+
+    /**
+     * {@code commit promote} carries no other commit that has failed, so it then needs a hotfix.
+     */
+    private static boolean canPromote(HistoryReason reason) {
+        return !reason.has(Fact.CARRIES_FAILURE)
+                || reason.action(HistoryAction.Kind.HOTFIX).isPresent();
     }
 
     private static Optional<NextAnswer> promote(Situation at, HistoryAction.Kind operation) {
