@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -79,6 +80,25 @@ final class CommitActionsPgTest {
                 .contains("undone " + later)
                 .doesNotContain(bad + "  UNDONE");
         run("until pay-staging.batch=v4; expect pay.queue=v0");
+    }
+
+    /** A later commit to the same file may conflict with the {@code git revert}. */
+    @ParameterizedTest
+    @CsvSource({"pay-staging.batch, fix", "pay.batch, git_revert"})
+    void nextStepAfterAnUndoBeginsWithTheUndoneCommit(String laterKey, String kind) {
+        String bad = run("push pay-staging.queue=v1; wait 6");
+        String later = run("push %s=v2; wait 6".formatted(laterKey));
+
+        myrctl(0, "commit undo %s --reason test", bad);
+        run("wait 6");
+
+        NextStep.Answer first =
+                Views.read(world.leader()).next(FleetId.of("pay-staging")).answers().getFirst();
+        assertThat(first.commit()).startsWith(bad);
+        assertThat(first.kind()).isEqualTo(kind);
+        assertThat(myrctl(0, "status pay-staging"))
+                .contains("operator undid " + bad + ", which also took back 1 other commit")
+                .doesNotContain("only " + later);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.marks.RolloutMarks;
 import dev.myriarch.fleet.assignment.Mark;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,8 +17,10 @@ import java.util.Set;
  * step from it.
  *
  * @param partialUndos of a pin that undoes several entries, the {@code git revert} of each one
+ * @param undoneCommit of a pin, the first digits of the commit that the operator chose to undo
  */
-public record Circumstances(Set<Fact> facts, List<HistoryAction> partialUndos) {
+public record Circumstances(
+        Set<Fact> facts, List<HistoryAction> partialUndos, Optional<String> undoneCommit) {
     static final Circumstances NONE = of();
 
     public Circumstances {
@@ -54,7 +57,7 @@ public record Circumstances(Set<Fact> facts, List<HistoryAction> partialUndos) {
     }
 
     static Circumstances of(Fact... facts) {
-        return new Circumstances(Set.of(facts), List.of());
+        return new Circumstances(Set.of(facts), List.of(), Optional.empty());
     }
 
     static Circumstances of(Rollout rollout) {
@@ -112,7 +115,8 @@ public record Circumstances(Set<Fact> facts, List<HistoryAction> partialUndos) {
 
     Circumstances plus(Fact fact, boolean applies) {
         return applies
-                ? new Circumstances(EnumSet.of(fact, facts.toArray(Fact[]::new)), partialUndos)
+                ? new Circumstances(
+                        EnumSet.of(fact, facts.toArray(Fact[]::new)), partialUndos, undoneCommit)
                 : this;
     }
 }

@@ -112,7 +112,11 @@ final class FleetReasons {
                         .formatted(pin.fleet());
         return reason.with(Outlook.BLOCKED)
                 .with(Cause.of(pin.reverted().revision()))
-                .with(new Circumstances(Set.of(), partialUndos))
+                .with(
+                        new Circumstances(
+                                Set.of(),
+                                partialUndos,
+                                UndoReason.commitIn(pin.request().reason())))
                 .withDetails(List.of("reason of the revert: " + pin.request().reason()))
                 .withActions(
                         List.of(

@@ -9,6 +9,7 @@ import dev.myriarch.delivery.history.HistoryReader.View;
 import dev.myriarch.delivery.history.HistoryReason;
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
+import dev.myriarch.lib.base.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
  * The next step when Git needs a repair: after an undo or a rollback, or while it is blocked. Pure.
  */
 final class GitQuestions {
+    private static final String THEN_UNPIN =
+            "; if that does not end the pin, unpin after its promotion";
+
     private GitQuestions() {}
 
     /**
@@ -52,29 +56,58 @@ final class GitQuestions {
             return NextStep.only(revert.get());
         }
         String unfixed = hasLater ? "there is no fix yet, and " : "";
+        Optional<OwnCommit> chosen =
+                at.reason()
+                        .circumstances()
+                        .undoneCommit()
+                        .flatMap(prefix ->
+                                inGit.stream()
+                                        .filter(each -> each.sha().startsWith(prefix))
+                                        .findFirst());
+        List<OwnCommit> suspects = chosen.map(List::of).orElse(inGit);
         if (inGit.size() > 1) {
-            for (HistoryAction part : at.reason().circumstances().partialUndos()) {
-                List<OwnCommit> own =
-                        commits.standing(
-                                commits.entryOfRevision(part.revision()).stream().toList());
-                if (own.size() == 1 && !commits.isUndo(own.getFirst())) {
-                    answers.add(
-                            at.of(part, Kind.GIT_REVERT)
-                                    .about(own.getFirst())
-                                    .onlyIf(
-                                            unfixed
-                                                    + "only %s is bad"
-                                                            .formatted(own.getFirst().label())));
-                }
+            for (OwnCommit suspect : suspects.reversed()) {
+                revertAlone(at, suspect)
+                        .or(() -> chosen.map(each -> undoByEdit(at, each)))
+                        .map(each ->
+                                each.about(suspect)
+                                        .onlyIf(
+                                                unfixed
+                                                        + "only %s is bad"
+                                                                .formatted(suspect.label())))
+                        .ifPresent(answers::add);
             }
         }
         revert.ifPresent(each -> answers.add(each.onlyIf(unfixed + allBad(inGit))));
-        answers.add(
-                fix(at, inGit, "; if that does not end the pin, unpin after its promotion")
-                        .onlyIf(unfixed + "you can correct the fault"));
+        answers.add(fix(at, suspects, THEN_UNPIN).onlyIf(unfixed + "you can correct the fault"));
+        String question =
+                hasLater ? "does a later commit fix the fault?" : "what should change in Git?";
         return NextStep.ask(
-                hasLater ? "does a later commit fix the fault?" : "what should change in Git?",
+                chosen.filter(_ -> inGit.size() > 1)
+                        .map(each ->
+                                "an operator undid %s, which also took back %s; %s"
+                                        .formatted(
+                                                each.label(),
+                                                Plural.of(inGit.size() - 1, "other commit"),
+                                                question))
+                        .orElse(question),
                 answers);
+    }
+
+    /** Empty if the {@code git revert} may conflict, or would revert other commits or an undo. */
+    private static Optional<NextAnswer> revertAlone(Situation at, OwnCommit commit) {
+        CommitStates commits = at.commits();
+        return at.reason().circumstances().partialUndos().stream()
+                .filter(part ->
+                        commits.standing(commits.entryOfRevision(part.revision()).stream().toList())
+                                .equals(List.of(commit)))
+                .findFirst()
+                .filter(_ -> !commits.isUndo(commit))
+                .map(part -> at.of(part, Kind.GIT_REVERT));
+    }
+
+    private static NextAnswer undoByEdit(Situation at, OwnCommit commit) {
+        return at.plain(Kind.FIX, "commit an edit that undoes " + commit.label() + THEN_UNPIN);
     }
 
     /**

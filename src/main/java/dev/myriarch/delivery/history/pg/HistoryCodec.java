@@ -179,6 +179,7 @@ final class HistoryCodec {
                 .texts("details", reason.details())
                 .texts("upstreamDetails", reason.upstreamDetails())
                 .texts("facts", new TreeSet<>(reason.circumstances().facts()))
+                .optional("undoneCommit", reason.circumstances().undoneCommit())
                 .objects(
                         "partialUndos",
                         reason.circumstances().partialUndos().stream()
@@ -211,7 +212,8 @@ final class HistoryCodec {
                 Stream.of(Circumstances.Fact.values())
                         .filter(each -> names.contains(each.name()))
                         .collect(Collectors.toSet()),
-                json.objects("partialUndos").stream().map(HistoryCodec::readAction).toList());
+                json.objects("partialUndos").stream().map(HistoryCodec::readAction).toList(),
+                json.optionalText("undoneCommit"));
     }
 
     private static Fields writeAction(HistoryAction action) {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.recovery.api;
 
+import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.recovery.commit.CommitAcceptance;
@@ -45,7 +46,8 @@ public record CommitActionRunner(
             try {
                 switch (change) {
                     case FleetAction.Revert revert -> {
-                        var wanted = new Pin.Request(by.reference(), reason, isExpedited, now);
+                        String why = UndoReason.of(request.commit().commit().sha(), reason);
+                        var wanted = new Pin.Request(by.reference(), why, isExpedited, now);
                         pins.put(
                                 new FleetReverts(context)
                                         .revert(
