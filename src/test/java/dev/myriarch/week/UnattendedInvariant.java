@@ -55,6 +55,7 @@ final class UnattendedInvariant implements Invariant {
             for (FleetId fleet : FleetId.values()) {
                 exemptIf(!commit.tree().settings(fleet).faulty().isEmpty(), fleet, "a fault");
                 exemptIf(!isDeclared(commit, fleet), fleet, "an undeclared effect");
+                exemptIf(mayLackBaseline(commit, fleet), fleet, "a factor declared in an outage");
                 exemptIf(
                         fleet.isProduction() && cannotSoak(commit.tree(), fleet),
                         fleet,
@@ -62,6 +63,15 @@ final class UnattendedInvariant implements Invariant {
             }
         }
         seenCommits = commits.size();
+    }
+
+    /** Without exports from before the change, the soak cannot confirm a declared factor. */
+    private boolean mayLackBaseline(GitBranch.Entry commit, FleetId fleet) {
+        return outageTicks > 0
+                && !fleet.isProduction()
+                && fleet.hasSelfTelemetry()
+                && commit.tree().settings(fleet).intendedShare()
+                        != world.git.parent(commit).tree().settings(fleet).intendedShare();
     }
 
     /** The exact inverse of a revision needs no declaration. */

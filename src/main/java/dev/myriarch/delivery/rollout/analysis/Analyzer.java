@@ -53,9 +53,12 @@ public final class Analyzer {
                 .anyMatch(key -> !key.endsWith(TrialHosts.key("", TrialHosts.TRIED)));
     }
 
-    /** Whether the text of a doubt says that there are no reports from before the change. */
+    /**
+     * Whether the text of a doubt says that there is nothing from before the change to compare
+     * with.
+     */
     public static boolean lacksBaseline(String doubt) {
-        return doubt.endsWith(Judge.NO_BASELINE);
+        return doubt.endsWith(Judge.NO_BASELINE) || doubt.endsWith(EffectRule.NO_EXPORTS);
     }
 
     /** When a round last lacked an agent because the server was away. */

@@ -33,12 +33,15 @@ final class EffectRule {
     /** Hosts follow a change of the fleet's traffic unequally, so it explains this power of it. */
     private static final double CONTROL_EXPONENT = 1.5;
 
+    static final String NO_EXPORTS = "before the change, so the declared factor cannot be measured";
+
     private final RoundInput round;
     private final ControlGroup control;
     private final Observation seen;
     private final List<ExpectedStep> steps;
     private final Map<ExpectedStep, Symptom> deviations = new LinkedHashMap<>();
     private final Map<Part, String> unconfirmed = new HashMap<>();
+    private final Map<Part, String> unmeasurable = new HashMap<>();
     private boolean awaitsReports;
 
     private EffectRule(RoundInput round, ControlGroup control, Observation seen) {
@@ -106,6 +109,25 @@ final class EffectRule {
             parts.forEach(part -> unconfirmed.putIfAbsent(part, text));
             awaitsReports |= seen.after().hasTraffic(expected.metric().keys());
         }
+        if (needsProof && hasExportedNothing(expected)) {
+            String text =
+                    "%s sent no %s %s"
+                            .formatted(
+                                    expected.name().component().id(),
+                                    expected.name().signal().text(),
+                                    NO_EXPORTS);
+            parts.forEach(part -> unmeasurable.putIfAbsent(part, text));
+        }
+    }
+
+    /** Whether an exporter had input but no output in the whole baseline, as during an outage. */
+    private boolean hasExportedNothing(ExpectedStep expected) {
+        return expected.step().before().mean() == 0
+                && seen.scope()
+                        .endpoint(expected.name())
+                        .filter(each -> each.isExporter() && each.fate() != ChangeScope.Fate.ADDED)
+                        .filter(each -> seen.before().hasTraffic(each.related()))
+                        .isPresent();
     }
 
     /**
@@ -208,6 +230,12 @@ final class EffectRule {
     Optional<String> doubt(Part part) {
         return Optional.ofNullable(unconfirmed.get(part))
                 .filter(_ -> seen.scope().isShown(part, seen.after()));
+    }
+
+    /** Why no further report of this agent can confirm a part's declared effect. */
+    Optional<String> lastingDoubt(Part part) {
+        return Optional.ofNullable(unmeasurable.get(part))
+                .filter(_ -> unconfirmed.containsKey(part));
     }
 
     /** Whether further reports may confirm a declared effect. */

@@ -102,7 +102,10 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
                                     effects.doubt(part)
                                             .map(text ->
                                                     group(seen, FlowFinding.NO_TRAFFIC, text)));
-            doubt.ifPresent(each -> doubts.put(part.name(), each));
+            doubt.ifPresent(each -> {
+                String text = effects.lastingDoubt(part).orElse(each.text());
+                doubts.put(part.name(), group(seen, each.finding(), text));
+            });
             if (doubt.isEmpty() && seen.scope().isShown(part, seen.after())) {
                 shown.add(part.name());
             } else if (seen.scope().canShow(part, seen.before()) || hasNewInput(seen, part)) {
