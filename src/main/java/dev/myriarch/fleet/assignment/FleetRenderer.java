@@ -58,7 +58,8 @@ public final class FleetRenderer {
 
     /**
      * The fleets that inherit a pin when a commit renames or splits its fleet: those that are new,
-     * and have its selector or one of its agents.
+     * and have its selector or one of its agents. An agent that had moved to another fleet before
+     * the commit does not count, even if it still runs the pinned fleet's configuration.
      */
     public List<String> successors(Pin pin, Snapshot commit) {
         if (pin.reverted().checked().equals(commit.revision())) {
@@ -70,12 +71,17 @@ public final class FleetRenderer {
                         .or(() -> history.revision(pin.reverted().revision()));
         Optional<FleetSource> pinned = history.lastDeclared(pin);
         boolean isDeleted = commit.fleet(pin.fleet()).isEmpty();
+        Predicate<Agent> hadMoved =
+                agent ->
+                        before.filter(each -> hasFleet(each, agent)).isPresent()
+                                && pinned.filter(each -> !each.selects(agent)).isPresent();
         return commit.fleets().stream()
                 .filter(fleet -> before.flatMap(each -> each.fleet(fleet.name())).isEmpty())
                 .filter(fleet -> isDeleted || history.of(fleet.name()).entries().isEmpty())
                 .filter(fleet ->
                         pinned.filter(each -> replaces(fleet, each)).isPresent()
                                 || configuredBy(pin)
+                                        .filter(hadMoved.negate())
                                         .anyMatch(new FleetSource(commit, fleet)::selects))
                 .map(Fleet::name)
                 .toList();
@@ -104,6 +110,11 @@ public final class FleetRenderer {
     private boolean replaces(Fleet fleet, FleetSource earlier) {
         return fleet.match().selector().equals(earlier.fleet().match().selector())
                 || members(fleet.name()).anyMatch(earlier::selects);
+    }
+
+    private static boolean hasFleet(Snapshot revision, Agent agent) {
+        return revision.match(AgentFacts.of(revision, agent).view())
+                instanceof FleetMatcher.Match.Member;
     }
 
     private Stream<Agent> configuredBy(Pin pin) {
@@ -221,10 +232,7 @@ public final class FleetRenderer {
         Optional<Fleet> declared = commit.fleet(pin.fleet());
         if (declared.isEmpty()) {
             // A later commit may give these agents a fleet with the reverted change.
-            boolean leavesAgents =
-                    configuredBy(pin)
-                            .map(agent -> commit.match(AgentFacts.of(commit, agent).view()))
-                            .anyMatch(match -> !(match instanceof FleetMatcher.Match.Member));
+            boolean leavesAgents = configuredBy(pin).anyMatch(agent -> !hasFleet(commit, agent));
             return leavesAgents ? new Verdict.Stays(List.of()) : new Verdict.Ends();
         }
         Optional<FleetSource> good = history.pinned(pin);

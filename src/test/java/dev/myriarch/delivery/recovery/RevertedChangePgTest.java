@@ -679,6 +679,31 @@ class RevertedChangePgTest {
     }
 
     @Test
+    void renamedFleetInheritsNoPinThroughAnAgentThatJoinedItEarlier() {
+        lab.start(RevertLab.WAVES + "joining: waves\n");
+        lab.commit("r2", withFleet(lab.repository("bad", ""), "g", "none", "endpoint: g"));
+        lab.finish();
+        lab.revert("", false);
+        lab.finish();
+        var before = fleet.assignment(2).desired();
+        lab.policy("waves: [{name: all, percent: 100, requireApproval: true}]\njoining: waves\n");
+        lab.commit("move", withFleet(lab.repository("bad", ""), "g", "host-2", "endpoint: g"));
+        assertThat(fleet.assignment(2).fleet()).hasValue("g");
+        assertThat(fleet.assignment(2).desired()).isEqualTo(before);
+        TestRepository renamed = withFleet(lab.repository("bad", ""), "h", "host-2", "endpoint: g");
+        Preview plan = fleet.previewer().of(renamed.snapshot("next"), _ -> Optional.empty());
+
+        lab.commit("rename", renamed);
+
+        assertThat(fleet.fleetContext().revisions().store().read().of("h").entries())
+                .extracting(each -> each.declaredAs())
+                .contains("g")
+                .doesNotContain("f");
+        assertThat(fleet.fleetContext().storedPin("h")).isEmpty();
+        assertThat(plan.pins()).extracting(each -> each.pin().fleet()).containsOnly("f");
+    }
+
+    @Test
     void agentThatARenameMovesIntoThePinnedFleetDoesNotGetTheChange() {
         lab.start(RevertLab.WAVES);
         for (String mark : List.of("good", "bad")) {
