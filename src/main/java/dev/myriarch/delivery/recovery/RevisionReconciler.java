@@ -335,9 +335,10 @@ public final class RevisionReconciler {
         failedFix.ifPresent(fix -> judged.put(pin.id(), fix));
         boolean exists = active.fleet(pin.fleet()).isPresent();
         String why = exists ? "no longer has the reverted change" : "deletes the fleet";
+        Pin checked = pin.checked(active.revision(), List.of());
         return pin.holds()
                 ? context.update(pin, released(active, pin), List.of(unpinned(active, pin, why)))
-                : context.update(pin, pin.checked(active.revision(), List.of()), List.of());
+                : !checked.equals(pin) && context.update(pin, checked, List.of());
     }
 
     private static Pin released(Snapshot active, Pin pin) {

@@ -12,9 +12,11 @@ import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.RevisionChoice;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -457,6 +459,26 @@ class RevertedChangePgTest {
         }
         lab.commit("fix", hostMetrics("host_metrics", "30s"));
         assertThat(lab.offers()).containsExactly("30s");
+    }
+
+    @Test
+    void newLeaderAnnouncesNoUnchangedPinAfterTheRollbackOfAFix() {
+        lab.finishBad(RevertLab.APPROVAL + "onFailure: rollback\n");
+        lab.revert("", false);
+        lab.apply();
+        lab.commit("r3", "worse");
+        fleet.refused(lab.offers().indexOf("worse"), "invalid");
+        lab.run();
+        lab.apply();
+        lab.commit("r4", "good");
+        FleetContext context = fleet.fleetContext();
+        assertThat(context.storedPin("f").orElseThrow().isSuspended()).isTrue();
+        List<BusEvent> events = new ArrayList<>();
+        var _ = context.bus().subscribe("test", events::add);
+
+        new RevisionReconciler(context, _ -> {}).reconcilePins(lab.active());
+
+        assertThat(events).isEmpty();
     }
 
     @Test
