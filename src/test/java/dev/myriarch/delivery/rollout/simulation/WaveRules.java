@@ -5,6 +5,7 @@ import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.OutageNote;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -114,19 +115,24 @@ final class WaveRules {
                             && wave.startedAt().isPresent()
                             && before.rollout().waves().get(index).startedAt().isEmpty();
             if (begins && open(wave.counts()) > 0) {
-                checkBegin(waves, index);
+                checkBegin(after.rollout().purpose(), waves, index);
             }
         }
     }
 
-    private static void checkBegin(List<Rollout.Wave> waves, int index) {
+    static void checkBegin(RolloutPurpose purpose, List<Rollout.Wave> waves, int index) {
         Rollout.Wave wave = waves.get(index);
         unless(
                 !needsApproval(waves, index) || wave.approval().isPresent(),
                 "the wave %s began without approval",
                 wave.name());
         List<Rollout.Wave> before =
-                waves.subList(0, index).stream().filter(each -> each.counts().total() > 0).toList();
+                waves.subList(0, index).stream()
+                        .filter(each -> each.counts().total() > 0)
+                        .filter(each ->
+                                purpose != RolloutPurpose.REVERT
+                                        || !triedOnlyUnhealthyAgents(each.counts()))
+                        .toList();
         unless(
                 before.isEmpty()
                         || wave.approval().isPresent()
@@ -135,6 +141,11 @@ final class WaveRules {
                 wave.name());
         int open = waves.subList(0, index).stream().mapToInt(each -> open(each.counts())).sum();
         unless(open == 0, "the wave %s began while %d targets were open", wave.name(), open);
+    }
+
+    /** In a revert, such a wave asks for no approval; the wave before it decides. */
+    private static boolean triedOnlyUnhealthyAgents(TargetCounts counts) {
+        return counts.unhealthyBefore() > 0 && counts.eligible() == 0;
     }
 
     /** The approval of waves without agents is due at the next one that has some. */
