@@ -117,11 +117,15 @@ record AgentRow(TestAgent agent, int offer, Optional<String> desiredFleet, Enrol
     }
 
     boolean isInSync() {
+        return desired().filter(this::runs).isPresent();
+    }
+
+    boolean runs(ConfigHash config) {
         return view().running()
                 .config()
                 .filter(each ->
                         each.status() == RemoteConfigStatus.APPLIED
-                                && each.hash().equals(desired()))
+                                && each.hash().equals(Optional.of(config)))
                 .isPresent();
     }
 

@@ -55,13 +55,16 @@ final class JoiningRules {
 
     /**
      * For an agent that was offline during its rollout. A commit may have changed the policy during
-     * the plan.
+     * the plan. An offer of what the agent already runs only withdraws another offer.
      */
     static void checkCatchUp(World world, RolloutStore.LatestTarget missed) {
         Rollout rollout = world.store().find(missed.rollout()).orElseThrow().rollout();
         String fleet = rollout.change().fleet();
+        ConfigHash config = new ConfigHash(missed.target().refs().to());
+        boolean runsIt = world.store().agent(missed.target().agent()).orElseThrow().runs(config);
         unless(
                 !joinsInWaves(world, fleet)
+                        || runsIt
                         || world.revisions().holding(fleet).isPresent()
                         || world.git().head().at().isAfter(world.now().minusSeconds(2))
                         || rollout.counts().of(TargetStatus.SUCCEEDED) > 0,
