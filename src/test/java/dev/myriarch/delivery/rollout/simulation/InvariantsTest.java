@@ -12,6 +12,7 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.RemoteConfigStatus;
 import java.time.Instant;
@@ -40,6 +41,23 @@ class InvariantsTest {
                         WaveRules.checkBegin(
                                 RolloutPurpose.REVERT, List.of(offline, unhealthy, next), 2))
                 .hasMessageContaining("no agent had succeeded");
+    }
+
+    @Test
+    void aRepeatedRevertUndoesTheOriginalChangeAndNotItsFix() {
+        World world = worldWithARollout();
+        Operators operators = new Operators(world);
+        operators.revert(FLEET, "", Chance.of(world.seed(), 1));
+        commit(world, List.of(4, 5));
+        operators.revert(FLEET, "", Chance.of(world.seed(), 1));
+        Pin pin = world.revisions().holding(FLEET).orElseThrow();
+        Pin released = pin.with(Pin.State.RELEASING);
+
+        world.revertRules().checkPin(pin, released, "gitops");
+
+        commit(world, List.of(2, 3));
+        assertThatThrownBy(() -> world.revertRules().checkPin(pin, released, "gitops"))
+                .hasMessageContaining("Git still has the reverted change");
     }
 
     @Test

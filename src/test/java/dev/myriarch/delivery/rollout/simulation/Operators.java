@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.ErrorCode;
@@ -120,9 +121,14 @@ final class Operators {
     }
 
     private void revert(String fleet, Chance chance) {
+        String to = chance.percent(75) ? "" : chance.oneOf(world.git().commits()).revision();
+        revert(fleet, to, chance);
+    }
+
+    void revert(String fleet, String to, Chance chance) {
         Snapshot active = world.git().head().snapshot();
         FleetReverts reverts = new FleetReverts(world.services().context());
-        String to = chance.percent(75) ? "" : chance.oneOf(world.git().commits()).revision();
+        FleetRevisions before = world.revisions().read().of(fleet);
         RevertPlan plan =
                 reverts.plan(active, active.fleet(fleet).orElseThrow(), to, _ -> "", () -> false);
         Pin pin =
@@ -133,7 +139,7 @@ final class Operators {
                         plan,
                         new Pin.Request(
                                 any(chance).reference(), "bad", chance.percent(50), world.now()));
-        world.revertRules().noteRevert(pin, !to.isEmpty());
+        world.revertRules().noteRevert(pin, !to.isEmpty(), before);
     }
 
     private void restart(String fleet, Chance chance) {

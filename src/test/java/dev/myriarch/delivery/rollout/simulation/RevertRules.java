@@ -10,6 +10,7 @@ import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.FleetScope;
@@ -43,8 +44,9 @@ final class RevertRules {
 
     /**
      * @param isNamed whether the operator chose the revision
+     * @param before the fleet's revisions and pin before this revert
      */
-    void noteRevert(Pin pin, boolean isNamed) {
+    void noteRevert(Pin pin, boolean isNamed, FleetRevisions before) {
         String team = FleetSpec.teamOf(pin.fleet());
         List<Integer> restored = world.git().find(pin.revision()).spec(team).backends();
         boolean wasChosenBefore = !chosen.add(List.of(team, pin.revision()));
@@ -52,11 +54,19 @@ final class RevertRules {
                 isNamed || wasChosenBefore || restored.stream().noneMatch(reverted::containsKey),
                 "a revert defaults to a reverted change: %s",
                 pin.revision());
-        world.git()
-                .head()
-                .spec(team)
-                .backends()
-                .forEach(backend -> reverted.putIfAbsent(backend, world.now()));
+        // A pinned fleet has not run the later commits, so a further revert does not undo them.
+        boolean keepsOriginalChange =
+                before.pin().filter(Pin::holds).isPresent()
+                        && before.entries().stream()
+                                .filter(each -> each.state() == FleetRevisions.State.GOOD)
+                                .anyMatch(each -> each.revision().equals(pin.revision()));
+        if (!keepsOriginalChange) {
+            world.git()
+                    .head()
+                    .spec(team)
+                    .backends()
+                    .forEach(backend -> reverted.putIfAbsent(backend, world.now()));
+        }
         restored.forEach(reverted::remove);
         // A named revision may be a reverted one, which starts the pin anew.
         if (isNamed || !pinnedAt.containsKey(team)) {
