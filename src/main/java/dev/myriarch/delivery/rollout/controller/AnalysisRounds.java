@@ -168,9 +168,10 @@ public final class AnalysisRounds {
         PolicySnapshot policy = PolicyJson.read(rollout.policy());
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
         Idle known = idle.remove(rollout.id());
+        AnalysisSource source = source(rollout);
         Analyzer analyzer =
                 known == null
-                        ? new Analyzer(sources.apply(rollout), rollout.keepsConfiguration())
+                        ? new Analyzer(source, rollout.keepsConfiguration())
                         : known.analyzer();
         RoundInput.Settings settings =
                 new RoundInput.Settings(
@@ -198,7 +199,7 @@ public final class AnalysisRounds {
                     analyzer.run(
                             new RoundInput(
                                     settings,
-                                    onTime.accepting(source(rollout).acceptedInAdvance(now)),
+                                    onTime.accepting(source.acceptedInAdvance(now)),
                                     lastBegunWave(rollout),
                                     discardedAt.get(),
                                     now,
