@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.history;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.delivery.history.Circumstances.Fact;
 import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
 import dev.myriarch.delivery.history.HistoryReason.Code;
@@ -22,7 +24,6 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 final class CommitStatesTest {
     private static final RolloutId ROLLOUT = new RolloutId(new UUID(1, 1));

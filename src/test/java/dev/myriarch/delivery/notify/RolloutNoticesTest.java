@@ -1,13 +1,12 @@
 package dev.myriarch.delivery.notify;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.delivery.history.ChangeSample;
 import dev.myriarch.delivery.history.FleetHistory;
 import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.HistoryReason;
-import java.util.Set;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFailures;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -22,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

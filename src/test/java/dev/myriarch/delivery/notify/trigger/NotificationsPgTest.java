@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.notify.trigger;
 
-import dev.myriarch.delivery.history.HistoryReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.delivery.executor.VersionLab;
+import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.notify.MessageBodies;
 import dev.myriarch.delivery.notify.NotificationEvent.Severity;
 import dev.myriarch.delivery.notify.NotificationRoute;
