@@ -67,7 +67,11 @@ record Settings(Map<String, String> values) {
      */
     double intendedShare() {
         return Math.pow(
-                0.5, values.values().stream().filter(value -> value.contains("-halves")).count());
+                0.5,
+                (double)
+                        values.values().stream()
+                                .filter(value -> value.contains("-halves"))
+                                .count());
     }
 
     @Override
