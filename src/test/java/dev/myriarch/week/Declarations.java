@@ -5,14 +5,6 @@ import java.util.List;
 
 /** Writes the {@code Change} objects that a careful developer commits together with an edit. */
 final class Declarations {
-    private static final String CHANGE =
-            """
-            apiVersion: myriarch.dev/v1alpha1
-            kind: Change
-            metadata: {name: %s}
-            spec: {fleets: [%s], expect: [%s]}
-            """;
-
     private Declarations() {}
 
     /** The new tree, with a file for each fleet that loses a processor or exports another share. */
@@ -25,8 +17,16 @@ final class Declarations {
                 declared =
                         declared.withFile(
                                 name,
-                                CHANGE.formatted(
-                                        name, after.name(fleet), String.join(", ", effects)));
+                                """
+                                apiVersion: myriarch.dev/v1alpha1
+                                kind: Change
+                                metadata: {name: %s}
+                                spec: {fleets: [%s], expect: [%s]}
+                                """
+                                        .formatted(
+                                                name,
+                                                after.name(fleet),
+                                                String.join(", ", effects)));
             }
         }
         return declared;
