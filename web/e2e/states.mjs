@@ -29,7 +29,9 @@ async function look({ name, path, text }) {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.setViewportSize(PHONE);
   await examine(page, `state-${name}-phone`);
-  const box = await state.boundingBox();
+  // The cause, the question and its first answer must fit. Further answers may need scrolling.
+  const answers = state.getByRole('list', { name: 'Next step' }).getByRole('listitem');
+  const box = await ((await answers.count()) > 1 ? answers.first() : state).boundingBox();
   assert.ok(box && box.y + box.height <= PHONE.height, 'the state does not fit on one screen');
 }
 
