@@ -223,6 +223,9 @@ final class PlantedSecretsServerTest {
                             .formatted(text(api.get("/rollouts"), "items.0.id"));
             assertThat(api.post(abort, secrets.plant("{\"reason\":\"<control> <typed>\"}")))
                     .isEqualTo(200);
+            assertThat(api.post("/fleets/shop/actions/revert", "{\"reason\":\"test\"}"))
+                    .as("a pin, without which an unpin has no plan")
+                    .isEqualTo(200);
             assertThat(
                             new ContractCrawler(client, server.url(), token)
                                     .crawl(inputs(api, id, changes), this::add))
