@@ -93,7 +93,9 @@ function FleetView({ detail }: { detail: FleetDetail }) {
   const { agents, revisionStatus: revision } = detail.status;
   // Decided when the page opens, so that a live update closes no panel that is in use.
   const [stopped] = useState(
-    revision?.state === 'stopped' || revision?.reason?.code === 'regression',
+    revision?.state === 'stopped' ||
+      revision?.reason?.code === 'regression' ||
+      (revision?.reason?.code === 'promotion' && revision.reason.next?.kind === 'question'),
   );
   const hasErrors = detail.issues.some(({ severity }) => severity === 'error');
   const issues = detail.issues.length > 0 && (
