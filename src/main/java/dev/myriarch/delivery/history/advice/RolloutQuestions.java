@@ -20,7 +20,7 @@ final class RolloutQuestions {
     private final Situation at;
     private final HistoryReason reason;
 
-    /** Whether the rollout is over, so that it cannot be rolled back. */
+    /** Whether the rollout has ended, so that it cannot be rolled back. */
     private final boolean isOver;
 
     private final List<HistoryEntry> entries;

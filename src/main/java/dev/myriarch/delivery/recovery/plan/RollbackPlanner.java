@@ -93,7 +93,7 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                                         + " had no earlier configuration to return to"));
     }
 
-    /** Whether the source renders what these targets return to; false when the time is over. */
+    /** Whether the source renders what these targets return to; false after the timeout. */
     private boolean renders(
             FleetSource source, String fleet, List<RolloutTarget> targets, BooleanSupplier isOver) {
         FleetRenderer renderer = planner.context().renderer();

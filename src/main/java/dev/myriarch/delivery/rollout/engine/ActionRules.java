@@ -106,7 +106,7 @@ public final class ActionRules {
                                 : Optional.empty());
     }
 
-    /** Whether a paused rollout continues by itself once its findings are accepted. */
+    /** Whether a paused rollout resumes automatically once its findings are accepted. */
     public static boolean resumesOnAcceptance(Rollout rollout) {
         return AnalysisSteps.isPausedForFindings(rollout);
     }
