@@ -174,7 +174,7 @@ class OfflineFleetPgTest {
         after(0);
         reconnectAll();
         assertThat(offered()).isEmpty();
-        assertThat(CatchUpNote.isOn(fleet.rollout())).isTrue();
+        assertThat(RolloutFlag.CATCH_UP.isOn(fleet.rollout())).isTrue();
         assertThat(fleet.rollout().counts().total()).isEqualTo(AGENTS);
 
         after(24 * 60);

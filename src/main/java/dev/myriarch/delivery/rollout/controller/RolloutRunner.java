@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.EphemeralNote;
 import dev.myriarch.delivery.rollout.KeptChangeNote;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
@@ -14,7 +15,6 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
-import dev.myriarch.delivery.rollout.WithdrawalNote;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.ConfigGate;
@@ -425,7 +425,7 @@ public final class RolloutRunner {
                 RolloutPurpose.annotate(
                         withDataFlow(
                                 isWithdrawal(current, fleet)
-                                        ? WithdrawalNote.annotate(notes)
+                                        ? RolloutFlag.WITHDRAWAL.annotate(notes)
                                         : notes,
                                 current,
                                 fleet),

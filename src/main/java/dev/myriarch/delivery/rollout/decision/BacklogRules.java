@@ -4,12 +4,12 @@ import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange.NoteRestarts.Restarted;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.VersionNotes;
-import dev.myriarch.delivery.rollout.WithdrawalNote;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.backlog.Restart;
 import dev.myriarch.lib.base.Value;
@@ -69,7 +69,7 @@ public final class BacklogRules {
      * has asked for that in a withdrawal, whose cause may be the outage that filled the queue.
      */
     private static boolean isGitRevert(RolloutTarget.Refs refs, Value.Mapping annotations) {
-        return refs.from().equals(refs.to()) && !WithdrawalNote.isIn(annotations);
+        return refs.from().equals(refs.to()) && !RolloutFlag.WITHDRAWAL.isIn(annotations);
     }
 
     /** Whether the agent has missed a revert of the fleet or in Git. */

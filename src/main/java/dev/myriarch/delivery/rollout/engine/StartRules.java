@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
-import dev.myriarch.delivery.rollout.OutageNote;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -148,7 +148,7 @@ final class StartRules {
         Instant back = context.reconnectUntil(agent).orElse(agent.link().since());
         Instant until = agent.link().since().plus(grace);
         Instant created = context.rollout().request().createdAt();
-        if (byServer || OutageNote.isOn(context.rollout())) {
+        if (byServer || RolloutFlag.AFTER_OUTAGE.isOn(context.rollout())) {
             until = Collections.max(List.of(until, back, created.plus(grace)));
         } else if (until.isAfter(created) && context.availability().restoredAt().isAfter(created)) {
             // It may have tried to return in time, and found no server.

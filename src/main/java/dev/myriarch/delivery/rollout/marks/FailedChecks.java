@@ -1,12 +1,12 @@
 package dev.myriarch.delivery.rollout.marks;
 
-import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.CheckSample;
 import dev.myriarch.delivery.rollout.CheckState;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.EphemeralNote;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStore;
@@ -131,7 +131,7 @@ public record FailedChecks(
                 .filter(id ->
                         id.equals(mark.rollout())
                                 || rollouts.find(new RolloutId(id))
-                                        .filter(CatchUpNote::isOn)
+                                        .filter(RolloutFlag.CATCH_UP::isOn)
                                         .isEmpty())
                 .findFirst()
                 .orElse(mark.rollout());

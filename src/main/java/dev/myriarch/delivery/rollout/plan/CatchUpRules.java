@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.rollout.plan;
 
-import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.Observations;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.Waiting.Code;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.decision.AgentView;
@@ -95,7 +95,7 @@ public final class CatchUpRules {
                 goal.by(),
                 "agents that were offline catch up with a completed rollout",
                 goal.policy().forCatchUp(),
-                CatchUpNote.annotate(goal.annotations()));
+                RolloutFlag.CATCH_UP.annotate(goal.annotations()));
     }
 
     private static final class Pass {

@@ -1,12 +1,11 @@
 package dev.myriarch.delivery.rollout.plan;
 
 import dev.myriarch.delivery.rollout.CarriedApprovalNote;
-import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Observations;
 import dev.myriarch.delivery.rollout.Observations.Before;
-import dev.myriarch.delivery.rollout.OutageNote;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -89,7 +88,7 @@ final class NewRollout {
         carried.ifPresent(wave -> CarriedApprovalNote.addTo(annotations, wave));
         goal.purpose().addTo(annotations);
         if (isAfterOutage) {
-            OutageNote.addTo(annotations);
+            RolloutFlag.AFTER_OUTAGE.addTo(annotations);
         }
         Rollout rollout =
                 new Rollout(
@@ -168,7 +167,7 @@ final class NewRollout {
     /** If the change removes the data flow check, the wave after the canary needs an approval. */
     private static boolean losesCheck(FleetView view, Goal goal) {
         return view.canaries().losesTelemetry()
-                && !CatchUpNote.isIn(goal.annotations())
+                && !RolloutFlag.CATCH_UP.isIn(goal.annotations())
                 && DataFlowNotes.interval(goal.annotations()).isEmpty()
                 && goal.purpose() == RolloutPurpose.CHANGE;
     }

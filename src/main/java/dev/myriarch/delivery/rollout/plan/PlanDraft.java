@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.rollout.plan;
 
-import dev.myriarch.delivery.rollout.CatchUpNote;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
@@ -72,7 +72,7 @@ final class PlanDraft {
         Optional<RolloutId> rollout = Optional.empty();
         if (live.isPresent() && outdated.isEmpty()) {
             rollout = Optional.of(live.get().rollout().id());
-            if (CatchUpNote.isOn(live.get().rollout())) {
+            if (RolloutFlag.CATCH_UP.isOn(live.get().rollout())) {
                 // Any other agent would bypass the waves and approvals.
                 addLate(live.get(), returned);
             } else if (isOfThisCommit(live.get())) {

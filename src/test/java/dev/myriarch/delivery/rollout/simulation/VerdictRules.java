@@ -4,8 +4,8 @@ import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 
 import dev.myriarch.delivery.rollout.KeptRollout;
 import dev.myriarch.delivery.rollout.OperatorAction;
-import dev.myriarch.delivery.rollout.OutageNote;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -102,7 +102,7 @@ final class VerdictRules {
             return;
         }
         Instant limit = now.minus(view.policy().timing().offlineGracePeriod()).minusSeconds(2);
-        if (OutageNote.isOn(view.rollout())
+        if (RolloutFlag.AFTER_OUTAGE.isOn(view.rollout())
                 && view.rollout().request().createdAt().isAfter(limit)) {
             return;
         }

@@ -3,8 +3,8 @@ package dev.myriarch.delivery.rollout.simulation;
 import static dev.myriarch.delivery.rollout.simulation.BrokenRule.unless;
 
 import dev.myriarch.delivery.rollout.KeptRollout;
-import dev.myriarch.delivery.rollout.OutageNote;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetCounts;
@@ -31,7 +31,7 @@ final class WaveRules {
         long agents = targets.stream().map(RolloutTarget::agent).distinct().count();
         unless(agents == targets.size() && agents > 0, "an agent has two targets, or none has one");
         Set<AgentId> unapproved = world.approvalRules().everWaiting();
-        if (OutageNote.isOn(create.rollout())) {
+        if (RolloutFlag.AFTER_OUTAGE.isOn(create.rollout())) {
             world.note(Situation.OFFLINE_FLEET_RETURNS_IN_WAVES);
             checkShares(targets, policy, unapproved);
             return;
