@@ -71,15 +71,22 @@ public final class FleetRenderer {
                         .or(() -> history.revision(pin.reverted().revision()));
         Optional<FleetSource> pinned = history.lastDeclared(pin);
         boolean isDeleted = commit.fleet(pin.fleet()).isEmpty();
+        // A requested pin can be inherited, and last checked under the fleet's earlier name.
+        boolean wasDeleted =
+                pin.state() != Pin.State.REQUESTED
+                        && history.revision(pin.reverted().checked())
+                                .filter(each -> each.fleet(pin.fleet()).isEmpty())
+                                .isPresent();
         Predicate<Agent> hadMoved =
                 agent ->
                         before.filter(each -> hasFleet(each, agent)).isPresent()
-                                && pinned.filter(each -> !each.selects(agent)).isPresent();
+                                && (wasDeleted
+                                        || pinned.filter(each -> !each.selects(agent)).isPresent());
         return commit.fleets().stream()
                 .filter(fleet -> before.flatMap(each -> each.fleet(fleet.name())).isEmpty())
                 .filter(fleet -> isDeleted || history.of(fleet.name()).entries().isEmpty())
                 .filter(fleet ->
-                        pinned.filter(each -> replaces(fleet, each)).isPresent()
+                        pinned.filter(each -> replaces(fleet, each, hadMoved)).isPresent()
                                 || configuredBy(pin)
                                         .filter(hadMoved.negate())
                                         .anyMatch(new FleetSource(commit, fleet)::selects))
@@ -89,27 +96,29 @@ public final class FleetRenderer {
 
     /**
      * The deleted fleet whose revisions a fleet inherits: the latest one that had its selector or
-     * one of its agents. Empty once the fleet has revisions of its own.
+     * one of its agents. Empty once the fleet has revisions of its own. The revisions of a pinned
+     * fleet go only to its {@link #successors}.
      */
     public Optional<FleetRevisions> predecessor(
             Snapshot active, Fleet fleet, FleetRevisions own, List<FleetRevisions> deleted) {
         AssignmentHistory history = revisions.before(active);
         return deleted.stream()
+                .filter(each -> each.pin().filter(Pin::holds).isEmpty())
                 .filter(each -> own.pin().isEmpty() && each.continues(own))
                 .filter(each ->
                         each.entries().reversed().stream()
                                 .flatMap(entry -> history.source(entry).stream())
                                 .limit(1)
-                                .anyMatch(then -> replaces(fleet, then)))
+                                .anyMatch(then -> replaces(fleet, then, _ -> false)))
                 .max(
                         Comparator.comparing((FleetRevisions each) -> each.entries().getLast().at())
                                 .thenComparingInt(each -> each.entries().size())
                                 .thenComparing(FleetRevisions::fleet));
     }
 
-    private boolean replaces(Fleet fleet, FleetSource earlier) {
+    private boolean replaces(Fleet fleet, FleetSource earlier, Predicate<Agent> hadMoved) {
         return fleet.match().selector().equals(earlier.fleet().match().selector())
-                || members(fleet.name()).anyMatch(earlier::selects);
+                || members(fleet.name()).filter(earlier::selects).anyMatch(hadMoved.negate());
     }
 
     private static boolean hasFleet(Snapshot revision, Agent agent) {

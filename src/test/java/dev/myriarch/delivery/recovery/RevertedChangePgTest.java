@@ -726,6 +726,33 @@ class RevertedChangePgTest {
     }
 
     @Test
+    void deletedFleetKeepsItsPinWhenAFleetThatTookOneOfItsAgentsIsRenamed() {
+        lab.start(RevertLab.WAVES);
+        lab.commit("r2", withFleet(lab.repository("bad", ""), "g", "none", "endpoint: g"));
+        lab.finish();
+        lab.revert("", false);
+        lab.finish();
+        lab.commit("delete", withFleet(TestRepository.empty(), "g", "host-2", "endpoint: g"));
+        var before = fleet.assignment(2).assigned();
+        TestRepository renamed = withFleet(TestRepository.empty(), "h", "host-2", "endpoint: g");
+        Preview plan = fleet.previewer().of(renamed.snapshot("next"), _ -> Optional.empty());
+
+        lab.commit("rename", renamed);
+
+        assertThat(fleet.fleetContext().revisions().store().read().of("h").entries())
+                .extracting(each -> each.declaredAs())
+                .contains("g")
+                .doesNotContain("f");
+        assertThat(fleet.assignment(2).assigned()).isEqualTo(before);
+        assertThat(plan.pins()).extracting(each -> each.pin().fleet()).containsOnly("f");
+
+        lab.rename("again");
+        lab.commit("add", withFleet(lab.repository("bad", ""), "h", "host-2", "endpoint: g"));
+        assertThat(lab.pin()).isPresent();
+        assertThat(lab.offers()).containsOnly("good");
+    }
+
+    @Test
     void agentThatARenameMovesIntoThePinnedFleetDoesNotGetTheChange() {
         lab.start(RevertLab.WAVES);
         for (String mark : List.of("good", "bad")) {
