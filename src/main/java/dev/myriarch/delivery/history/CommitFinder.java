@@ -5,7 +5,9 @@ import dev.myriarch.delivery.history.HistoryReader.View;
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryReason.Outlook;
 import dev.myriarch.delivery.history.HistoryStore.Sync;
+import dev.myriarch.delivery.promotion.Promotion;
 import dev.myriarch.delivery.promotion.PromotionStore;
+import dev.myriarch.delivery.promotion.Stage;
 import dev.myriarch.delivery.promotion.Stages;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.fleet.assignment.Pin;
@@ -169,14 +171,18 @@ public record CommitFinder(HistoryReader reader, RolloutStore rollouts, Promotio
         return entry.status().reason().code() == Code.PROMOTION
                 && promotions
                         .find(fleet)
-                        .flatMap(promotion ->
-                                Stages.of(promotion, entry.revision())
-                                        .flatMap(own ->
-                                                Stages.of(
-                                                        promotion,
-                                                        own.goesWith().orElse(own.revision()))))
+                        .flatMap(promotion -> carrier(promotion, entry.revision()))
                         .filter(stage -> stage.skip().isPresent() && stage.waits().isEmpty())
                         .isPresent();
+    }
+
+    /** The stage that brings a revision. A later one that is promoted without it is a hotfix. */
+    private static Optional<Stage> carrier(Promotion promotion, String revision) {
+        Optional<Stage> own = Stages.of(promotion, revision);
+        return own.flatMap(Stage::goesWith)
+                .flatMap(later -> Stages.of(promotion, later))
+                .filter(later -> later.state() != Stage.State.PROMOTED)
+                .or(() -> own);
     }
 
     private boolean hasContinued(HistoryReason reason) {

@@ -39,11 +39,13 @@ record FleetFacts(
      * @param revision the promoted or active one; empty while the first one waits
      * @param isEvaluated whether the agents were evaluated with it and with the pin
      * @param stages of the revisions that await their promotion, the oldest first
+     * @param beforeHotfix what the revisions before the latest hotfix wait for
      */
     record Followed(
             String revision,
             boolean isEvaluated,
             List<Stage> stages,
+            Optional<Stage> beforeHotfix,
             boolean areChangesStopped,
             Optional<FleetHistory.Rejection> rejection) {}
 

@@ -295,6 +295,7 @@ public final class HistoryRecorder {
                             .orElse(active.revisionOf(own.fleet())),
                     isEvaluated,
                     promotion.map(Stages::waiting).orElse(List.of()),
+                    promotion.flatMap(Stages::beforeHotfix),
                     areChangesStopped,
                     rejection);
         }

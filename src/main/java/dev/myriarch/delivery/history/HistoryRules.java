@@ -154,7 +154,12 @@ final class HistoryRules {
     private HistoryReason awaitedPromotion(int index) {
         // An entry that cannot be promoted alone goes with the next one that can.
         return Optional.ofNullable(stages.ceilingEntry(index))
-                .map(each -> FleetReasons.promotion(each.getValue(), history, facts))
+                .map(Map.Entry::getValue)
+                .or(() ->
+                        facts.followed()
+                                .beforeHotfix()
+                                .filter(stage -> index < indexOf(stage.revision())))
+                .map(stage -> FleetReasons.promotion(stage, history, facts))
                 .orElse(FleetReasons.UNPLANNED);
     }
 

@@ -55,6 +55,18 @@ final class StageBuilder {
         return new StageBuilder(pass).build();
     }
 
+    /** See {@link Stages#beforeHotfix}. */
+    static Stage beforeHotfix(PromotionPass pass) {
+        StageBuilder builder = new StageBuilder(pass);
+        int last = pass.promotion().steps().size() - 1;
+        int target =
+                IntStream.range(builder.floor, last)
+                        .filter(index -> !pass.verdict(index).isReplaced())
+                        .findFirst()
+                        .orElse(last);
+        return builder.waiting(builder.floor, target);
+    }
+
     private List<Stage> build() {
         List<Step> steps = promotion.steps();
         List<Stage> stages = new ArrayList<>();

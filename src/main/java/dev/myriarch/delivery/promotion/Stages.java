@@ -16,6 +16,17 @@ public final class Stages {
     }
 
     /**
+     * What the revisions before the latest hotfix wait for. They are promoted with its commit,
+     * whose stored stage says only that the fleet has it. Empty without a hotfix.
+     */
+    public static Optional<Stage> beforeHotfix(Promotion promotion) {
+        return HotfixRules.ahead(promotion).isEmpty()
+                ? Optional.empty()
+                : Optional.of(StageBuilder.beforeHotfix(new PromotionPass(promotion)))
+                        .filter(stage -> !stage.waits().isEmpty());
+    }
+
+    /**
      * Empty for a revision that the leader has not seen yet, that was promoted long ago, or that is
      * from before the fleet had upstream fleets.
      */

@@ -245,7 +245,8 @@ final class HistoryRulesTest {
                 HistoryRules.decide(
                         history,
                         new FleetFacts(
-                                new FleetFacts.Followed(followed, true, stages, false, rejection),
+                                new FleetFacts.Followed(
+                                        followed, true, stages, Optional.empty(), false, rejection),
                                 revisions,
                                 List.of(),
                                 Optional.empty(),
