@@ -159,10 +159,25 @@ final class ActionOutputServerTest {
     void unpinAsksOnlyAboutAnUndoneCommitOrLostMasking(boolean isUndone, String masks, int exitCode)
             throws IOException {
         String plan =
-                "{\"gains\": [{\"undone\": %s}], \"lostMasks\": [%s]}".formatted(isUndone, masks);
+                "{\"commitsKnown\": true, \"gains\": [{\"undone\": %s}], \"lostMasks\": [%s]}"
+                        .formatted(isUndone, masks);
         CommandRun run = run(plan, "{}", "fleet unpin web");
 
         assertThat(run.exitCode()).as(run.transcript()).isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 500})
+    void unpinAsksIfItsCommitsAreUnknown(int status) throws IOException {
+        CommandRun run =
+                run(
+                        "{\"commitsKnown\": false}",
+                        "{}",
+                        "fleet unpin web",
+                        head -> head.contains("unpin-plan") ? status : 200);
+
+        assertThat(run.err()).contains("Unpin fleet web?");
+        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(1);
     }
 
     @ParameterizedTest

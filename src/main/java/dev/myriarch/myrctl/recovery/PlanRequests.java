@@ -50,9 +50,10 @@ public final class PlanRequests {
         }
     }
 
-    /** Whether the plan brings back an undone commit, or loses masking. */
-    public static boolean restoresOrUnmasks(Value plan) {
-        return !ResponseFields.list(plan, "lostMasks").isEmpty()
+    /** False only if the plan shows that no undone commit comes back and no masking is lost. */
+    public static boolean mayRestoreOrUnmask(Value plan) {
+        return !plan.at("commitsKnown").equals(Value.of(true))
+                || !ResponseFields.list(plan, "lostMasks").isEmpty()
                 || ResponseFields.list(plan, "gains").stream()
                         .anyMatch(each -> each.at("undone").equals(Value.of(true)));
     }

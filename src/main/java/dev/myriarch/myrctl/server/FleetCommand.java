@@ -182,7 +182,7 @@ public final class FleetCommand {
                 server -> {
                     Map<String, Value> body = reason.body();
                     Value shown = PlanRequests.show(cli, () -> plan.apply(server));
-                    if (cli.hasPerson() && !isConfirmed && PlanRequests.restoresOrUnmasks(shown)) {
+                    if (cli.hasPerson() && !isConfirmed && PlanRequests.mayRestoreOrUnmask(shown)) {
                         ConfirmationPrompt.prompt(cli, "Unpin fleet " + OutputText.plain(fleet));
                         body.putAll(PlanRequests.id(shown));
                     }
