@@ -1415,6 +1415,7 @@ paths:
           in: query
           description: As in the revert action
           schema: {type: string, maxLength: 100}
+        - {name: expedite, in: query, description: As in the revert action, schema: {type: boolean}}
       responses:
         "200":
           description: What the revert would do

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * has no field, so the rollout and the audit log name the commit too. Pure.
  */
 public final class UndoReason {
-    private static final Pattern START = Pattern.compile("^undo of ([0-9a-f]{7,64}): ");
+    private static final Pattern START = Pattern.compile("^undo of ([0-9a-f]{12}): ");
 
     private UndoReason() {}
 
@@ -17,8 +17,15 @@ public final class UndoReason {
         return "undo of %s: %s".formatted(ShortRevision.of(commit), operatorsReason);
     }
 
+    /** The reason of any other pin. It gets a prefix if it would be read as that of an undo. */
+    public static String escape(String operatorsReason) {
+        return commitIn(operatorsReason).isPresent()
+                ? "revert: " + operatorsReason
+                : operatorsReason;
+    }
+
     /**
-     * The first digits of the hash. An operator can type the same words, so use it only for advice.
+     * The first digits of the hash. Earlier releases escaped nothing, so use it only for advice.
      */
     static Optional<String> commitIn(String reason) {
         return START.matcher(reason).results().findFirst().map(each -> each.group(1));

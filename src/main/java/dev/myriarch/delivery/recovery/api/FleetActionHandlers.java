@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.recovery.api;
 
+import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.recovery.EarlierRevision;
 import dev.myriarch.delivery.recovery.FleetContext;
@@ -86,8 +87,9 @@ public final class FleetActionHandlers {
 
     private ApiResponse showPlan(ApiRequest request) {
         RequestedFleet found = RequestedFleet.of(snapshot, request);
-        RevertBodies.Plans plans =
-                plan(found, request.required(Query.class).text("to").orElse(""), false);
+        Query query = request.required(Query.class);
+        boolean isExpedited = query.text("expedite").equals(Optional.of("true"));
+        RevertBodies.Plans plans = plan(found, query.text("to").orElse(""), isExpedited);
         return ApiResponse.json(
                 bodies.plan(
                                 found,
@@ -141,7 +143,8 @@ public final class FleetActionHandlers {
                         found.active(),
                         found.name(),
                         plans.revert(),
-                        new Pin.Request(caller.reference(), reason, expedite, now));
+                        new Pin.Request(
+                                caller.reference(), UndoReason.escape(reason), expedite, now));
         RevertProgress progress = new RevertProgress(context);
         progress.await(List.of(pin));
         RevertProgress.Result result = progress.of(pin, plans.action().orElseThrow());
