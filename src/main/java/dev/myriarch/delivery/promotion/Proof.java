@@ -13,6 +13,8 @@ public record Proof(boolean isIdle, List<String> unproven, boolean needsOperator
     /** Also of a change that is not analyzed. */
     public static final Proof WITHOUT_DOUBT = new Proof(false, List.of(), false);
 
+    static final String UNCONFIRMABLE = "more data will not confirm it";
+
     public Proof {
         unproven = List.copyOf(unproven);
     }
@@ -25,10 +27,8 @@ public record Proof(boolean isIdle, List<String> unproven, boolean needsOperator
                 isIdle && later.needsOperator);
     }
 
-    /** What ends the wait of an idle change. */
-    String advice() {
-        return needsOperator
-                ? "more data will not confirm it; check the data in your backend, then skip the wait"
-                : "give those checks data, or skip the wait";
+    /** Whether data can still confirm an idle change. */
+    String outlook() {
+        return needsOperator ? UNCONFIRMABLE : "those checks need data";
     }
 }

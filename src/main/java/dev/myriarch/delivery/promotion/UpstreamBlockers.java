@@ -108,12 +108,12 @@ final class UpstreamBlockers {
                     untimed(
                             Reason.FAILED,
                             revision,
-                            "it recovered after a change that only that fleet has; make the same change here, or revert it there");
+                            "it recovered after a change that only that fleet has");
             case FAILED -> failed(worst);
             case NOT_STARTED, NOT_RUN -> notStarted(worst);
             case UNCONFIRMED ->
                     condition.health() == Upstream.Health.CLEAN
-                            ? untimed(Reason.IDLE, revision, worst.soak().proof().advice())
+                            ? untimed(Reason.IDLE, revision, worst.soak().proof().outlook())
                             : unclean(revision);
             case SOAKING, CLEARED_LATER, WITH_LATER_COMMIT ->
                     condition.health() == Upstream.Health.CLEAN

@@ -270,7 +270,7 @@ final class CommitServerTest {
             fleet.awaitApprovals(1);
             api.answer("/rollouts/" + restart + "/actions/pause", reason);
             assertThat(ApiClient.text(api.get("/rollouts/" + restart).at("waiting"), "next"))
-                    .isEqualTo("an operator resumes, retries or aborts");
+                    .isEqualTo("an operator decides how the rollout continues");
 
             fleet.edit("blueprints/base.yaml", "check_interval: 1s", "check_interval: 2s");
             String sha = fleet.commit("Check memory less often\n\nAlso on Windows.");

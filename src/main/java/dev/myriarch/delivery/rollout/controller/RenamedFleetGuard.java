@@ -79,7 +79,7 @@ record RenamedFleetGuard(RolloutStore rollouts) {
 
     private static Decision paused(Decision plan, Rollout created, Rollout earlier, Instant now) {
         String text =
-                "%s %s failed or was paused or stopped on these hosts before their fleet was renamed or deleted; correct it, or resume"
+                "%s %s failed or was paused or stopped on these hosts before their fleet was renamed or deleted"
                         .formatted(earlier.change().kind().text(), earlier.change().to());
         List<Change> changes = new ArrayList<>(plan.changes());
         changes.add(

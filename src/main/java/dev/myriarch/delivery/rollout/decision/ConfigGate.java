@@ -185,7 +185,7 @@ public interface ConfigGate {
     }
 
     private static String text(Rollout rollout, List<String> issues) {
-        return "%s rejects the configuration: %s. Fix it in Git, or resume with a reason"
+        return "%s rejects the configuration: %s"
                 .formatted(
                         rollout.change().kind() == RolloutKind.VERSION
                                 ? VersionNotes.target(rollout)

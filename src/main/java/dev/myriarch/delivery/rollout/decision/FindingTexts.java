@@ -42,11 +42,4 @@ public final class FindingTexts {
                 .formatted(
                         Rollout.Wave.label(wave, rollout.waves().get(wave).name()), list(findings));
     }
-
-    public static String pause(Rollout rollout, List<CheckFinding> open) {
-        return inWave(rollout, open)
-                + (open.size() == 1
-                        ? "; accept the finding if it is intended"
-                        : "; accept each finding that is intended");
-    }
 }

@@ -164,7 +164,7 @@ public final class ActionRules {
                 .filter(open -> !open.isEmpty())
                 .map(open ->
                         "the rollout cannot resume while a finding is open: "
-                                + FindingTexts.pause(view.rollout(), open));
+                                + FindingTexts.inWave(view.rollout(), open));
     }
 
     /**

@@ -398,7 +398,7 @@ final class AnalysisSteps {
     static boolean pauses(RolloutDraft draft) {
         List<CheckFinding> open = pausing(draft);
         if (!open.isEmpty()) {
-            ForwardPass.pause(draft, FindingTexts.pause(draft.context().rollout(), open));
+            ForwardPass.pause(draft, FindingTexts.inWave(draft.context().rollout(), open));
             draft.annotate(PAUSED_FOR, Value.ofTexts(ids(open)));
         }
         return !open.isEmpty();
@@ -426,7 +426,7 @@ final class AnalysisSteps {
                     RolloutStatus.PAUSED,
                     "paused",
                     "warning",
-                    FindingTexts.pause(draft.context().rollout(), open));
+                    FindingTexts.inWave(draft.context().rollout(), open));
             draft.annotate(PAUSED_FOR, Value.ofTexts(ids(open)));
         }
     }

@@ -130,11 +130,8 @@ public final class TargetStarter {
             return;
         }
         String text =
-                "the rollout has waited for a backlog for over %d minutes: %s; restore the backend, or run myrctl rollout override-backlog %s --reason REASON"
-                        .formatted(
-                                LONG_BACKLOG_WAIT.toMinutes(),
-                                WaitingTexts.backlog(view),
-                                draft.context().rollout().id());
+                "the rollout has waited for a backlog for over %d minutes: %s"
+                        .formatted(LONG_BACKLOG_WAIT.toMinutes(), WaitingTexts.backlog(view));
         draft.annotate(BACKLOG_NOTIFIED, wave);
         draft.event(
                 "backlog_awaited",

@@ -3,8 +3,6 @@ package dev.myriarch.delivery.rollout.engine;
 import dev.myriarch.delivery.rollout.CarriedApprovalNote;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.RolloutPurpose;
-import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting;
@@ -145,7 +143,7 @@ final class WaitingTexts {
             case CONCURRENCY, SITE_LIMIT -> "an agent in progress finishes";
             case OTHER_ROLLOUT ->
                     "the agent finishes in that rollout, or the tap or debug log ends";
-            case BACKLOG -> "the backend accepts the data, or an operator overrides the backlog";
+            case BACKLOG -> "the backend accepts the data";
             case SECRET -> "the host gets the secret";
             case APPLYING -> "it confirms, or the target fails";
             case HEALTH_WAIT, RUNNING_PROOF ->
@@ -163,7 +161,7 @@ final class WaitingTexts {
                                     isStarted
                                             ? "its next reports decide"
                                             : "that host passes the data flow check");
-            case OPERATOR -> operatorChoices(context.rollout());
+            case OPERATOR -> endOfStop(context.rollout());
             case OUTDATED -> "a new rollout replaces this one";
             case LEADER -> "a replica becomes leader, usually within seconds";
             case READ_ONLY -> "an administrator allows changes again";
@@ -225,20 +223,12 @@ final class WaitingTexts {
 
     static Waiting operator(Rollout rollout) {
         Rollout.State state = rollout.state();
-        return rollout(Code.OPERATOR, state, state.reason(), operatorChoices(rollout));
+        return rollout(Code.OPERATOR, state, state.reason(), endOfStop(rollout));
     }
 
-    /** A restart has no rollback, and that of a revert would restore the reverted change. */
-    private static String operatorChoices(Rollout rollout) {
-        boolean isChange = rollout.purpose() == RolloutPurpose.CHANGE;
-        String end = isChange ? ", rolls back or aborts" : " or aborts";
-        if (rollout.state().status() == RolloutStatus.FAILED) {
-            return "an operator retries" + end;
-        }
-        return DataFlowNotes.pausing(rollout).isEmpty()
-                ? "an operator resumes, retries" + end
-                : "an operator accepts each finding%s, or the cause goes away"
-                        .formatted(isChange ? ", commits a fix or rolls back" : end);
+    private static String endOfStop(Rollout rollout) {
+        return "an operator decides how the rollout continues"
+                + (AnalysisSteps.isPausedForFindings(rollout) ? ", or the findings end" : "");
     }
 
     private static Waiting rollout(Code code, Rollout.State state, String text, String next) {

@@ -137,7 +137,8 @@ final class AgentCause {
                                     Connection.SHORT_RUN.toMinutes()));
         }
         if (stopped.isPresent()) {
-            return Optional.of("offline" + why + "; " + advice(stopped.get(), agent.assignment()));
+            return Optional.of(
+                    "offline" + why + "; " + ofStopped(stopped.get(), agent.assignment()));
         }
         boolean behind = List.of("pending", "drift").contains(agent.assignment().sync());
         return Optional.of("offline" + why + (behind ? "; will catch up when it reconnects" : ""));
@@ -204,7 +205,7 @@ final class AgentCause {
             return Optional.empty();
         }
         if (stopped.isPresent()) {
-            return Optional.of(advice(stopped.get(), assignment));
+            return Optional.of(ofStopped(stopped.get(), assignment));
         }
         return Optional.of(
                 assignment
@@ -213,14 +214,14 @@ final class AgentCause {
                         .orElse("no longer configured by Git; keeps its last configuration"));
     }
 
-    private static String advice(StoppedRollout stopped, Assignment assignment) {
-        return switch (stopped) {
-            case CHANGE ->
-                    "its rollout was aborted or rolled back; revert the commit or commit a fix";
-            case REVERT ->
-                    "the revert of its fleet was aborted or rolled back; run \"myrctl fleet revert %s\" again"
-                            .formatted(assignment.fleet().orElse("FLEET"));
-        };
+    private static String ofStopped(StoppedRollout stopped, Assignment assignment) {
+        String subject =
+                switch (stopped) {
+                    case CHANGE -> "its rollout";
+                    case REVERT -> "the revert of its fleet";
+                };
+        return "%s was aborted or rolled back; for the next step, run \"myrctl status %s\""
+                .formatted(subject, assignment.fleet().orElse("FLEET"));
     }
 
     private static Optional<String> pending(Agent agent) {

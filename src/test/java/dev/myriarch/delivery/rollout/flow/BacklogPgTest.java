@@ -77,6 +77,10 @@ final class BacklogPgTest {
         fleet.runFor(Duration.ofMinutes(4));
         assertThat(fleet.started()).isEmpty();
         assertThat(stuckNotices()).isOne();
+        assertThat(database.rollouts().events(fleet.rollout().id(), Long.MAX_VALUE, 100))
+                .extracting(each -> each.event().text())
+                .anyMatch(each -> each.contains("waited for a backlog"))
+                .noneMatch(each -> each.contains("override"));
 
         fleet.ownRates.replaceAll((_, _) -> Rates.draining(36));
         fleet.step(Duration.ofSeconds(30));

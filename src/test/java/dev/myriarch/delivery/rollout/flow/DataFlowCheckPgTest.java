@@ -181,7 +181,7 @@ final class DataFlowCheckPgTest {
                             "in wave 1 (\"canary\"), otlp: logs fell by 90 %, from 100 to 10 a second");
             assertThatThrownBy(() -> fleet.act(OperatorAction.RESUME))
                     .hasMessageContaining("cannot resume while a finding is open")
-                    .hasMessageContaining("accept the finding if it is intended");
+                    .hasMessageNotContaining("accept");
             fleet.step(STEP);
             fleet.database.connect(9, Map.of());
             assertThat(fleet.database.assignment(9).desired())

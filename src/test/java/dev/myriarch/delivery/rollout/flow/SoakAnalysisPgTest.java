@@ -124,7 +124,9 @@ final class SoakAnalysisPgTest {
                     .extracting(each -> each.event().text())
                     .asString()
                     .contains(
-                            "or skip the wait", "1 part unproven in fleet f", "otlp_http/gateway");
+                            "those checks need data",
+                            "1 part unproven in fleet f",
+                            "otlp_http/gateway");
 
             fleet.ownRates.put(1, Rates.HEALTHY);
             run(fleet, 6);
@@ -163,7 +165,7 @@ final class SoakAnalysisPgTest {
             fleet.runUntilStopped();
             run(fleet, 6);
             assertThat(reasons(fleet)).containsOnly(Stage.Reason.IDLE);
-            assertThat(waits(fleet).getFirst().detail()).startsWith("give those checks data");
+            assertThat(waits(fleet).getFirst().detail()).startsWith("those checks need data");
 
             fleet.ownRates.put(1, Rates.HEALTHY);
             run(fleet, 6);

@@ -244,11 +244,12 @@ final class AgentServerTest {
         assertThat(agent.rolloutStopped()).contains(true);
         assertThat(agent.cause())
                 .contains(
-                        "its rollout was aborted or rolled back; revert the commit or commit a fix");
+                        "its rollout was aborted or rolled back; for the next step, run \"myrctl status a\"");
         assertThat(List.of(agent.configSync(), agent.syncState(), agent.state()))
                 .containsExactly("drift", "waiting", "waiting");
         stopped = Map.of(id(2), StoppedRollout.REVERT);
-        String advice = "run \"myrctl fleet revert a\" again";
+        String advice =
+                "the revert of its fleet was aborted or rolled back; for the next step, run \"myrctl status a\"";
         assertThat(matching("q=held-2").getFirst().cause().orElseThrow()).endsWith(advice);
         stored.offline(id(2));
         assertThat(matching("q=held-2").getFirst().cause().orElseThrow())
