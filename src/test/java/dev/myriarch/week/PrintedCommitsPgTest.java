@@ -73,8 +73,8 @@ final class PrintedCommitsPgTest {
                 .doesNotContain(other);
         assertThat(myrctl("plan checkout"))
                 .contains(
-                        "(commit %s); held".formatted(own),
-                        "(commit %s), with which".formatted(own));
+                        "revision %s; held".formatted(own),
+                        "revision %s, with which".formatted(own));
     }
 
     @Test

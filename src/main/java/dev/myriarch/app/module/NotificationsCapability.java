@@ -54,6 +54,7 @@ public final class NotificationsCapability implements Capability {
     private final PromotionNotifier promotionNotices;
     private final ReleaseNotifier releaseNotices;
     private final AlertEvaluator alerts;
+    private final Supplier<HistoryReader.View> histories;
 
     public NotificationsCapability(
             ServerSettings.Notifications settings, URI publicUrl, Core core, Lifecycle lifecycle) {
@@ -94,7 +95,7 @@ public final class NotificationsCapability implements Capability {
                                 Notifier.Patience.DEFAULT,
                                 (channel, succeeded) ->
                                         sent.increment(channel, succeeded ? "sent" : "failed")));
-        Supplier<HistoryReader.View> histories = HistoryWiring.views(core);
+        histories = HistoryWiring.views(core);
         notices =
                 new RolloutNotifier(
                         new PendingNotices(values),
@@ -176,7 +177,7 @@ public final class NotificationsCapability implements Capability {
         notices.sendPending();
         promotionNotices.sendPending();
         releaseNotices.sendPending();
-        alerts.evaluate(now, core.availability().current());
+        alerts.evaluate(now, core.availability().current(), histories);
         AuditEntry.Link end = auditChain.head();
         if (end.position() > 0) {
             notifier.send(Notices.auditEnd(end.position() + ":" + end.hash(), now));

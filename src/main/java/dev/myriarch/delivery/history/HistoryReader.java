@@ -28,7 +28,6 @@ public record HistoryReader(
 
     /** The histories at one moment. Immutable. */
     public record View(Optional<Snapshot> active, Map<String, FleetHistory> histories) {
-        public static final View EMPTY = new View(Optional.empty(), Map.of());
 
         /** The fleet's own commit in a revision; the revision itself if the history lacks it. */
         public String label(String fleet, String revision) {

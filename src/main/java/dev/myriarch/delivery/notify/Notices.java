@@ -216,14 +216,18 @@ public final class Notices {
      * @param since when something changed last
      */
     public static Notification stuck(
-            Rollout rollout, RolloutFailures failures, Instant since, Instant now) {
+            Rollout rollout,
+            RolloutFailures failures,
+            HistoryReader.View histories,
+            Instant since,
+            Instant now) {
         return rollout(
                         rollout.id() + " " + since,
                         NotificationEvent.ROLLOUT_STUCK.text(),
                         "nothing has changed since " + since,
                         rollout,
                         failures,
-                        HistoryReader.View.EMPTY,
+                        histories,
                         now)
                 .orElseThrow();
     }

@@ -217,12 +217,8 @@ public record Stage(
                 ? wait.reason().ofItself.formatted(wait.upstream())
                 : "blocked by revision %s, %s"
                         .formatted(
-                                ShortRevision.of(wait.revision())
-                                        + (commit.isEmpty()
-                                                ? ""
-                                                : " (commit "
-                                                        + ShortRevision.compact(commit)
-                                                        + ")"),
+                                ShortRevision.withLabel(
+                                        wait.revision(), ShortRevision.compact(commit)),
                                 wait.reason().ofAnother.formatted(wait.upstream()));
     }
 

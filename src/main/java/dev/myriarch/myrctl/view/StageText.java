@@ -59,11 +59,10 @@ public final class StageText {
         List<String> after = stage.at("after").textsOrEmpty();
         String behind =
                 DescriptionBuilder.around(
-                                ", behind the waiting revision %s",
-                                ShortRevision.of(ResponseFields.text(stage, "behind")))
-                        + DescriptionBuilder.around(
-                                " (commit %s)",
-                                ShortRevision.compact(ResponseFields.text(stage, "behindCommit")));
+                        ", behind the waiting revision %s",
+                        ShortRevision.withLabel(
+                                ResponseFields.text(stage, "behind"),
+                                ShortRevision.compact(ResponseFields.text(stage, "behindCommit"))));
         String held = DescriptionBuilder.around("; held: %s", ResponseFields.text(stage, "held"));
         if (after.isEmpty()) {
             return behind.isEmpty() && !soak.isEmpty()

@@ -75,6 +75,17 @@ class RolloutNoticesTest {
         assertThat(notice.summary()).containsOnlyOnce("myrctl").contains("myrctl rollout show");
     }
 
+    @Test
+    void aStalledRolloutNamesTheFleetsOwnCommit() {
+        Rollout rollout = rollout(RolloutPurpose.CHANGE, TargetCounts.NONE);
+
+        Notification notice =
+                Notices.stuck(
+                        rollout, RolloutFailures.NONE, histories(), Instant.EPOCH, Instant.EPOCH);
+
+        assertThat(notice.facts()).containsEntry("Fleet commit", "0e1f2a3");
+    }
+
     /** The sync c0ffee ends with a commit of another team. */
     private static HistoryReader.View histories() {
         var entry =
@@ -112,6 +123,18 @@ class RolloutNoticesTest {
 
     private static Notification notice(
             RolloutPurpose purpose, String event, TargetCounts counts, RolloutFailures failures) {
+        return Notices.rollout(
+                        "key",
+                        event,
+                        "text",
+                        rollout(purpose, counts),
+                        failures,
+                        histories(),
+                        Instant.EPOCH)
+                .orElseThrow();
+    }
+
+    private static Rollout rollout(RolloutPurpose purpose, TargetCounts counts) {
         Rollout.Wave wave =
                 new Rollout.Wave(
                         "all",
@@ -123,17 +146,13 @@ class RolloutNoticesTest {
                         Optional.empty(),
                         counts,
                         List.of());
-        Rollout rollout =
-                new Rollout(
-                        new RolloutId(new UUID(1, 1)),
-                        new Rollout.Change(RolloutKind.CONFIG, "linux", "", "c0ffee"),
-                        new Rollout.Request(
-                                purpose, RolloutOrigin.GITOPS, "gitops", "", Instant.EPOCH),
-                        Value.emptyMapping(),
-                        Value.emptyMapping(),
-                        Rollout.State.created(Instant.EPOCH),
-                        List.of(wave));
-        return Notices.rollout("key", event, "text", rollout, failures, histories(), Instant.EPOCH)
-                .orElseThrow();
+        return new Rollout(
+                new RolloutId(new UUID(1, 1)),
+                new Rollout.Change(RolloutKind.CONFIG, "linux", "", "c0ffee"),
+                new Rollout.Request(purpose, RolloutOrigin.GITOPS, "gitops", "", Instant.EPOCH),
+                Value.emptyMapping(),
+                Value.emptyMapping(),
+                Rollout.State.created(Instant.EPOCH),
+                List.of(wave));
     }
 }

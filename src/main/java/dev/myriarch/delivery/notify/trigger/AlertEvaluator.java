@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.notify.trigger;
 
+import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.notify.DroppingFleet;
 import dev.myriarch.delivery.notify.Notices;
 import dev.myriarch.delivery.notify.Notification;
@@ -69,7 +70,8 @@ public final class AlertEvaluator {
         this.rollouts = rollouts;
     }
 
-    public void evaluate(Instant now, ServerAvailability server) {
+    public void evaluate(
+            Instant now, ServerAvailability server, Supplier<HistoryReader.View> histories) {
         GitopsStatus status = gitops.get();
         if (status.state().equals("error")
                 && (!status.message().isEmpty()
@@ -97,6 +99,7 @@ public final class AlertEvaluator {
                                 Notices.stuck(
                                         rollout,
                                         rollouts.failures(rollout),
+                                        histories.get(),
                                         rollout.state().updatedAt(),
                                         now)));
     }

@@ -59,6 +59,8 @@ import org.junit.jupiter.api.Test;
 
 /** What a channel hears of agents and rollouts in a real database. */
 class NotificationsPgTest {
+    private static final HistoryReader.View NO_HISTORIES =
+            new HistoryReader.View(Optional.empty(), Map.of());
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Duration GRACE = Duration.ofMinutes(2);
 
@@ -128,8 +130,8 @@ class NotificationsPgTest {
                             lab.rollouts())
                     .evaluate(
                             lab.clock().instant(),
-                            new ServerAvailability(
-                                    GRACE, restoredAt, Instant.EPOCH, Instant.EPOCH));
+                            new ServerAvailability(GRACE, restoredAt, Instant.EPOCH, Instant.EPOCH),
+                            () -> NO_HISTORIES);
         }
     }
 
@@ -308,7 +310,7 @@ class NotificationsPgTest {
             new RolloutNotifier(
                             new PendingNotices(values),
                             lab.rollouts(),
-                            () -> HistoryReader.View.EMPTY,
+                            () -> NO_HISTORIES,
                             _ -> List.of(),
                             notifier)
                     .sendPending();
@@ -355,12 +357,7 @@ class NotificationsPgTest {
 
         Notifier stopped = notifier();
         stopped.close();
-        new RolloutNotifier(
-                        pending,
-                        lab.rollouts(),
-                        () -> HistoryReader.View.EMPTY,
-                        _ -> List.of(),
-                        stopped)
+        new RolloutNotifier(pending, lab.rollouts(), () -> NO_HISTORIES, _ -> List.of(), stopped)
                 .sendPending();
         assertThat(pending.list()).as("nobody took it").hasSize(1);
 
@@ -369,7 +366,7 @@ class NotificationsPgTest {
                 new RolloutNotifier(
                                 pending,
                                 lab.rollouts(),
-                                () -> HistoryReader.View.EMPTY,
+                                () -> NO_HISTORIES,
                                 _ -> List.of(),
                                 notifier)
                         .sendPending();
@@ -400,7 +397,7 @@ class NotificationsPgTest {
                     new RolloutNotifier(
                             pending,
                             lab.rollouts(),
-                            () -> HistoryReader.View.EMPTY,
+                            () -> NO_HISTORIES,
                             rollout -> {
                                 built.add(rollout);
                                 return List.of();
