@@ -29,6 +29,7 @@ final class FactorInOutagePgTest {
 
             List<NextStep.Answer> answers =
                     Views.read(world.leader()).next(FleetId.of("pay-production")).answers();
+            assertThat(answers).extracting(NextStep.Answer::kind).containsExactly("fix", "promote");
             String command = answers.getLast().advice().command();
             assertThat(command).startsWith("myrctl commit promote " + world.git.head().shortSha());
             world.leader().myrctl(List.of(command.substring("myrctl ".length()).split(" ", -1)));

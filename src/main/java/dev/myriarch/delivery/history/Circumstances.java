@@ -50,6 +50,8 @@ public record Circumstances(
          * Skipping the wait would also promote another commit that failed or was undone upstream.
          */
         CARRIES_FAILURE,
+        /** The upstream fleet has nothing from before the change to compare with. */
+        UNCONFIRMABLE,
         /** Besides this reason, the server applies no commits. */
         BLOCKED_SYNC,
         /** Everything that awaits a confirmation or an approval is a change of this fleet. */

@@ -237,8 +237,11 @@ final class FleetReasons {
                 Stream.concat(stage.details(FleetScope.EVERYTHING).stream(), recheck.stream())
                         .toList(),
                 facts.remedies().of(stage),
-                Circumstances.NONE.plus(
-                        Fact.CARRIES_FAILURE, facts.remedies().carriesFailure(stage)));
+                Circumstances.NONE
+                        .plus(Fact.CARRIES_FAILURE, facts.remedies().carriesFailure(stage))
+                        .plus(
+                                Fact.UNCONFIRMABLE,
+                                stage.blocker().filter(Stage.Wait::isUnconfirmable).isPresent()));
     }
 
     /**

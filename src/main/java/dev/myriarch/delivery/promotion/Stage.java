@@ -128,6 +128,11 @@ public record Stage(
                 Optional<Instant> until) {
             this(upstream, reason, revision, detail, until, List.of(), List.of());
         }
+
+        /** Whether no further data can end it. */
+        public boolean isUnconfirmable() {
+            return reason == Reason.IDLE && detail.startsWith(Proof.UNCONFIRMABLE);
+        }
     }
 
     /** An action on a fleet and a revision. */

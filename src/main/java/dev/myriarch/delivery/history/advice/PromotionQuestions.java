@@ -21,7 +21,8 @@ final class PromotionQuestions {
     static NextStep of(Situation at) {
         return switch (at.reason().cause().detailCode()) {
             case "soaking", "rolling_out" -> ofSoak(at);
-            case "no_evidence", "no_agents" -> withoutEvidence(at);
+            case "no_evidence", "no_agents" ->
+                    at.reason().has(Fact.UNCONFIRMABLE) ? ofUnconfirmable(at) : withoutEvidence(at);
             case "failing", "failed", "reverted" ->
                     ofUpstream(at).map(step -> withHotfix(at, step)).orElseGet(() -> ofFailure(at));
             default -> NextStep.NOTHING;
@@ -67,6 +68,18 @@ final class PromotionQuestions {
                 .ifPresent(each -> answers.add(each.onlyIf("only its offline hosts prevent that")));
         skipWait(at, "it cannot, and you have checked the change yourself").ifPresent(answers::add);
         return NextStep.ask("can fleet %s still test the change?".formatted(upstream), answers);
+    }
+
+    private static NextStep ofUnconfirmable(Situation at) {
+        List<NextAnswer> answers = new ArrayList<>();
+        answers.add(
+                at.plain(Kind.FIX, "commit a fix, or undo the change in Git")
+                        .onlyIf("it does not"));
+        skipWait(at, "it does").ifPresent(answers::add);
+        return NextStep.ask(
+                "does your backend have the data that you expect from fleet %s?"
+                        .formatted(at.reason().cause().fleet()),
+                answers);
     }
 
     /** The fleet that shows the failure has the question, so both fleets give the same advice. */
