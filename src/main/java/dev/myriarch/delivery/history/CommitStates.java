@@ -206,19 +206,23 @@ public final class CommitStates {
     }
 
     /**
-     * False if there is no revision before this entry, or if that has a change which Git has since
-     * undone.
+     * False if there is no good revision before this entry, or if the latest one has a change which
+     * Git has since undone.
      */
     public boolean canReturnToBefore(HistoryEntry entry) {
         int index = indexOf(entry);
-        return index > 0
-                && newestFirst(history.entries().stream().skip(index)).stream()
+        int good =
+                history.lastIndex(each ->
+                        history.summary().knownGood().contains(each.number())
+                                && !each.fixes().contains(entry.number())
+                                && indexOf(each) < index);
+        return good >= 0
+                && newestFirst(history.entries().stream().skip(good + 1L)).stream()
                         .filter(this::isUndo)
                         .allMatch(undo ->
                                 revertedBy(undo)
                                         .flatMap(each -> entryOfCommit(each.sha()))
-                                        .filter(target ->
-                                                indexOf(target) >= index || !target.status().ran())
+                                        .filter(target -> indexOf(target) > good)
                                         .isPresent());
     }
 

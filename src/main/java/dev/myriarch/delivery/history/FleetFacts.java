@@ -68,6 +68,17 @@ record FleetFacts(
         return hosts.getOrDefault(kind, HistoryStore.Hosts.NONE);
     }
 
+    /** The numbers of the entries that have completed without a failure. */
+    List<Long> knownGoodIn(FleetHistory history) {
+        return revisions.entries().stream()
+                .filter(revisions::isKnownGood)
+                .flatMap(each ->
+                        history.at(history.indexOf(each.revision(), each.at(), syncs)).stream())
+                .map(HistoryEntry::number)
+                .distinct()
+                .toList();
+    }
+
     Optional<Pin> pin() {
         return revisions.pin().filter(Pin::holds);
     }

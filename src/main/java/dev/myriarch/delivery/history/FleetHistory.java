@@ -48,12 +48,18 @@ public record FleetHistory(
      * @param running the entry whose configuration the fleet runs
      * @param assigned the entry whose configuration its agents are assigned
      * @param catchUp why hosts lack what has completed
+     * @param knownGood the entries that an undo may return to; earlier releases stored none
      */
     public record Summary(
             long running,
             long assigned,
             Optional<HistoryReason> catchUp,
-            Optional<Rejection> rejection) {}
+            Optional<Rejection> rejection,
+            List<Long> knownGood) {
+        public Summary {
+            knownGood = List.copyOf(knownGood);
+        }
+    }
 
     /** Commits for the fleet that the server has not applied. */
     public record Rejection(int commits, HistoryReason reason) {}
@@ -65,7 +71,7 @@ public record FleetHistory(
                 0,
                 List.of(),
                 Map.of(),
-                new Summary(0, 0, Optional.empty(), Optional.empty()));
+                new Summary(0, 0, Optional.empty(), Optional.empty(), List.of()));
     }
 
     /** The number of the entry up to which the configuration is complete. */

@@ -82,7 +82,8 @@ final class HistoryRules {
                         history.numberAt(running),
                         history.numberAt(assigned),
                         renderError().or(this::catchUp),
-                        facts.followed().rejection());
+                        facts.followed().rejection(),
+                        facts.knownGoodIn(history));
         return new FleetHistory(
                 history.fleet(),
                 history.revision(),

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class CommitStatesTest {
     private static final RolloutId ROLLOUT = new RolloutId(new UUID(1, 1));
     private final List<HistoryEntry> entries = new ArrayList<>();
+    private final Set<Long> failed = new HashSet<>();
 
     /** Each commit adds a setting, or reverts the last commit that touched one. */
     @Test
@@ -36,6 +37,8 @@ final class CommitStatesTest {
         int offered = 0;
         for (int round = 0; round < 200; round++) {
             entries.clear();
+            failed.clear();
+            random.longs(2, 1, 9).forEach(failed::add);
             List<OwnCommit> latest = new ArrayList<>();
             List<Set<Integer>> trees = new ArrayList<>();
             Set<Integer> tree = new HashSet<>();
@@ -64,7 +67,12 @@ final class CommitStatesTest {
                 if (kinds(choose(Code.REGRESSION, "", entry.revision(), Fact.CONFIGURATION))
                         .contains(NextAnswer.Kind.UNDO)) {
                     offered++;
-                    assertThat(trees.get(index - 1))
+                    long target = index;
+                    while (failed.contains(target)) {
+                        target--;
+                    }
+                    assertThat(target).as("the number of a good entry").isPositive();
+                    assertThat(trees.get((int) target - 1))
                             .as("before %s of %s", index, trees)
                             .isSubsetOf(tree);
                 }
@@ -145,7 +153,18 @@ final class CommitStatesTest {
     }
 
     private FleetHistory history() {
-        return FleetHistory.empty("f").with(entries);
+        List<Long> good =
+                entries.stream()
+                        .map(HistoryEntry::number)
+                        .filter(each -> !failed.contains(each))
+                        .toList();
+        return new FleetHistory(
+                "f",
+                "",
+                0,
+                entries,
+                Map.of(),
+                new FleetHistory.Summary(0, 0, Optional.empty(), Optional.empty(), good));
     }
 
     private OwnCommit commit(String subject, Optional<String> reverts) {

@@ -103,7 +103,7 @@ class RolloutNoticesTest {
                                 true,
                                 Optional.empty(),
                                 List.of()));
-        var summary = new FleetHistory.Summary(1, 1, Optional.empty(), Optional.empty());
+        var summary = new FleetHistory.Summary(1, 1, Optional.empty(), Optional.empty(), List.of());
         return new HistoryReader.View(
                 Optional.empty(),
                 Map.of(

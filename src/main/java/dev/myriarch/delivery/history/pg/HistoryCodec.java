@@ -54,6 +54,7 @@ final class HistoryCodec {
                                                                         each.getValue().rollout())))
                         .put("running", summary.running())
                         .put("assigned", summary.assigned())
+                        .texts("knownGood", summary.knownGood())
                         .object("catchUp", summary.catchUp().map(HistoryCodec::writeReason))
                         .object(
                                 "rejection",
@@ -85,7 +86,8 @@ final class HistoryCodec {
                         json.optionalObject("rejection")
                                 .map(each ->
                                         new Rejection(
-                                                (int) number(each, "commits"), readReason(each)))));
+                                                (int) number(each, "commits"), readReason(each))),
+                        json.texts("knownGood").stream().map(Long::valueOf).toList()));
     }
 
     private static Fields writeEntry(HistoryEntry entry) {
