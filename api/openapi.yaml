@@ -7654,7 +7654,7 @@ components:
           items: {$ref: "#/components/schemas/CommitStage"}
         fleetStates:
           type: array
-          description: The visible fleets whose history has the commit, by name; at most 200
+          description: The visible fleets whose history has the commit or has yet to record it, by name; at most 200
           items: {$ref: "#/components/schemas/CommitFleetState"}
     CommitFleetState:
       type: object

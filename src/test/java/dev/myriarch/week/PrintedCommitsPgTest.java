@@ -78,6 +78,19 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void aCommitWaitsInItsFleetsBeforeTheLeaderRecordsIt() {
+        String own = run("commit web.queue=v1");
+        run("commit pay-production.queue=v2");
+        world.push();
+
+        assertThat(myrctl("describe commit " + own))
+                .containsPattern(
+                        "web-staging +" + own + "\\w* +waiting +the leader has not recorded")
+                .containsPattern("web-production +" + own + "\\w* +waiting")
+                .doesNotContainPattern("pay-\\w+ +\\w+ +waiting");
+    }
+
+    @Test
     void statusListsAHotfixOnceAndCountsNoRevertedCommit() {
         run("freeze web-staging; push web.batch=v1");
         String fix = run("push web-production.queue=v2; hotfix web-production v2; wait 4");

@@ -11,6 +11,7 @@ import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.CommitFleetStateDto;
+import dev.myriarch.platform.gen.CommitSummaryDto;
 import dev.myriarch.platform.gen.CommitTitleDto;
 import dev.myriarch.platform.gen.HistoryActionDto;
 import dev.myriarch.platform.gen.HistoryEntryDto;
@@ -54,6 +55,33 @@ public record HistoryBodies(
                             reason.text(),
                             next(reason));
                 });
+    }
+
+    /** For a sync that the leader has yet to record; empty unless the commit touches the fleet. */
+    public Optional<CommitFleetStateDto> unrecordedState(CommitSummaryDto sync, String prefix) {
+        Optional<CommitTitleDto> own =
+                sync.commits().isEmpty()
+                        ? Optional.of(new CommitTitleDto(sync.sha(), sync.subject(), sync.author()))
+                        : sync.commits().get().stream()
+                                .filter(each -> each.fleets().contains(fleet))
+                                .filter(each ->
+                                        sync.sha().startsWith(prefix)
+                                                || each.sha().startsWith(prefix))
+                                .findFirst()
+                                .map(each ->
+                                        new CommitTitleDto(
+                                                each.sha(), each.subject(), each.author()));
+        return own.filter(_ -> sync.fleets().contains(fleet))
+                .flatMap(commit ->
+                        view.status(fleet)
+                                .reason()
+                                .map(reason ->
+                                        new CommitFleetStateDto(
+                                                fleet,
+                                                text(CommitStates.State.WAITING),
+                                                commit,
+                                                reason.text(),
+                                                next(reason))));
     }
 
     private NextStepDto next(HistoryReason reason) {

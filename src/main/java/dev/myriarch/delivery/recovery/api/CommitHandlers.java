@@ -134,7 +134,7 @@ public final class CommitHandlers {
                                 Optional.of(shown).filter(list -> !list.isEmpty()),
                                 Optional.of(
                                         fleetStates(
-                                                missing.histories(),
+                                                missing,
                                                 scope,
                                                 request.path("sha").toLowerCase(Locale.ROOT),
                                                 commit)))
@@ -145,7 +145,8 @@ public final class CommitHandlers {
      * @param prefix of any commit of the sync; the last one also stands for each fleet's own
      */
     private static List<CommitFleetStateDto> fleetStates(
-            HistoryReader.View view, FleetScope scope, String prefix, CommitSummaryDto sync) {
+            MissingRollouts missing, FleetScope scope, String prefix, CommitSummaryDto sync) {
+        HistoryReader.View view = missing.histories();
         return view.fleets().stream()
                 .map(Fleet::name)
                 .filter(scope::sees)
@@ -159,7 +160,14 @@ public final class CommitHandlers {
                                     .map(each -> CommitStates.of(each).getFirst().sha())
                                     .findFirst()
                                     .orElse(prefix);
-                    return HistoryBodies.of(view, fleet, scope).commitState(own).stream();
+                    HistoryBodies bodies = HistoryBodies.of(view, fleet, scope);
+                    return bodies
+                            .commitState(own)
+                            .or(() ->
+                                    missing.isUnrecorded(fleet, sync.sha())
+                                            ? bodies.unrecordedState(sync, prefix)
+                                            : Optional.empty())
+                            .stream();
                 })
                 .limit(MAX_EXPLAINED_FLEETS)
                 .toList();

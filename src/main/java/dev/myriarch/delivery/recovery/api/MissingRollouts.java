@@ -29,6 +29,14 @@ record MissingRollouts(HistoryReader.View histories, Map<String, HistoryStore.Sy
         return histories.fleet(fleet).map(Fleet::upstreams).orElse(List.of());
     }
 
+    /** Whether the revision is applied, and the fleet's history ends before it. */
+    boolean isUnrecorded(String fleet, String revision) {
+        HistoryStore.Sync sync = syncs.get(revision);
+        return sync != null
+                && !histories.isCurrent(fleet)
+                && sync.position() > histories.of(fleet).position();
+    }
+
     MissingRolloutDto explain(String fleet, String revision) {
         if (histories.fleet(fleet).isEmpty()) {
             return body(
