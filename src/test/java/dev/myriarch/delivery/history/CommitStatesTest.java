@@ -120,6 +120,38 @@ final class CommitStatesTest {
         assertThat(step.answers().get(1).when()).isEqualTo("it is up, and c1 is bad");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"PROMOTION", "HELD_BACK"})
+    void aRegressionKeepsItsQuestionWhileALaterCommitWaits(Code code) {
+        commit("first", Optional.empty());
+        String revision = commit("second", Optional.empty()).sha();
+        HistoryReason failure =
+                Code.REGRESSION
+                        .because("why")
+                        .with(HistoryReason.Cause.of(revision))
+                        .with(Circumstances.of(Fact.CONFIGURATION));
+        HistoryEntry running =
+                entries.getLast()
+                        .with(
+                                new HistoryEntry.Status(
+                                        HistoryEntry.State.RUNNING,
+                                        failure,
+                                        true,
+                                        Optional.of(failure),
+                                        List.of()));
+        var status =
+                new RevisionStatus(
+                        Optional.of(running),
+                        HistoryEntry.State.WAITING,
+                        1,
+                        false,
+                        Optional.of(code.because("it waits")));
+        var view = new HistoryReader.View(Optional.empty(), Map.of("f", history()));
+
+        assertThat(NextSteps.ofStatus(view, FleetScope.EVERYTHING, "f", status).text())
+                .isEqualTo("is c1 bad?");
+    }
+
     @Test
     void onlyTheFleetOfAHeldChangeIsToldToHaveItApproved() {
         assertThat(choose(Code.HELD_BACK, "", "").kind()).isEqualTo(NextStep.Kind.WAIT);

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.history.FleetHistory;
 import dev.myriarch.delivery.history.HistoryAction;
 import dev.myriarch.delivery.history.HistoryReader.View;
 import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.RevisionStatus;
 import dev.myriarch.delivery.history.RolloutReasons;
 import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -61,6 +62,30 @@ public final class NextSteps {
             case REJECTED, HELD_BACK -> GitQuestions.ofBlockedSync(at.get());
             case PROMOTION -> PromotionQuestions.of(at.get());
         };
+    }
+
+    /**
+     * For the reason of a status. A failure of what the hosts run keeps its question while later
+     * commits soak, and during a blocked sync if an undo, which needs no commit, can end it.
+     */
+    public static NextStep ofStatus(
+            View view, FleetScope scope, String fleet, RevisionStatus status) {
+        HistoryReason reason = status.reason().orElseThrow();
+        NextStep own = choose(view, scope, fleet, reason);
+        return status.running()
+                .flatMap(each -> each.status().failure())
+                .map(failure -> choose(view, scope, fleet, failure))
+                .filter(step ->
+                        switch (reason.code()) {
+                            case PROMOTION ->
+                                    own.kind() == NextStep.Kind.WAIT
+                                            && step.kind() == NextStep.Kind.QUESTION;
+                            case REJECTED, HELD_BACK ->
+                                    step.answers().stream()
+                                            .anyMatch(each -> each.kind() == Kind.UNDO);
+                            default -> false;
+                        })
+                .orElse(own);
     }
 
     /** Empty if the rollout has ended and needs nothing. */

@@ -73,6 +73,7 @@ record Situation(
     Optional<NextAnswer> offer(HistoryAction.Kind operation, Kind kind) {
         return reason.action(operation)
                 .filter(each -> each.fleet().isEmpty() || scope.sees(each.fleet()))
+                .map(view::withLaterFleets)
                 .map(each -> of(each, kind));
     }
 

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.HistoryReason;
 import dev.myriarch.delivery.history.RevisionStatus;
+import dev.myriarch.delivery.history.advice.NextStep;
 import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.gitops.model.Fleet;
@@ -100,7 +101,8 @@ public record HistoryBodies(
                 status.reason().isEmpty(),
                 status.commitsBehind(),
                 status.running().map(each -> title(each, scope)),
-                status.reason().map(this::reason));
+                status.reason()
+                        .map(each -> reason(each, NextSteps.ofStatus(view, scope, fleet, status))));
     }
 
     static RevisionTitleDto title(HistoryEntry entry, FleetScope scope) {
@@ -153,6 +155,10 @@ public record HistoryBodies(
     }
 
     private HistoryReasonDto reason(HistoryReason reason) {
+        return reason(reason, NextSteps.choose(view, scope, fleet, reason));
+    }
+
+    private HistoryReasonDto reason(HistoryReason reason, NextStep next) {
         HistoryReason.Cause cause = reason.cause();
         boolean seesCause = cause.fleet().isEmpty() || scope.sees(cause.fleet());
         boolean showsUpstreams =
@@ -174,7 +180,7 @@ public record HistoryBodies(
                         .map(view::withLaterFleets)
                         .map(this::action)
                         .toList(),
-                Optional.of(next(reason)));
+                Optional.of(NextStepBodies.of(next, scope)));
     }
 
     private HistoryActionDto action(HistoryAction action) {
