@@ -85,7 +85,12 @@ public final class Notices {
                                 event,
                                 key,
                                 title(event, rollout, target),
-                                sentence(text) + next(event, rollout, histories),
+                                sentence(
+                                                isConfig(rollout)
+                                                        ? withOwnCommit(
+                                                                text, rollout.change().to(), target)
+                                                        : text)
+                                        + next(event, rollout, histories),
                                 facts(event, rollout, target, failures),
                                 "rollouts/" + rollout.id(),
                                 now));
@@ -164,6 +169,13 @@ public final class Notices {
                 .findFirst()
                 .map(HistoryEntry::label)
                 .orElseGet(() -> histories.label(change.fleet(), change.to()));
+    }
+
+    /** The engine's texts name the revision, which may be a commit of another team. */
+    static String withOwnCommit(String text, String revision, String ownCommit) {
+        return text.replace(
+                " " + ShortRevision.of(revision),
+                " " + ShortRevision.withLabel(revision, ownCommit));
     }
 
     /** The revision, and the fleet's own commit if that is another one. */

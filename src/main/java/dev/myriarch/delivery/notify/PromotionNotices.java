@@ -19,7 +19,10 @@ public final class PromotionNotices {
     /** A revision that is held again for the same reason has the same key, and is sent once. */
     public static Notification of(PromotionEvent event, HistoryReader.View histories, Instant now) {
         String revision = histories.label(event.fleet(), event.revision());
-        String text = RevisionLabels.withOwnCommits(event.text(), histories.of(event.fleet()));
+        String text =
+                RevisionLabels.withOwnCommits(
+                        Notices.withOwnCommit(event.text(), event.revision(), revision),
+                        histories.of(event.fleet()));
         String key = String.join(" ", event.fleet(), event.revision(), event.text());
         Map<String, String> facts = Notices.revisionFacts(event.revision(), revision);
         String path = "commits/" + event.revision();
@@ -38,9 +41,7 @@ public final class PromotionNotices {
                             NotificationEvent.PROMOTION_HELD,
                             key,
                             "Revision %s is held before %s".formatted(revision, event.fleet()),
-                            "%s Fleet %s keeps its revision."
-                                            .formatted(Notices.sentence(text), event.fleet())
-                                    + Notices.seeStatus(event.fleet()),
+                            Notices.sentence(text) + Notices.seeStatus(event.fleet()),
                             facts,
                             path,
                             now);

@@ -72,7 +72,10 @@ class RolloutNoticesTest {
         assertThat(notice.facts())
                 .containsEntry("Configuration", "c0ffee")
                 .containsEntry("Fleet commit", "0e1f2a3");
-        assertThat(notice.summary()).containsOnlyOnce("myrctl").contains("myrctl rollout show");
+        assertThat(notice.summary())
+                .startsWith("It runs 0e1f2a3.")
+                .containsOnlyOnce("myrctl")
+                .contains("myrctl rollout show");
     }
 
     @Test
@@ -126,7 +129,7 @@ class RolloutNoticesTest {
         return Notices.rollout(
                         "key",
                         event,
-                        "text",
+                        "it runs c0ffee",
                         rollout(purpose, counts),
                         failures,
                         histories(),
