@@ -98,7 +98,7 @@ final class CommitActionsPgTest {
         assertThat(first.kind()).isEqualTo(kind);
         assertThat(myrctl(0, "status pay-staging"))
                 .contains("operator undid " + bad + ", which also took back 1 other commit")
-                .doesNotContain("only " + later);
+                .doesNotContain("only " + later, "after its promotion");
     }
 
     @Test

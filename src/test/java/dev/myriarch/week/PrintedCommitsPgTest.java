@@ -91,6 +91,18 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void afterTheGitRevertOfAnUndoneCommitNoAnswerBlamesAnother() {
+        run("push pay-staging.queue=v1; wait 4");
+        String innocent = run("push pay.batch=v2; wait 4");
+        run("undo v1; wait 3; git-revert v1; wait 1");
+
+        assertThat(Views.read(world.leader()).next(FleetId.of("pay-staging")).answers())
+                .noneMatch(each -> each.commit().startsWith(innocent))
+                .extracting(NextStep.Answer::kind)
+                .containsExactly("unpin", "fix");
+    }
+
+    @Test
     void statusListsAHotfixOnceAndCountsNoRevertedCommit() {
         run("freeze web-staging; push web.batch=v1");
         String fix = run("push web-production.queue=v2; hotfix web-production v2; wait 4");

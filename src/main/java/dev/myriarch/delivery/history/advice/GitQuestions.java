@@ -19,8 +19,6 @@ import java.util.stream.Stream;
  * The next step when Git needs a repair: after an undo or a rollback, or while it is blocked. Pure.
  */
 final class GitQuestions {
-    private static final String THEN_UNPIN =
-            "; if that does not end the pin, unpin after its promotion";
 
     private GitQuestions() {}
 
@@ -64,6 +62,13 @@ final class GitQuestions {
                                 inGit.stream()
                                         .filter(each -> each.sha().startsWith(prefix))
                                         .findFirst());
+        if (hasLater
+                && chosen.isEmpty()
+                && at.reason().circumstances().undoneCommit().isPresent()) {
+            // Git has reverted the undone commit; nothing is known against those that went with it.
+            answers.add(fix(at, List.of(), thenUnpin(at)).onlyIf("the fault is still in Git"));
+            return NextStep.ask("does a later commit fix the fault?", answers);
+        }
         List<OwnCommit> suspects = chosen.map(List::of).orElse(inGit);
         if (inGit.size() > 1) {
             for (OwnCommit suspect : suspects.reversed()) {
@@ -79,7 +84,7 @@ final class GitQuestions {
             }
         }
         revert.ifPresent(each -> answers.add(each.onlyIf(unfixed + allBad(inGit))));
-        answers.add(fix(at, suspects, THEN_UNPIN).onlyIf(unfixed + "you can correct the fault"));
+        answers.add(fix(at, suspects, thenUnpin(at)).onlyIf(unfixed + "you can correct the fault"));
         String question =
                 hasLater ? "does a later commit fix the fault?" : "what should change in Git?";
         return NextStep.ask(
@@ -106,8 +111,15 @@ final class GitQuestions {
                 .map(part -> at.of(part, Kind.GIT_REVERT));
     }
 
+    private static String thenUnpin(Situation at) {
+        boolean hasUpstreams =
+                at.view().fleet(at.fleet()).filter(each -> !each.upstreams().isEmpty()).isPresent();
+        return "; if that does not end the pin, unpin"
+                + (hasUpstreams ? " after its promotion" : "");
+    }
+
     private static NextAnswer undoByEdit(Situation at, OwnCommit commit) {
-        return at.plain(Kind.FIX, "commit an edit that undoes " + commit.label() + THEN_UNPIN);
+        return at.plain(Kind.FIX, "commit an edit that undoes " + commit.label() + thenUnpin(at));
     }
 
     /**
