@@ -153,6 +153,52 @@ final class CommitStatesTest {
     }
 
     @Test
+    void aSoakWithoutEvidenceWaitsForTheUpstreamRollout() {
+        commit("first", Optional.empty());
+        entries.set(
+                0,
+                entries.getFirst()
+                        .with(
+                                new HistoryEntry.Status(
+                                        HistoryEntry.State.ROLLING_OUT,
+                                        Code.ROLLOUT.because("it is in progress"),
+                                        false,
+                                        Optional.empty(),
+                                        List.of())));
+
+        assertThat(withoutEvidence("staging").text())
+                .isEqualTo("wait for the rollout in fleet staging");
+    }
+
+    @Test
+    void aCommitThatTheFleetAlreadyRunsIsPromotedByTheFleet() {
+        commit("hotfix", Optional.empty());
+
+        assertThat(withoutEvidence("f").answers().getLast().command())
+                .startsWith("myrctl fleet promote f");
+    }
+
+    /** Fleet f waits for staging. Only the named one of the two has a history. */
+    private NextStep withoutEvidence(String fleet) {
+        var cause =
+                new HistoryReason.Cause(
+                        "no_evidence",
+                        "c0",
+                        "staging",
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty());
+        HistoryAction promote =
+                HistoryAction.ofFleet(
+                        HistoryAction.Kind.PROMOTE, "promote", "f", "--revision", "c0");
+        return NextSteps.choose(
+                new HistoryReader.View(Optional.empty(), Map.of(fleet, history())),
+                FleetScope.EVERYTHING,
+                "f",
+                Code.PROMOTION.because("why").with(cause).withActions(List.of(promote)));
+    }
+
+    @Test
     void onlyTheFleetOfAHeldChangeIsToldToHaveItApproved() {
         assertThat(choose(Code.HELD_BACK, "", "").kind()).isEqualTo(NextStep.Kind.WAIT);
         assertThat(choose(Code.HELD_BACK, "", "", Fact.OWN_HELD_CHANGE).answers())

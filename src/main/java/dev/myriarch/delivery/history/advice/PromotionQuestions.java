@@ -57,6 +57,15 @@ final class PromotionQuestions {
 
     private static NextStep withoutEvidence(Situation at) {
         String upstream = at.reason().cause().fleet();
+        // A rollout restarts the hosts, which interrupts their reports.
+        if (at.scope().sees(upstream)
+                && at.view().of(upstream).entries().stream()
+                        .map(each -> each.status().reason())
+                        .filter(each -> each.code() == Code.ROLLOUT)
+                        .map(each -> NextSteps.choose(at.view(), at.scope(), upstream, each))
+                        .anyMatch(step -> step.kind() == NextStep.Kind.WAIT)) {
+            return NextStep.waiting("wait for the rollout in fleet " + upstream);
+        }
         List<NextAnswer> answers = new ArrayList<>();
         answers.add(
                 at.plain(
@@ -147,7 +156,9 @@ final class PromotionQuestions {
      */
     private static Optional<NextAnswer> skipWait(Situation at, String condition) {
         if (!at.reason().has(Fact.CARRIES_FAILURE)) {
-            return promote(at, HistoryAction.Kind.PROMOTE).map(each -> each.onlyIf(condition));
+            return promote(at, HistoryAction.Kind.PROMOTE)
+                    .or(() -> at.offer(HistoryAction.Kind.PROMOTE, Kind.MANUAL))
+                    .map(each -> each.onlyIf(condition));
         }
         return at.offer(HistoryAction.Kind.PROMOTE, Kind.MANUAL)
                 .map(each ->
@@ -175,6 +186,9 @@ final class PromotionQuestions {
         return at.reason()
                 .action(operation)
                 .flatMap(each -> at.commits().entryOfRevision(each.revision()))
+
+                // The fleet may already have the commit as a hotfix.
+                .filter(entry -> entry.status().reason().code() == Code.PROMOTION)
                 .map(entry -> at.onCommit(Kind.PROMOTE, CommitStates.of(entry).getFirst()));
     }
 }
