@@ -118,6 +118,14 @@ final class CommitStatesTest {
         assertThat(step.text()).isEqualTo("is the destination down?");
         assertThat(kinds(step)).startsWith(NextAnswer.Kind.WAIT, NextAnswer.Kind.UNDO);
         assertThat(step.answers().get(1).when()).isEqualTo("it is up, and c1 is bad");
+        NextStep paused =
+                choose(
+                        Code.ROLLOUT_PAUSED,
+                        "paused",
+                        revision,
+                        Fact.RETRYABLE_EXPORT,
+                        Fact.FAILED_HOSTS);
+        assertThat(paused.answers().getFirst().text()).contains("then try the failed hosts again");
     }
 
     @ParameterizedTest

@@ -181,11 +181,14 @@ final class RolloutQuestions {
         if (!reason.has(Fact.RETRYABLE_EXPORT)) {
             return ifBad();
         }
+        String then =
+                !isOver && reason.has(Fact.FAILED_HOSTS) ? ", then try the failed hosts again" : "";
         return Stream.concat(
                         Stream.of(
                                 at.plain(
                                                 Kind.WAIT,
-                                                "wait for it to recover; changing the collectors would not help")
+                                                "wait for it to recover%s; changing the collectors would not help"
+                                                        .formatted(then))
                                         .onlyIf("it is down")),
                         ifBad().stream().map(each -> each.onlyIf("it is up, and " + each.when())))
                 .toList();
