@@ -49,6 +49,18 @@ final class BacklogInvariant implements Invariant {
         }
     }
 
+    /** An operator's exemption ends when the fleet follows Git again. */
+    @Override
+    public void check(Views views) {
+        exempt.removeIf(fleet ->
+                world.hosts().stream()
+                                .filter(host -> host.fleet == fleet)
+                                .allMatch(
+                                        host -> host.runs().equals(world.declared(fleet).on(host)))
+                        && Views.is(views.revisionStatus(fleet), "upToDate")
+                        && world.pinned(fleet).isEmpty());
+    }
+
     private boolean isTakenBack(World.Delivery delivery) {
         List<String> goneFromGit =
                 world.declared(delivery.host().fleet).keysThatDifferFrom(delivery.before());

@@ -53,6 +53,14 @@ final class PlanInvariant implements Invariant {
                     "the command succeeded");
             return;
         }
+        if (request.kind() == Request.Kind.REVERT) {
+            String pinned = world.pinned(fleet);
+            require(
+                    pinned.equals(text(request.plan(), "to")),
+                    "no pin",
+                    request,
+                    "the fleet is pinned to \"" + pinned + "\"");
+        }
         checkCommits(request, target.get());
         request.commit().ifPresent(commit -> checkUndo(request, commit, target.get()));
         var promise =

@@ -36,6 +36,11 @@ enum PlantedMistake {
             "plan hides a commit",
             "push pay-production.queue=v1; wait 2; undo v1",
             inResponses("\"loses\":", "\"omitted\":")),
+    UNDOES_NOTHING(
+            6,
+            "no pin",
+            "push pay-production.queue=v1; wait 2; undo v1",
+            inCommands("commit undo", "commit undo --dry-run")),
     ADVISES_TO_UNPIN(
             7,
             "undone value returns",

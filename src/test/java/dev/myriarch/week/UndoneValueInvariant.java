@@ -101,29 +101,36 @@ final class UndoneValueInvariant implements Invariant {
     public void check(Views views) {
         for (FleetId fleet : FleetId.values()) {
             NextStep next = views.next(fleet);
-            if (!next.isCommand()) {
-                continue;
-            }
-            Advice advice = next.answers().getFirst().advice();
-            if (DECISIONS.contains(advice.kind())) {
-                throw new Violation(
-                        7,
-                        "decision without a question",
-                        fleet + " recommends " + advice.command());
-            }
-            if (advice.isGitRevert() && world.git.isPushed()) {
-                world.git.reverted(advice.commits(world.git)).reversed().stream()
-                        .findFirst()
-                        .ifPresent(tree -> checkTree(tree, advice));
+            for (NextStep.Answer answer : next.answers()) {
+                Advice advice = answer.advice();
+                if (next.isCommand() && DECISIONS.contains(advice.kind())) {
+                    throw new Violation(
+                            7,
+                            "decision without a question",
+                            fleet + " recommends " + advice.command());
+                }
+                if (advice.isGitRevert() && world.git.isPushed()) {
+                    world.git.reverted(advice.commits(world.git)).reversed().stream()
+                            .findFirst()
+                            .ifPresent(tree -> checkTree(tree, advice, next.isCommand()));
+                }
             }
         }
     }
 
-    private void checkTree(Tree tree, Advice advice) {
+    /**
+     * An answer to a question may restore a harmless value, because its removal may be the mistake.
+     */
+    private void checkTree(Tree tree, Advice advice, boolean isCommand) {
         for (FleetId fleet : FleetId.values()) {
             requireNoneUndone(
                     fleet,
-                    tree.settings(fleet).valuesNotIn(world.git.head().tree().settings(fleet)),
+                    tree
+                            .settings(fleet)
+                            .valuesNotIn(world.git.head().tree().settings(fleet))
+                            .stream()
+                            .filter(value -> isCommand || Fault.isFaulty(value))
+                            .toList(),
                     advice.command());
         }
     }
