@@ -168,6 +168,13 @@ public record FleetRevisions(
         return !afterLastGood().isEmpty() && entries.getLast().state() != State.STOPPED;
     }
 
+    /** The rollout that a rename has ended without a result, until another entry follows it. */
+    public Optional<UUID> interruptedByRename() {
+        return last(_ -> true)
+                .filter(each -> each.state() == State.CANDIDATE && !each.declaredAs().equals(fleet))
+                .flatMap(Entry::rollout);
+    }
+
     List<Entry> afterLastGood() {
         return entries.subList(lastIndex(each -> each.state() == State.GOOD) + 1, entries.size());
     }

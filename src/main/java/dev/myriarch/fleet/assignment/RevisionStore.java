@@ -65,6 +65,13 @@ public interface RevisionStore {
      */
     List<String> settled(List<FleetRevisions> fleets);
 
+    /**
+     * The agents that have their assigned configuration from the rollout that a rename has
+     * interrupted, and had not passed its bake time and the checks of their wave. A fleet with such
+     * agents is not {@link #settled}.
+     */
+    List<AgentId> unverified(FleetRevisions fleet);
+
     /** The agents of a fleet, by ID. */
     List<AgentId> members(String fleet);
 

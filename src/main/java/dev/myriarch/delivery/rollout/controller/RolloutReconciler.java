@@ -46,6 +46,7 @@ final class RolloutReconciler {
     private final RolloutViews views;
     private final InstantSource clock;
     private final Function<RolloutId, Surroundings> surroundings;
+    private final Predicate<Rollout> awaitsPlan;
     private final Predicate<Decision> write;
     private final BoundedCycle<RolloutId> cycle;
 
@@ -70,16 +71,19 @@ final class RolloutReconciler {
     private record Quiet(String state, Surroundings around, Instant until) {}
 
     /**
+     * @param awaitsPlan whether a rollout is left alone, because the planner is about to end it
      * @param write says false when somebody else was faster
      */
     RolloutReconciler(
             RolloutViews views,
             InstantSource clock,
             Function<RolloutId, Surroundings> surroundings,
+            Predicate<Rollout> awaitsPlan,
             Predicate<Decision> write) {
         this.views = views;
         this.clock = clock;
         this.surroundings = surroundings;
+        this.awaitsPlan = awaitsPlan;
         this.write = write;
         this.cycle = new BoundedCycle<>("the rollout tick", clock);
     }
@@ -189,7 +193,7 @@ final class RolloutReconciler {
     /** Empty when another decision has to follow at once. */
     private Optional<Decision> decide(RolloutId id, Surroundings around, Instant begin) {
         Optional<RolloutView> found = views.view(id, List.of(), around);
-        if (found.isEmpty()) {
+        if (found.isEmpty() || awaitsPlan.test(found.get().rollout())) {
             return Optional.of(Decision.nothing(Optional.empty(), ""));
         }
         RolloutView bare = found.get();

@@ -162,7 +162,11 @@ public final class RolloutRunner {
         this.planning = new BoundedCycle<>("planning of configuration rollouts", clock);
         this.reconciler =
                 new RolloutReconciler(
-                        stores.views(), clock, this::around, decision -> write(decision, SYSTEM));
+                        stores.views(),
+                        clock,
+                        this::around,
+                        this::hasLostItsFleet,
+                        decision -> write(decision, SYSTEM));
     }
 
     /**
@@ -181,9 +185,13 @@ public final class RolloutRunner {
 
     private Set<String> fleetsToPlan(Snapshot current) {
         Set<String> fleets = new LinkedHashSet<>(stores.views().fleetsWithOpenConfigs());
+        AssignmentHistory history = stores.revisions().before(current).readingOnce();
+        current.fleets().stream()
+                .map(Fleet::name)
+                .filter(fleet -> history.of(fleet).interruptedByRename().isPresent())
+                .forEach(fleets::add);
         if (!fleets.isEmpty()) {
             Set<String> covered = stores.views().fleetsCoveredByRollout();
-            AssignmentHistory history = stores.revisions().before(current).readingOnce();
             // After a stopped change, agents may catch up beside the live rollout.
             fleets.removeIf(fleet ->
                     covered.contains(fleet)
@@ -209,8 +217,14 @@ public final class RolloutRunner {
             Optional<RolloutId> covering =
                     live.filter(each -> each.targets().isEmpty() && !OfflineFleet.lacksCanary(each))
                             .map(each -> each.rollout().id());
+            List<FleetView.Candidate> interrupted =
+                    new UnverifiedAgents(stores)
+                            .of(stores.revisions().of(current, fleet), policy, clock.instant());
+            Set<AgentId> unverified = assigned(interrupted).keySet();
             List<FleetView.Candidate> candidates =
-                    stores.views().withOpenConfigs(fleet, policy, covering);
+                    new ArrayList<>(stores.views().withOpenConfigs(fleet, policy, covering));
+            candidates.removeIf(each -> unverified.contains(each.agent().id()));
+            candidates.addAll(interrupted);
             // After the candidates, which another replica may have evaluated with a newer pin.
             Pin pin = stores.revisions().reloadPins().get(fleet);
             if (pin != null
@@ -232,7 +246,7 @@ public final class RolloutRunner {
             Instant now = clock.instant();
             FleetView view = new MissedChanges(stores).addTo(bare, current, now);
             Decision plan =
-                    declared.map(found -> planOf(current, found, view))
+                    declared.map(found -> planOf(current, found, view, unverified))
                             .orElseGet(() -> RolloutPlanner.planDeleted(view, clock.instant()));
             if (inParts(plan).stream().allMatch(part -> write(part, GITOPS))) {
                 catchUpWaits.put(fleet, CatchUpRules.decide(view, now).waits(), now);
@@ -243,7 +257,8 @@ public final class RolloutRunner {
         throw lost("the rollout of fleet " + fleet);
     }
 
-    private Decision planOf(Snapshot current, Fleet fleet, FleetView view) {
+    private Decision planOf(
+            Snapshot current, Fleet fleet, FleetView view, Set<AgentId> unverified) {
         if (view.live()
                 .map(RolloutView::rollout)
                 .filter(stores.views()::isOfRevertedMove)
@@ -262,7 +277,9 @@ public final class RolloutRunner {
                         current,
                         fleet,
                         view,
-                        withCanaries(view, each -> RolloutPlanner.plan(each, clock.instant())));
+                        withCanaries(
+                                view,
+                                each -> RolloutPlanner.plan(each, unverified, clock.instant())));
     }
 
     /** The agents of a fleet that the last {@link #plan} left waiting to catch up. */
@@ -493,6 +510,17 @@ public final class RolloutRunner {
     /** When the next tick is due at the latest, by what the last one has seen. */
     public Optional<Instant> nextTick() {
         return reconciler.next();
+    }
+
+    /**
+     * The next plan supersedes such a rollout. A tick before that would cancel the targets of the
+     * agents that have moved, and complete the rollout without their bake time.
+     */
+    private boolean hasLostItsFleet(Rollout rollout) {
+        return rollout.change().kind() == RolloutKind.CONFIG
+                && snapshot.current()
+                        .filter(current -> current.fleet(rollout.change().fleet()).isEmpty())
+                        .isPresent();
     }
 
     private Surroundings around(RolloutId id) {

@@ -33,7 +33,8 @@ final class RolloutFlowsPg {
      * that change, for a day or until a rollout completes, whichever is later. Otherwise a fix that
      * does not help would pass as "broken before". An agent that was rolled back has a baseline of
      * its own again once its new process has {@link #SETTLED_SAMPLES}. Stale reports may be those
-     * of a failed attempt, so they replace no stored baseline.
+     * of a failed attempt, so they replace no stored baseline. A renamed fleet that verifies the
+     * same change again keeps the baseline too.
      */
     private static final String NOTE_BASELINE =
             """
@@ -45,6 +46,8 @@ final class RolloutFlowsPg {
               SELECT f.baseline, f.before, f.agent_id IS NOT NULL
                 AND (back.at IS NOT NULL OR o.status = 'failed' OR e.status IN ('superseded', 'aborted')
                   AND (f.outcome IS NULL OR f.outcome = 'failed'
+                    OR e.fleet <> r.fleet AND (o.from_ref, o.to_ref) = (SELECT from_ref, to_ref FROM rollout_targets
+                      WHERE rollout_id = r.id AND agent_id = o.agent_id)
                     OR f.outcome = 'lower_volume' AND e.annotations -> '%s' IS NULL))
                 AND (given.settled_start > back.at) IS NOT TRUE
                 AND (e.finished_at > ?::timestamptz - interval '1 day' OR back.at IS NULL AND NOT EXISTS (

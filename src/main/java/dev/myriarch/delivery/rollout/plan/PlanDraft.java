@@ -52,7 +52,7 @@ final class PlanDraft {
         this.now = now;
     }
 
-    Decision plan() {
+    Decision plan(Set<AgentId> unverified) {
         Optional<RolloutView> live = view.live();
         if (live.filter(this::isUntouchable).isPresent()) {
             return Decision.nothing(
@@ -78,10 +78,12 @@ final class PlanDraft {
             } else if (isOfThisCommit(live.get())) {
                 addLate(live.get(), lacking);
             }
-        } else if (!lacking.isEmpty()) {
+        } else if (!lacking.isEmpty()
+                || view.candidates().stream()
+                        .anyMatch(each -> UnjudgedAgents.isAmong(view, each, unverified))) {
             rollout = Optional.of(view.nextId());
             Goal goal = view.goal().orElseThrow();
-            List<Candidate> members = UnjudgedAgents.addTo(lacking, view, ended);
+            List<Candidate> members = UnjudgedAgents.addTo(lacking, view, ended, unverified);
             create(members.size() == returned.size() ? CatchUpRules.goal(goal) : goal, members);
         }
         record(rollout);

@@ -4,8 +4,10 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.FleetView;
+import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Set;
 
 /**
  * Decides which rollouts there are: it creates them, replaces those that Git has overtaken, adds
@@ -23,7 +25,15 @@ public final class RolloutPlanner {
      * nothing.
      */
     public static Decision plan(FleetView view, Instant now) {
-        return new PlanDraft(view, now.truncatedTo(ChronoUnit.MICROS)).plan();
+        return plan(view, Set.of(), now);
+    }
+
+    /**
+     * @param unverified candidates that have their configuration from a rollout that a rename has
+     *     interrupted. They get a rollout even if no agent lacks anything.
+     */
+    public static Decision plan(FleetView view, Set<AgentId> unverified, Instant now) {
+        return new PlanDraft(view, now.truncatedTo(ChronoUnit.MICROS)).plan(unverified);
     }
 
     /**

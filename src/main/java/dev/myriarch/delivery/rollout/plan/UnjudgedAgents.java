@@ -8,9 +8,11 @@ import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
 import dev.myriarch.delivery.rollout.decision.LastGood;
+import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,25 +26,46 @@ final class UnjudgedAgents {
     /**
      * @param lacking the agents for which a rollout is created
      * @param ended a rollout that this plan replaces
+     * @param unverified agents whose rollout a rename has interrupted. Unless a connected agent
+     *     lacks the change, they are targets without self-telemetry too, for the bake time and the
+     *     wave checks
      */
     static List<Candidate> addTo(
-            List<Candidate> lacking, FleetView view, Optional<RolloutId> ended) {
-        if (view.kind() != RolloutKind.CONFIG
-                || DataFlowNotes.interval(view.goal().orElseThrow().annotations()).isEmpty()) {
+            List<Candidate> lacking,
+            FleetView view,
+            Optional<RolloutId> ended,
+            Set<AgentId> unverified) {
+        if (view.kind() != RolloutKind.CONFIG) {
             return lacking;
         }
+        boolean hasTelemetry =
+                DataFlowNotes.interval(view.goal().orElseThrow().annotations()).isPresent();
+        boolean hasOtherTrial = lacking.stream().anyMatch(each -> each.agent().link().online());
         return Stream.concat(
                         lacking.stream(),
-                        view.candidates().stream().filter(each -> isUnjudged(view, each, ended)))
+                        view.candidates().stream()
+                                .filter(each ->
+                                        (hasTelemetry && isUnjudged(view, each, ended))
+                                                || (!hasOtherTrial
+                                                        && isAmong(view, each, unverified))))
                 .toList();
+    }
+
+    /** An agent may have been assigned something else since the set was read. */
+    static boolean isAmong(FleetView view, Candidate candidate, Set<AgentId> unverified) {
+        return unverified.contains(candidate.agent().id()) && hasAssigned(view, candidate.agent());
+    }
+
+    private static boolean hasAssigned(FleetView view, AgentView agent) {
+        return agent.fleet().equals(Optional.of(view.fleet()))
+                && agent.wanted().error().isEmpty()
+                && agent.wanted().desired().equals(agent.wanted().assigned());
     }
 
     private static boolean isUnjudged(
             FleetView view, Candidate candidate, Optional<RolloutId> ended) {
         AgentView agent = candidate.agent();
-        if (!agent.fleet().equals(Optional.of(view.fleet()))
-                || !agent.wanted().error().isEmpty()
-                || !agent.wanted().desired().equals(agent.wanted().assigned())
+        if (!hasAssigned(view, agent)
                 || candidate
                         .latest()
                         .filter(each -> each.status() != RolloutStatus.COMPLETED)

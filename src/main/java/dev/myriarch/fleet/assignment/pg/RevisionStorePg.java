@@ -64,6 +64,15 @@ public final class RevisionStorePg implements RevisionStore {
             """
                     .formatted(WAITING);
 
+    private static final String UNVERIFIED =
+            """
+            SELECT t.agent_id AS id FROM rollout_targets t JOIN rollout_waves w USING (rollout_id, wave)
+            WHERE t.rollout_id = ? AND t.status NOT IN ('failed', 'rolled_back', 'skipped')
+              AND (t.status <> 'succeeded' OR w.status <> 'completed')
+              AND (SELECT a.fleet_name = ? AND a.assigned_config_hash = t.to_ref AND a.desired_config_hash = t.to_ref
+                AND a.assignment_error = '' FROM agents a WHERE a.id = t.agent_id)
+            """;
+
     /** A set operation, because a join on stale statistics could read the fleet for each target. */
     private static final String ASSIGNED =
             """
@@ -194,7 +203,20 @@ public final class RevisionStorePg implements RevisionStore {
     }
 
     @Override
-    public List<String> settled(List<FleetRevisions> fleets) {
+    public List<AgentId> unverified(FleetRevisions fleet) {
+        return fleet.interruptedByRename()
+                .map(rollout ->
+                        database.list(
+                                UNVERIFIED,
+                                parameters -> parameters.uuid(rollout).text(fleet.fleet()),
+                                row -> new AgentId(row.uuid("id"))))
+                .orElse(List.of());
+    }
+
+    @Override
+    public List<String> settled(List<FleetRevisions> asked) {
+        List<FleetRevisions> fleets =
+                asked.stream().filter(each -> unverified(each).isEmpty()).toList();
         List<String> names = fleets.stream().map(FleetRevisions::fleet).toList();
         List<Optional<String>> stopped =
                 fleets.stream()

@@ -205,6 +205,11 @@ final class SimulatedRevisions implements RevisionStore {
     }
 
     @Override
+    public List<AgentId> unverified(FleetRevisions fleet) {
+        throw new UnsupportedOperationException("the simulated planner does not ask for these");
+    }
+
+    @Override
     public List<String> settled(List<FleetRevisions> asked) {
         return asked.stream().filter(this::isSettled).map(FleetRevisions::fleet).toList();
     }
