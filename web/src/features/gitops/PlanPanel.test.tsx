@@ -7,7 +7,7 @@ import { renderPage } from '../../../test-support/render';
 import { get } from '../../shared/api/client';
 import { PlanPanel } from './PlanPanel';
 
-it('shows the warnings and restart costs of a valid branch', async () => {
+it('shows the warnings, restart costs and missing soak of a valid branch', async () => {
   const api = await startApi();
   renderPage(<PlanPanel status={{ ...(await get('/gitops/status')), branch: 'main' }} />, '/');
   const body = {
@@ -18,6 +18,7 @@ it('shows the warnings and restart costs of a valid branch', async () => {
     agents: 3,
     changed: 3,
     losses: [],
+    stages: [{ fleet: 'edge', stage: 1, after: [], soak: '2h0m0s' }],
     fleets: [
       {
         name: 'edge',
@@ -40,6 +41,7 @@ it('shows the warnings and restart costs of a valid branch', async () => {
   fireEvent.change(screen.getByLabelText('Branch'), { target: { value: 'typo' } });
   fireEvent.click(await usableButton('Preview'));
   await screen.findByText(/has no setting check_intervall/);
+  screen.getByText(/gets no soak: .* only its own waves test it/);
   screen.getByText(/UDP is lost/);
   screen.getByText('And 4 more restart costs.');
   screen.getByText(/checked for 2 of 3 agents/);

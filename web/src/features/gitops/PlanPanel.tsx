@@ -168,9 +168,11 @@ function Stage({ stage, after, soak, behind, behindCommit, held, withoutAgents }
     <p>
       <strong>Stage {stage}</strong>
       {after.length > 0 && `, after a soak of ${duration(soak)} in ${listText(after)}`}
-      {soak && after.length === 0 && ': the change gets no soak'}
       {behind && `, behind the waiting commit ${(behindCommit ?? behind).slice(0, 7)}`}
       {held && `; held: ${held}`}.
+      {soak &&
+        after.length === 0 &&
+        ' The change gets no soak: unless it is a revert or has already soaked under the same path, only its own waves test it, even if you copied the value from an earlier stage.'}
       {withoutAgents &&
         ` The soak cannot start: there are no agents in ${listText(withoutAgents)}.`}
     </p>
