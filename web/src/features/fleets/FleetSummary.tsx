@@ -64,7 +64,11 @@ export function FleetSummary({
           {(data) => <Flow flow={data} agents={agents.total} />}
         </QueryState>
       </Panel>
-      <Rollouts fleet={fleet} explained={revision?.reason?.rolloutId} />
+      {/* The banner quotes a regression. Of other rollouts it has the state, but not the cause. */}
+      <Rollouts
+        fleet={fleet}
+        explained={revision?.reason?.code === 'regression' ? revision.reason.rolloutId : undefined}
+      />
     </div>
   );
 }

@@ -63,6 +63,22 @@ it.each([
   },
 );
 
+it('shows why a rollout is paused, which the banner does not say', async () => {
+  const api = await startApi();
+  const { items } = await get('/rollouts', { query: { status: ['paused'] } });
+  const rollout = items.find(({ waiting }) => waiting?.text.includes('ratio 0.49'));
+  const detail = await get('/fleets/{name}', { path: { name: STAGING } });
+  Object.assign(detail.status.revisionStatus?.reason ?? {}, {
+    code: 'rollout_paused',
+    rolloutId: rollout?.id,
+  });
+  api.override('/rollouts', { status: 200, body: { items: [rollout], total: 1 } });
+  api.override(`/fleets/${STAGING}/`, 'never');
+  api.override(`/fleets/${STAGING}`, { status: 200, body: detail });
+  renderPage(<FleetPage />, `/fleets/${STAGING}`, '/fleets/:name');
+  await screen.findByText(/ratio 0.49/);
+});
+
 it("names a pinned fleet's revision only by the fleet's own commit", async () => {
   const api = await startApi();
   const detail = await get('/fleets/{name}', { path: { name: PRODUCTION } });
