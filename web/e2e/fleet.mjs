@@ -219,7 +219,9 @@ async function stopAtCanary() {
   await state.getByText(/401 Unauthorized/).waitFor();
   await state.getByText('No agent has the change now.').waitFor();
   await state.getByRole('img', { name: /^Canary against control/ }).waitFor();
-  await picture('stopped-at-canary', 410);
+  const box = await state.boundingBox();
+  assert.ok(box);
+  await picture('stopped-at-canary', Math.ceil(box.y + box.height) + 12);
 }
 
 async function surviveOutage() {

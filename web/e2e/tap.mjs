@@ -19,6 +19,7 @@ const button = (name) => page.getByRole('button', { name });
 
 async function startByKeyboard() {
   await button(/^receiver file_log\/app/).press('Enter');
+  await page.evaluate(() => window.scrollTo(0, 0)); // or the sticky header can cover a link
   await examine(page, 'tap-graph');
   const open = page
     .getByRole('region', { name: 'Selected component' })

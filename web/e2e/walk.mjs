@@ -86,6 +86,7 @@ await shows(page, 'Running');
 await examine(page, 'walk-running');
 await page.setViewportSize(DESKTOP);
 await picture(page, 'walk');
+await button(page, 'More').click();
 await button(page, 'Abort').click();
 const abort = page.getByRole('dialog', { name: `Abort: ${fleet}` });
 await abort.getByRole('button', { name: 'Abort', exact: true }).click();
