@@ -41,6 +41,7 @@ await dialog
   .first()
   .waitFor();
 await dialog.getByLabel(/^Expedite/).check();
+await dialog.getByText('Can wait for:').first().waitFor({ state: 'detached' });
 await dialog.getByLabel(/^Reason/).fill('the gateway rejects the data');
 await examineVariants(page, 'undo-dialog');
 await button('Undo').click();

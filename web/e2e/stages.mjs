@@ -37,6 +37,7 @@ assert.ok(height < 1800, `the page is ${height} px high`);
 await page.getByRole('button', { name: 'More', exact: true }).click();
 await page.getByRole('button', { name: 'Promote waiting commits…' }).click();
 await page.getByRole('dialog').getByText('Ship the failed change to web-production').waitFor();
+await page.getByRole('dialog').getByText('web-staging').first().waitFor();
 await examine(page, 'stages-skip');
 
 await page.goto(`${settings.baseUrl}/status`);

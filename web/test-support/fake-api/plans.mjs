@@ -84,7 +84,10 @@ export function promotionPlan(fleet) {
   const plan = actionPlan(fleet, 'gains');
   return {
     planId: plan.planId,
-    revisions: [{ revision: BAD.sha, failed: true }],
+    revisions: [
+      { revision: BAD.sha, failed: true, message: `it is failing in fleet ${STAGING}` },
+      { revision: URGENT.sha, failed: false, message: 'it is soaking' },
+    ],
     versions: [],
     plan,
   };

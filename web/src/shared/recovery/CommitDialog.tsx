@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { post } from '../api/client';
@@ -12,7 +12,7 @@ import { ACTION_LABELS, type CommitAction } from './action';
 import { ExpediteField, SelectField } from './fields';
 import { GitRevertAdvice } from './GitRevertAdvice';
 import { PlanDialog } from './PlanDialog';
-import { PlanView, Warnings } from './PlanView';
+import { PlanView, unmaskedConsent, Warnings } from './PlanView';
 import { RollbackDialog } from './RollbackDialog';
 
 /** Undoes, accepts or promotes a commit. A promotion needs a selected fleet. */
@@ -23,7 +23,9 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
   const [rollback, setRollback] = useState<string>();
   const fleets = fleet ? [fleet] : [];
   const query = useQuery({
-    ...commitPlanQuery(kind, sha, fleets),
+    ...commitPlanQuery(kind, sha, fleets, expedite),
+    // Keeps the Expedite checkbox, and its focus, while the new plan loads.
+    ...(kind === 'undo' && { placeholderData: keepPreviousData }),
     enabled: kind !== 'promote' || fleet !== '',
   });
   if (rollback) return <RollbackDialog id={rollback} onClose={onClose} />;
@@ -34,7 +36,7 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
       ...(fleet && { fleets }),
       ...(planId && { planId }),
       ...(needsConsent && { allowUnmasked: true }),
-      ...(delayed && expedite && { expedite }),
+      ...(expedite && { expedite }),
     };
     const result = await post(`/commits/{sha}/actions/${kind}`, body, { path: { sha } });
     const [only, ...others] = result.fleets;
@@ -66,7 +68,7 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
       {(plan) => (
         <>
           <CommitPlan plan={plan} onRollback={setRollback} />
-          {delayed && <ExpediteField checked={expedite} onChange={setExpedite} />}
+          {(delayed || expedite) && <ExpediteField checked={expedite} onChange={setExpedite} />}
         </>
       )}
     </PlanDialog>
@@ -77,7 +79,7 @@ function consentOf(kind: CommitVerb, { needsConsent, fleets }: CommitActionPlan)
   switch (kind) {
     case 'undo': {
       const lost = new Set(fleets.flatMap(({ plan }) => plan?.lostRequired ?? []));
-      return needsConsent ? `Send data without the required ${listText([...lost])}` : undefined;
+      return needsConsent ? unmaskedConsent([...lost]) : undefined;
     }
     case 'promote':
       return fleets.some(({ plan }) => plan?.warnings.length)

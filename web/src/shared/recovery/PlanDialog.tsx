@@ -33,20 +33,27 @@ type Props<T> = {
   /** A field that selects another plan. */
   selector?: ReactNode;
   send: (plan: T, reason: string) => Promise<Result>;
+  /** For an action that has to work even if its plan cannot be loaded. */
+  sendWithoutPlan?: (reason: string) => Promise<Result>;
   onClose: () => void;
   children: (plan: T) => ReactNode;
 };
 
 /** Confirms an action once its plan is on screen. After a conflict, it shows the new plan. */
 export function PlanDialog<T>(props: Props<T>) {
-  const { query, possible, consent, needsReason = false, onClose } = props;
+  const { query, needsReason = false, onClose } = props;
+  const fallback = query.isError ? props.sendWithoutPlan : undefined;
+  const send = query.isSuccess ? (reason: string) => props.send(query.data, reason) : fallback;
+  const possible = props.possible || fallback !== undefined;
+  const consent = fallback ? `${props.submit} without a preview` : props.consent;
   const client = useQueryClient();
   const navigate = useNavigate();
   const [reason, setReason] = useState('');
-  // Consent holds only for the plan that asked for it.
-  const [consented, setConsented] = useState<T>();
+  // Consent holds only for the plan or the error that asked for it.
+  const shown = query.error ?? query.data;
+  const [consented, setConsented] = useState<T | Error>();
   const run = useMutation({
-    mutationFn: (plan: T) => props.send(plan, reason),
+    mutationFn: (request: (reason: string) => Promise<Result>) => request(reason),
     onSuccess: async ({ message, rolloutId, report }) => {
       announceNow(sentence(message));
       for (const queryKey of [fleetKeys.all, commitKeys.all, rolloutKeys.all, systemKeys.stats])
@@ -59,15 +66,15 @@ export function PlanDialog<T>(props: Props<T>) {
       if (asApiError(error).status === 409) void query.refetch();
     },
   });
-  const ready =
-    query.isSuccess && !query.isFetching && possible && (!consent || consented === query.data);
+  const loading = query.isFetching || query.isPlaceholderData;
+  const ready = send !== undefined && !loading && possible && (!consent || consented === shown);
   return (
     <Dialog title={props.title} open wide onClose={onClose}>
       {run.data?.report ?? (
         <DialogForm
           onClose={onClose}
           submit={props.submit}
-          onSubmit={() => ready && run.mutate(query.data)}
+          onSubmit={() => ready && run.mutate(send)}
           run={run}
           incomplete={!ready}
         >
@@ -79,8 +86,8 @@ export function PlanDialog<T>(props: Props<T>) {
           )}
           {possible && consent && (
             <CheckField
-              checked={consented === query.data}
-              onChange={(checked) => setConsented(checked ? query.data : undefined)}
+              checked={consented === shown}
+              onChange={(checked) => setConsented(checked ? shown : undefined)}
             >
               <strong>{consent}</strong>
             </CheckField>

@@ -83,9 +83,21 @@ export function Warnings({ texts }: { texts: readonly string[] }) {
   ));
 }
 
-/** The consent that a plan needs if it brings back a commit that was undone. */
-export function restoreConsent(plan: ActionPlan | undefined): string | undefined {
-  const undone = plan?.gains.filter((commit) => commit.undone) ?? [];
-  if (undone.length === 0) return undefined;
-  return `Bring back ${listText(undone.map(({ sha }) => sha.slice(0, 7)))}, which the fleet had undone`;
+/** The consent that a plan needs if it brings back an undone commit, or removes required masking. */
+export function planConsent(plan: ActionPlan | undefined): string | undefined {
+  if (!plan) return undefined;
+  const undone = plan.gains.filter((commit) => commit.undone).map(({ sha }) => sha.slice(0, 7));
+  return joinConsents(
+    undone.length > 0 && `Bring back ${listText(undone)}, which the fleet had undone`,
+    plan.lostRequired.length > 0 && unmaskedConsent(plan.lostRequired),
+  );
+}
+
+export function unmaskedConsent(processors: string[]): string {
+  return `Send data without the required ${listText(processors)}`;
+}
+
+/** One checkbox names all that the operator agrees to. */
+export function joinConsents(...texts: (string | false | undefined)[]): string | undefined {
+  return texts.filter(Boolean).join('. ') || undefined;
 }

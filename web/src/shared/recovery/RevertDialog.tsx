@@ -7,7 +7,7 @@ import { plural } from '../lib/numbers';
 import styles from '../ui/Revert.module.css';
 import { ExpediteField, SelectField } from './fields';
 import { PlanDialog } from './PlanDialog';
-import { PlanView, restoreConsent } from './PlanView';
+import { PlanView, planConsent } from './PlanView';
 
 /** Returns a fleet to an earlier revision. Without `initial`, only the latest can be preselected. */
 export function RevertDialog({
@@ -21,7 +21,10 @@ export function RevertDialog({
 }) {
   const [chosen, setChosen] = useState(initial);
   const [expedite, setExpedite] = useState(false);
-  const query = useQuery({ ...revertPlanQuery(name, chosen), placeholderData: keepPreviousData });
+  const query = useQuery({
+    ...revertPlanQuery(name, chosen, expedite),
+    placeholderData: keepPreviousData,
+  });
   const { to: proposed = '', toLabel, revisions = [] } = query.data ?? {};
   // A default that skips revisions takes back more commits, so the operator has to choose.
   const mustChoose = !chosen && proposed !== '' && proposed !== revisions[0]?.commit.sha;
@@ -36,7 +39,7 @@ export function RevertDialog({
       submit={possible ? submit : 'Revert'}
       query={query}
       possible={possible}
-      consent={restoreConsent(plan)}
+      consent={planConsent(plan)}
       needsReason
       selector={
         <SelectField label="Revision" value={to} onChange={setChosen}>
@@ -71,7 +74,7 @@ export function RevertDialog({
               operator unpins it.
             </p>
           )}
-          {possible && (hasApprovals || hasWindows) && (
+          {possible && (expedite || hasApprovals || hasWindows) && (
             <ExpediteField checked={expedite} onChange={setExpedite} />
           )}
         </>

@@ -3,7 +3,7 @@ import { post } from '../api/client';
 import { rollbackPlanQuery } from '../api/queries/plans';
 import type { Rollout } from '../api/types';
 import { PlanDialog } from './PlanDialog';
-import { PlanView, restoreConsent } from './PlanView';
+import { PlanView, planConsent } from './PlanView';
 
 export function RollbackDialog({
   id,
@@ -16,21 +16,23 @@ export function RollbackDialog({
   onClose: () => void;
 }) {
   const query = useQuery(rollbackPlanQuery(id));
+  const send = async (reason: string) => {
+    await post(
+      '/rollouts/{id}/actions/rollback',
+      { reason, ...(expectedStatus && { expectedStatus }) },
+      { path: { id } },
+    );
+    return { message: 'rollback started' };
+  };
   return (
     <PlanDialog
       title={`Roll back ${query.data?.fleet ?? ''}`}
       submit="Roll back"
       query={query}
       possible={query.isSuccess && !query.data.refusal}
-      consent={restoreConsent(query.data)}
-      send={async (_, reason) => {
-        await post(
-          '/rollouts/{id}/actions/rollback',
-          { reason, ...(expectedStatus && { expectedStatus }) },
-          { path: { id } },
-        );
-        return { message: 'rollback started' };
-      }}
+      consent={planConsent(query.data)}
+      send={(_, reason) => send(reason)}
+      sendWithoutPlan={send}
       onClose={onClose}
     >
       {(plan) => <PlanView fleets={[{ fleet: plan.fleet, plan }]} />}

@@ -6,7 +6,7 @@ import type { RevisionTitle } from '../api/types';
 import { sentence } from '../lib/sentence';
 import { SelectField } from './fields';
 import { PlanDialog } from './PlanDialog';
-import { PlanView, restoreConsent } from './PlanView';
+import { joinConsents, PlanView, planConsent, Warnings } from './PlanView';
 
 /** Promotes a waiting revision and all before it, without their soak. */
 export function SkipSoakDialog({
@@ -22,14 +22,17 @@ export function SkipSoakDialog({
   const [revision, setRevision] = useState(waiting[0]?.revision ?? '');
   const query = useQuery(promotionPlanQuery(name, revision));
   const { plan, refusal, revisions = [] } = query.data ?? {};
-  const failed = revisions.some((each) => each.failed);
+  const failures = revisions.filter(({ failed }) => failed).map(({ message }) => message);
   return (
     <PlanDialog
       title={`Promote to ${name} now`}
       submit="Promote now"
       query={query}
       possible={plan !== undefined && !refusal}
-      consent={failed ? `Ship the failed change to ${name}` : restoreConsent(plan)}
+      consent={joinConsents(
+        failures.length > 0 && `Ship the failed change to ${name}`,
+        planConsent(plan),
+      )}
       needsReason
       selector={
         <SelectField label="All commits up to" value={revision} onChange={setRevision}>
@@ -51,6 +54,7 @@ export function SkipSoakDialog({
     >
       {({ versions }) => (
         <>
+          <Warnings texts={failures} />
           <PlanView fleets={[{ fleet: name, summary: refusal, plan }]} />
           {versions.map(({ program, from, to }) => (
             <p key={program}>

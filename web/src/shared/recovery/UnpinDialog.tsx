@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { post } from '../api/client';
 import { unpinPlanQuery } from '../api/queries/plans';
 import { PlanDialog } from './PlanDialog';
-import { PlanView, restoreConsent } from './PlanView';
+import { PlanView, planConsent } from './PlanView';
 
 export function UnpinDialog({ name, onClose }: { name: string; onClose: () => void }) {
   const query = useQuery(unpinPlanQuery(name));
@@ -12,7 +12,7 @@ export function UnpinDialog({ name, onClose }: { name: string; onClose: () => vo
       submit="Unpin"
       query={query}
       possible={query.isSuccess && !query.data.refusal}
-      consent={restoreConsent(query.data)}
+      consent={planConsent(query.data)}
       send={({ planId }, reason) =>
         post(
           '/fleets/{name}/actions/unpin',

@@ -45,10 +45,12 @@ function Opener({ action }: { action: Action }) {
   );
 }
 
+/** A response is a body, or the status of an error. */
 async function open(action: Action, responses: Record<string, unknown> = {}): Promise<TestApi> {
   const api = await startApi();
   rememberCsrfToken((await get('/auth/me')).csrfToken);
-  for (const [path, body] of Object.entries(responses)) api.override(path, { status: 200, body });
+  for (const [path, body] of Object.entries(responses))
+    api.override(path, typeof body === 'number' ? { status: body } : { status: 200, body });
   renderPage(<Opener action={action} />, '/');
   fireEvent.click(await usableButton(`${ACTION_LABELS[action.kind]}…`));
   return api;
@@ -142,6 +144,45 @@ it('removes a required mask only with consent', async () => {
   expect(api.bodies).toMatchObject([{ allowUnmasked: true }]);
 });
 
+const UNMASKS = { ...actionPlan(STAGING, 'gains', true), lostRequired: ['transform/cards'] };
+
+it.each<[string, Action, object]>([
+  [
+    `/rollouts/${PAUSED}/rollback-plan`,
+    { kind: 'rollback', rolloutId: PAUSED },
+    { ...UNMASKS, gains: [] },
+  ],
+  [
+    `/fleets/${STAGING}/revert-plan`,
+    { kind: 'revert', fleet: STAGING },
+    { ...revertPlan(STAGING), plan: UNMASKS },
+  ],
+  [`/fleets/${STAGING}/unpin-plan`, { kind: 'unpin', fleet: STAGING }, UNMASKS],
+  [`/fleets/${PRODUCTION}/promotion-plan`, SKIP, { ...promotionPlan(PRODUCTION), plan: UNMASKS }],
+])('asks for consent if %s removes a required mask', async (path, action, plan) => {
+  await open(action, { [path]: plan });
+  await consent(/without the required transform\/cards/);
+  expect(submitButton().disabled).toBe(false);
+});
+
+it('rolls back with consent if the plan cannot be loaded', async () => {
+  const api = await open(
+    { kind: 'rollback', rolloutId: PAUSED },
+    { [`/rollouts/${PAUSED}/rollback-plan`]: 429 },
+  );
+  await consent(/^Roll back without a preview/);
+  await submit();
+  await closed();
+  expect(api.requests).toContain(`POST /rollouts/${PAUSED}/actions/rollback`);
+});
+
+it('does not unpin if the plan cannot be loaded', async () => {
+  await open({ kind: 'unpin', fleet: STAGING }, { [`/fleets/${STAGING}/unpin-plan`]: 429 });
+  await screen.findByRole('alert');
+  expect(screen.queryByRole('checkbox')).toBeNull();
+  expect(submitButton().disabled).toBe(true);
+});
+
 it('offers only the git revert if the server can undo nothing', async () => {
   const plan = { ...commitPlan('undo', []), planId: undefined, fleets: [] };
   await open({ kind: 'undo', ...COMMIT }, { [UNDO_PLAN]: plan });
@@ -198,6 +239,41 @@ it('shows the new plan and asks again when the plan has changed', async () => {
   await submit();
   await screen.findByText('Another plan');
   expect(submitButton().disabled).toBe(true);
+});
+
+it('names the fleet in which a waiting commit has failed', async () => {
+  await open(SKIP);
+  await screen.findByText(`It is failing in fleet ${STAGING}`);
+  expect(screen.queryByText('It is soaking')).toBeNull();
+});
+
+const EXPEDITED = { ...actionPlan(STAGING, 'loses'), delays: [] };
+const UNDO = commitPlan('undo', [STAGING]);
+
+it.each<[string, Action, object]>([
+  [
+    UNDO_PLAN,
+    { kind: 'undo', ...COMMIT, fleet: STAGING },
+    { ...UNDO, fleets: [{ ...UNDO.fleets[0], plan: EXPEDITED }] },
+  ],
+  [
+    `/fleets/${STAGING}/revert-plan`,
+    { kind: 'revert', fleet: STAGING },
+    { ...revertPlan(STAGING), plan: EXPEDITED },
+  ],
+])('reloads %s when the operator expedites', async (path, action, body) => {
+  const api = await open(action);
+  await screen.findByText(/^wave 2 needs/);
+  api.override(path, { status: 200, body });
+  const box = screen.getByLabelText(/^Expedite/);
+  fireEvent.click(box);
+  expect(submitButton().disabled).toBe(true);
+  await waitFor(() => expect(screen.queryByText(/^wave 2 needs/)).toBeNull());
+  expect(api.requests.filter((each) => each.includes(path)).at(-1)).toContain('expedite=true');
+  expect(screen.getByLabelText(/^Expedite/)).toBe(box);
+  await submit();
+  await closed();
+  expect(api.bodies).toMatchObject([{ expedite: true }]);
 });
 
 it('accepts only the selected failures', async () => {

@@ -14,9 +14,13 @@ function planQuery<T>(key: unknown[], load: (signal: AbortSignal) => Promise<T>)
 }
 
 /** Without fleets, the plan covers all that the user may operate. */
-export function commitPlanQuery(verb: CommitVerb, sha: string, fleet: string[]) {
-  return planQuery([verb, sha, fleet], (signal) =>
-    get(`/commits/{sha}/${verb}-plan`, { path: { sha }, query: { fleet }, signal }),
+export function commitPlanQuery(verb: CommitVerb, sha: string, fleet: string[], expedite: boolean) {
+  return planQuery([verb, sha, fleet, expedite], (signal) =>
+    get(`/commits/{sha}/${verb}-plan`, {
+      path: { sha },
+      query: { fleet, ...(expedite && { expedite }) },
+      signal,
+    }),
   );
 }
 
@@ -26,9 +30,13 @@ export function rollbackPlanQuery(id: string) {
   );
 }
 
-export function revertPlanQuery(name: string, to: string) {
-  return planQuery(['revert', name, to], (signal) =>
-    get('/fleets/{name}/revert-plan', { path: { name }, query: to ? { to } : {}, signal }),
+export function revertPlanQuery(name: string, to: string, expedite: boolean) {
+  return planQuery(['revert', name, to, expedite], (signal) =>
+    get('/fleets/{name}/revert-plan', {
+      path: { name },
+      query: { ...(to && { to }), ...(expedite && { expedite }) },
+      signal,
+    }),
   );
 }
 
