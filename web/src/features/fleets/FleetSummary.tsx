@@ -7,6 +7,7 @@ import type { FleetCounts, FleetFlow, RevisionStatus } from '../../shared/api/ty
 import { itemsOf, rateText } from '../../shared/flow/text';
 import { firstToFill } from '../../shared/flow/trouble';
 import { agentsLink } from '../../shared/lib/facets';
+import { findingOf } from '../../shared/lib/history';
 import { countText, plural } from '../../shared/lib/numbers';
 import { sentence } from '../../shared/lib/sentence';
 import { STATES } from '../../shared/lib/status';
@@ -64,10 +65,9 @@ export function FleetSummary({
           {(data) => <Flow flow={data} agents={agents.total} />}
         </QueryState>
       </Panel>
-      {/* The banner quotes a regression. Of other rollouts it has the state, but not the cause. */}
       <Rollouts
         fleet={fleet}
-        explained={revision?.reason?.code === 'regression' ? revision.reason.rolloutId : undefined}
+        explained={findingOf(revision?.reason) && revision?.reason?.rolloutId}
       />
     </div>
   );

@@ -5,7 +5,7 @@ import type { FleetDetail } from '../../shared/api/types';
 import { Revision } from '../../shared/history/Commits';
 import history from '../../shared/history/History.module.css';
 import { ReasonDetails } from '../../shared/history/ReasonDetails';
-import { revisionWord } from '../../shared/lib/history';
+import { findingOf, revisionWord } from '../../shared/lib/history';
 import { sentence } from '../../shared/lib/sentence';
 import { NextStepView } from '../../shared/recovery/NextStepView';
 import { PinNote } from '../../shared/recovery/PinNote';
@@ -24,6 +24,7 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
   const cause = ambiguous
     ? undefined
     : entries?.find(({ title }) => title.revision === reason?.revision)?.title;
+  const finding = findingOf(reason);
   const named = cause ?? running;
   return (
     <section className={styles.banner} data-tone={revisionWord(status).tone} aria-label="Revision">
@@ -31,6 +32,7 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
         <p>
           <strong>{sentence(text)}</strong>
         </p>
+        {finding && <p>{sentence(finding)}</p>}
         <div className={history.actions}>
           {named?.subject && (
             <p>
@@ -42,7 +44,11 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
         </div>
         {pin && <PinNote pin={pin} />}
         <NextStepView next={reason?.next} />
-        {reason && <ReasonDetails reason={reason} />}
+        {reason && (
+          <ReasonDetails
+            reason={{ ...reason, details: reason.details.filter((each) => each !== finding) }}
+          />
+        )}
       </div>
     </section>
   );

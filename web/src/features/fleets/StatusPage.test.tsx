@@ -46,30 +46,31 @@ it('opens the reason of a cell at its own address, and keeps it when an inner di
 });
 
 it.each([
-  [PRODUCTION, /9f8e7d6 failed in fleet/],
-  [STAGING, /exports of logs have failed/i],
+  [PRODUCTION, /9f8e7d6 failed in fleet/, /^Exports of logs/],
+  [STAGING, /exports of logs have failed/i, /answered 413/],
 ])(
   'shows the cause, the commit and the question of %s once, and no green sync',
-  async (fleet, cause) => {
+  async (fleet, cause, finding) => {
     await startApi();
     renderPage(<FleetPage />, `/fleets/${fleet}`, '/fleets/:name');
     const banner = await screen.findByLabelText('Revision');
     await within(screen.getByLabelText('Change history')).findByText(BAD.subject);
     within(banner).getByText(new RegExp(BAD.subject));
-    for (const text of [cause, 'Is 9f8e7d6 the cause?', 'Undo…'])
+    for (const text of [cause, finding, 'Is 9f8e7d6 the cause?', 'Undo…'])
       expect(banner.contains(screen.getByText(text))).toBe(true);
+    expect(screen.getByText(finding).closest('details')).toBeNull();
     expect(screen.getByLabelText(/^Sync of/).querySelector('[data-tone=ok]')).toBeNull();
     expect(screen.queryByText('Declared in Git')).toBeNull();
   },
 );
 
-it('shows why a rollout is paused, which the banner does not say', async () => {
+it('shows what a rollout waits for if the banner does not say it', async () => {
   const api = await startApi();
   const { items } = await get('/rollouts', { query: { status: ['paused'] } });
   const rollout = items.find(({ waiting }) => waiting?.text.includes('ratio 0.49'));
   const detail = await get('/fleets/{name}', { path: { name: STAGING } });
   Object.assign(detail.status.revisionStatus?.reason ?? {}, {
-    code: 'rollout_paused',
+    code: 'rollout',
     rolloutId: rollout?.id,
   });
   api.override('/rollouts', { status: 200, body: { items: [rollout], total: 1 } });

@@ -36,6 +36,20 @@ export function entryStatus({ commitState, state, well, reason }: HistoryEntry):
   return commitState === 'in_effect' && faulty ? { ...status, tone: faultOf(reason).tone } : status;
 }
 
+const FAULTS: HistoryReason['code'][] = [
+  'regression',
+  'rollout_paused',
+  'stopped_rollout',
+  'promotion',
+];
+
+/** What went wrong, if an operator has to decide on it. A reason's own sentence has only the state. */
+export function findingOf(reason: HistoryReason | undefined): string | undefined {
+  return reason?.next?.kind === 'question' && FAULTS.includes(reason.code)
+    ? reason.details[0]
+    : undefined;
+}
+
 /** How a fleet or an agent compares with Git. */
 export function revisionWord(status: RevisionStatus): StatusWord {
   if (status.well) return { tone: 'ok', word: 'Up to date' };
