@@ -16,7 +16,7 @@ export function CommitActions({ sha, detail }: { sha: string; detail: CommitDeta
       {button({
         kind: 'promote',
         sha,
-        fleets,
+        fleets: waiting.length > 0 ? waiting : fleets,
         fleet: waiting.length === 1 ? waiting[0] : undefined,
       })}
       {dialog}

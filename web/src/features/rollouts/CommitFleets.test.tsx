@@ -71,3 +71,30 @@ it('asks the question of two fleets once, and links no fleet that the user canno
   hidden.getByText('Failed');
   expect(hidden.queryByRole('link')).toBeNull();
 });
+
+it.each([
+  ['Undo…', [STAGING, PRODUCTION]],
+  ['Promote…', [PRODUCTION]],
+])("lists no fleet of the sync's other commit, and %s offers %j", async (button, offered) => {
+  const stage = { stage: 1, visible: true, after: [] };
+  await show(({ commit }) => ({
+    commit: {
+      ...commit,
+      fleets: ['shop', STAGING, PRODUCTION],
+      commits: [
+        { ...URGENT, revision: URGENT.sha, fleets: ['shop'] },
+        { ...BAD, revision: URGENT.sha, fleets: [STAGING, PRODUCTION] },
+      ],
+    },
+    stages: [
+      { ...stage, fleetName: 'shop', state: 'held' },
+      { ...stage, fleetName: STAGING, state: 'failed' },
+      { ...stage, fleetName: PRODUCTION, state: 'held' },
+    ],
+    fleetStates: [],
+  }));
+  expect(screen.queryByText('shop')).toBeNull();
+  fireEvent.click(await usableButton(button));
+  const { options } = screen.getByLabelText<HTMLSelectElement>('Fleet');
+  expect([...options].map(({ value }) => value)).toEqual(['', ...offered]);
+});

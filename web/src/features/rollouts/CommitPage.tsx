@@ -29,6 +29,7 @@ import { ApproveCommitDialog } from './ApproveCommitDialog';
 import { Changes } from './Changes';
 import { CommitActions } from './CommitActions';
 import { CommitFleets } from './CommitFleets';
+import { withOwnFleets } from './ownFleets';
 import styles from './RolloutPage.module.css';
 import { PERMISSION } from './rolloutActions';
 
@@ -76,7 +77,9 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
     (each) => each.sha.startsWith(sha) && each.sha !== head && each.sha !== commit.sha,
   );
   const own = earlier?.sha ?? head;
-  const fleets = <CommitFleets sha={own} detail={detail} />;
+  // The page of a sync's last commit also stands for the sync, so it lists all fleets.
+  const listed = earlier ? withOwnFleets(detail, own) : detail;
+  const fleets = <CommitFleets sha={own} detail={listed} />;
   const { author } = earlier ?? commit;
   const { fresh, old } = splitIssues(issues);
   const applied = commit.result === 'applied';
@@ -115,7 +118,7 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
         }
         actions={
           <>
-            <CommitActions key={own} sha={own} detail={detail} />
+            <CommitActions key={own} sha={own} detail={withOwnFleets(detail, own)} />
             {waiting.length > 0 && (
               <Button
                 variant={failed ? 'normal' : 'primary'}
@@ -160,7 +163,7 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
             </Panel>
             <div className={styles.stack}>
               {!detail.stages && fleets}
-              <OtherFleets {...detail} />
+              <OtherFleets {...listed} />
             </div>
           </div>
         )}
