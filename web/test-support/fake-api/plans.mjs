@@ -44,12 +44,12 @@ export function commitPlan(verb, named) {
     needsConsent: false,
     fleets: fleets.map((fleet) => {
       if (verb === 'accept') {
-        const summary = 'accepts 1 finding';
+        const summary = `accepts 1 finding, also accepted in ${PRODUCTION}`;
         return {
           fleet,
           method: 'accept',
           summary,
-          failures: ['logs fell'],
+          failures: ['filter/debug passes 60% of logs'],
           laterFleets: [PRODUCTION],
         };
       }

@@ -4,7 +4,7 @@ import { Link } from 'react-router';
 import { post } from '../api/client';
 import { type CommitVerb, commitPlanQuery } from '../api/queries/plans';
 import type { CommitActionPlan, CommitActionResult } from '../api/types';
-import { listText, plural } from '../lib/numbers';
+import { plural } from '../lib/numbers';
 import { sentence } from '../lib/sentence';
 import { Button } from '../ui/Button';
 import styles from '../ui/Revert.module.css';
@@ -97,16 +97,18 @@ function CommitPlan({
   plan: CommitActionPlan;
   onRollback: (rolloutId: string) => void;
 }) {
+  // The summaries name the later fleets that an acceptance covers.
+  const later = new Set(fleets.flatMap(({ laterFleets }) => laterFleets));
+  for (const { fleet } of fleets) later.delete(fleet);
   return (
     <>
       {fleets.length === 0 && <p>{sentence(summary)}</p>}
       <PlanView
-        fleets={fleets.map(({ failures, laterFleets, rollbackRolloutId, ...fleet }) => ({
+        fleets={fleets.map(({ failures, rollbackRolloutId, ...fleet }) => ({
           ...fleet,
           more: (
             <>
               <Warnings texts={failures} />
-              {laterFleets.length > 0 && <p>Also accepted in {listText(laterFleets)}</p>}
               {rollbackRolloutId && (
                 <p>
                   Its rollout hasn't finished, so a rollback is faster.{' '}
@@ -117,8 +119,10 @@ function CommitPlan({
           ),
         }))}
       />
-      {otherFleets > 0 && (
-        <p className={styles.note}>The commit also changes {plural(otherFleets, 'other fleet')}.</p>
+      {otherFleets > later.size && (
+        <p className={styles.note}>
+          The commit also changes {plural(otherFleets - later.size, 'other fleet')}.
+        </p>
       )}
       {gitRevert && <GitRevertAdvice revert={gitRevert} />}
     </>

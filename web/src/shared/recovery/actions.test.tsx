@@ -304,8 +304,9 @@ it('keeps the plan of an answer open when a live update replaces the question', 
   fireEvent.click(screen.getByText('Update'));
   screen.getByText('Next: nothing to do');
   expect(screen.queryByText('Undo…')).toBeNull();
-  await screen.findByText('Logs fell');
-  screen.getByText(`Also accepted in ${PRODUCTION}`);
+  await screen.findByText('filter/debug passes 60% of logs');
+  expect(screen.getAllByText(/also accepted in/i)).toHaveLength(1);
+  expect(screen.queryByText(/other fleet/)).toBeNull();
 });
 
 it("links a revision to the fleet's own commit, and not to its sync", async () => {
