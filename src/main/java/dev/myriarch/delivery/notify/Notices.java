@@ -15,6 +15,7 @@ import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
+import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.FleetScope;
@@ -273,7 +274,7 @@ public final class Notices {
                         ? "Revision %s was rejected".formatted(newest)
                         : "The repository cannot be read",
                 (isRefused
-                                ? "It has %d errors.".formatted(errors.size())
+                                ? "It has %s.".formatted(Plural.of(errors.size(), "error"))
                                 : sentence(status.message()))
                         + " Agents stay on the previous revision until this is fixed.",
                 facts,
