@@ -301,6 +301,9 @@ public final class RevisionReconciler {
                     .ifPresent(context.requested()::followGit);
             return context.update(pin, pin.with(Pin.State.RELEASED), List.of());
         }
+        if (hasPromotionMovedBeforeStart(active, pin)) {
+            return start(active, pin);
+        }
         Optional<FleetRevisions.Entry> failedFix =
                 context.revisions().before(active).of(pin.fleet()).fixesOf(pin).reversed().stream()
                         .findFirst()
@@ -310,6 +313,20 @@ public final class RevisionReconciler {
             return check(active, pin, failedFix);
         }
         return pin.state() == Pin.State.REQUESTED && start(active, pin);
+    }
+
+    /**
+     * A revert in an upstream fleet can withdraw the promotion, which ends a new pin at its first
+     * check. The operator's revert must start before that, or the hosts would return as slowly as
+     * for a commit.
+     */
+    private static boolean hasPromotionMovedBeforeStart(Snapshot active, Pin pin) {
+        Pin.Reverted change = pin.reverted();
+        return pin.state() == Pin.State.REQUESTED
+                && change.checked().equals(change.revision())
+                && change.declaredAs().equals(pin.fleet())
+                && active.fleet(pin.fleet()).filter(each -> !each.upstreams().isEmpty()).isPresent()
+                && !active.revisionOf(pin.fleet()).equals(change.revision());
     }
 
     private boolean start(Snapshot active, Pin pin) {
