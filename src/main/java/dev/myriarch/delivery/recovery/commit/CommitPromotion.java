@@ -4,6 +4,7 @@ import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.promotion.PromotionChoice;
 import dev.myriarch.delivery.promotion.SoakSkips;
 import dev.myriarch.delivery.recovery.plan.PromotionPlanner;
+import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.ArrayList;
@@ -53,7 +54,8 @@ public record CommitPromotion(SoakSkips skips, PromotionPlanner planner) {
             PromotionChoice hotfix =
                     skips.preview(fleet, new PromotionChoice.Request(revision, true));
             Optional<String> refusal = refusals.apply(hotfix);
-            refusal.ifPresent(why -> notes.add("other commits are promoted too, because " + why));
+            refusal.filter(_ -> !planner.changesOnly(whole.get(), commit.commit()))
+                    .ifPresent(why -> notes.add("other commits are promoted too, because " + why));
             choice = refusal.isEmpty() ? hotfix : choice;
         }
         Optional<String> refusal = refusals.apply(choice);
@@ -90,11 +92,12 @@ public record CommitPromotion(SoakSkips skips, PromotionPlanner planner) {
                     "this promotes %s, which has failed or was reverted in an upstream fleet"
                             .formatted(labels.label(fleet, revision)));
         }
+        Fleet declared = active.fleet(fleet).orElseThrow();
+        PromotionPlanner.versions(active, declared, choice.target().orElseThrow())
+                .forEach(each -> notes.add(each.text()));
         return new FleetAction.Promote(
                 fleet,
                 choice,
-                planner.plan(active, active.fleet(fleet).orElseThrow(), choice, notes, isOver)
-                        .action()
-                        .orElseThrow());
+                planner.plan(active, declared, choice, notes, isOver).action().orElseThrow());
     }
 }

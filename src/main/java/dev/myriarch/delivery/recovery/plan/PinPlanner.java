@@ -33,6 +33,13 @@ public record PinPlanner(ActionPlanner planner) {
         List<String> warnings = new ArrayList<>(notes);
         revert.replaces()
                 .ifPresent(_ -> warnings.add("the revert ends the fleet's rollout in progress"));
+        AssignmentHistory history = planner.context().revisions().before(active);
+        if (active.fleets().stream()
+                .filter(each -> each.upstreams().contains(fleet))
+                .anyMatch(each -> history.of(each.name()).endsUnfinished())) {
+            // Without names, because the caller may not see those fleets.
+            warnings.add("later fleets that have not completed the change can lose it too");
+        }
         if (!revert.policy().gates().freezes().isEmpty()) {
             warnings.add(
                     "the policy's freezes also hold an expedited revert; override them on the rollout");
@@ -82,6 +89,13 @@ public record PinPlanner(ActionPlanner planner) {
                         .toList();
         List<FleetCommit> waiting = commits.from(to).to(active.revision()).gains();
         List<String> warnings = new ArrayList<>();
+        List<FleetCommit> fixed =
+                delta.restored().stream().filter(each -> !restored.contains(each)).toList();
+        if (!fixed.isEmpty() && !restored.isEmpty()) {
+            warnings.add(
+                    "no setting of %s comes back, because later commits revert or replace them all"
+                            .formatted(CommitDelta.titles(fixed)));
+        }
         if (!waiting.isEmpty()) {
             warnings.add(
                     "the fleet gets its promoted revision, without what still awaits promotion: %s; if that has the fix, unpin after its promotion"

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.recovery.plan;
 import dev.myriarch.delivery.promotion.PromotionChoice;
 import dev.myriarch.fleet.assignment.FleetChange;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -17,5 +18,13 @@ public record PromotionPlan(
     }
 
     /** A version is empty text where the fleet does not manage it. */
-    public record VersionChange(FleetChange.Program program, String from, String to) {}
+    public record VersionChange(FleetChange.Program program, String from, String to) {
+        public String text() {
+            return "this changes the %s from %s to %s"
+                    .formatted(
+                            program.name().toLowerCase(Locale.ROOT),
+                            from.isEmpty() ? "unmanaged" : from,
+                            to.isEmpty() ? "unmanaged" : to);
+        }
+    }
 }

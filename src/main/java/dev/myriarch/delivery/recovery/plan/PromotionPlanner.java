@@ -7,6 +7,7 @@ import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.FleetEffects;
 import dev.myriarch.fleet.gitops.model.PromotedRevision;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -46,14 +47,7 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
         if (diff.isEmpty()) {
             warnings.add(ActionTarget.UNREADABLE);
         }
-        Fleet next = then.fleet(fleet.name()).orElseThrow();
-        List<PromotionPlan.VersionChange> versions =
-                Stream.of(FleetChange.Program.values())
-                        .map(program ->
-                                new PromotionPlan.VersionChange(
-                                        program, program.in(fleet), program.in(next)))
-                        .filter(each -> !each.from().equals(each.to()))
-                        .toList();
+        List<PromotionPlan.VersionChange> versions = versions(active, fleet, promoted);
         List<String> delays = ActionDelays.ofCommit(planner.context(), active, fleet);
         if (!versions.isEmpty()) {
             delays.add("its policy for versions");
@@ -74,6 +68,26 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
                         delays,
                         warnings);
         return new PromotionPlan(choice, Optional.of(planner.plan(active, target)), versions);
+    }
+
+    public static List<PromotionPlan.VersionChange> versions(
+            Snapshot active, Fleet fleet, PromotedRevision target) {
+        Fleet next =
+                active.withPromoted(Map.of(fleet.name(), target)).fleet(fleet.name()).orElseThrow();
+        return Stream.of(FleetChange.Program.values())
+                .map(program ->
+                        new PromotionPlan.VersionChange(
+                                program, program.in(fleet), program.in(next)))
+                .filter(each -> !each.from().equals(each.to()))
+                .toList();
+    }
+
+    /** Whether all other commits of the choice cancel each other, as a commit and its revert do. */
+    public boolean changesOnly(PromotionChoice choice, FleetCommit commit) {
+        return choice.target()
+                .map(target -> commits(choice, target.revision()))
+                .filter(delta -> delta.isKnown() && delta.gains().equals(List.of(commit)))
+                .isPresent();
     }
 
     /** The log has no revision for a hotfix until the leader has composed it. */
