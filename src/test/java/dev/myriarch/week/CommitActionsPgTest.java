@@ -2,6 +2,7 @@ package dev.myriarch.week;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.CommandRun;
@@ -77,7 +78,7 @@ final class CommitActionsPgTest {
                 .contains("does not run the commit");
         run("git-revert v2");
         assertThat(myrctl(0, "fleet unpin pay-staging"))
-                .contains("undone " + later)
+                .contains("undone " + later, "no setting of " + bad)
                 .doesNotContain(bad + "  UNDONE");
         run("until pay-staging.batch=v4; expect pay.queue=v0");
     }
@@ -239,6 +240,123 @@ final class CommitActionsPgTest {
                 .contains("cannot be promoted alone", "together with " + waiting)
                 .doesNotContain(fix + " (");
         run("wait 1; expect pay-production.batch=v1; expect pay-production.retry=v3");
+    }
+
+    @Test
+    void commitsBeforeAHotfixSayWhatTheyWaitFor() {
+        run("freeze pay-staging; push pay.batch=v1; push pay-production.retry=v2");
+        String kept = run("push pay.queue=v3");
+        String revert = run("git-revert v2");
+        String fix = run("push pay-production.retry=v4");
+
+        myrctl(0, "commit promote %s --fleet pay-production --reason test", fix);
+        run("wait 2; expect pay-production.retry=v4; expect pay-production.queue=v0");
+
+        assertThat(myrctl(0, "status pay-production")).doesNotContain("not planned");
+        for (String commit : List.of(kept, revert)) {
+            assertThat(
+                            Json.write(
+                                    world.leader()
+                                            .get(
+                                                    "/fleets/pay-production/history?revision="
+                                                            + commit)
+                                            .at("lookup")))
+                    .contains("in fleet pay-staging")
+                    .doesNotContain("not planned");
+        }
+    }
+
+    @Test
+    void promoteNamesTheVersionThatItChanges() {
+        run("freeze pay-staging; push pay.batch=v1");
+        String upgrade =
+                push(files ->
+                        files.computeIfPresent(
+                                "pay-production",
+                                (_, text) ->
+                                        text.replace(
+                                                "  selector:",
+                                                "  collector: {version: 0.140.0}\n  selector:")));
+
+        assertThat(myrctl(0, "commit promote %s --fleet pay-production --dry-run", upgrade))
+                .contains("the collector from unmanaged to 0.140.0");
+    }
+
+    @Test
+    void planOfAnExpeditedRevertListsNoApprovals() {
+        run("push pay-production.queue=v1; wait 2");
+        push(files ->
+                files.replaceAll((_, text) ->
+                        text.replace("percent: 100}", "percent: 100, requireApproval: true}")));
+
+        String path = "/fleets/pay-production/revert-plan?expedite=";
+        assertThat(world.leader().get(path + false).at("plan").at("delays").textsOrEmpty())
+                .contains("approvals");
+        assertThat(world.leader().get(path + true).at("plan").at("delays").textsOrEmpty())
+                .isEmpty();
+    }
+
+    @Test
+    void promoteDoesNotWarnOfCommitsThatCancelEachOther() {
+        run(
+                "freeze pay-staging; push pay.retry=v1; push pay.retry=v2; commit pay.retry=v1; commit pay.retry=");
+        String fix = run("push pay.retry=v3");
+
+        assertThat(myrctl(0, "commit promote %s --fleet pay-production --dry-run", fix))
+                .contains("it gains " + fix)
+                .doesNotContain("promoted too");
+    }
+
+    @Test
+    void undoRevertsALaterFleetWhosePromotionItWithdraws() {
+        String bad = run("push pay.queue=v1; wait 8; expect pay-production.queue=v1");
+        run("push pay.batch=v2");
+
+        myrctl(0, "commit undo %s --reason test", bad);
+        run("wait 3; expect pay.queue=v0");
+
+        Value latest =
+                ResponseFields.list(world.leader().get("/rollouts?fleet=pay-production"), "items")
+                        .getFirst();
+        assertThat(ResponseFields.text(latest, "purpose")).isEqualTo("revert");
+        assertThat(ResponseFields.text(latest, "status")).isEqualTo("completed");
+    }
+
+    @Test
+    void revertWithTheReasonOfAnUndoNamesNoUndoneCommit() {
+        String good = world.git.head().shortSha();
+        String first = run("push pay-staging.queue=v1; wait 6");
+        String reason = UndoReason.of(world.git.head().sha(), "copied");
+        String later = run("push pay.batch=v2");
+
+        output(
+                0,
+                world.leader()
+                        .myrctl(
+                                List.of(
+                                        "fleet",
+                                        "revert",
+                                        "pay-staging",
+                                        "--to",
+                                        good,
+                                        "--reason",
+                                        reason)));
+        run("wait 6");
+
+        assertThat(myrctl(0, "status pay-staging"))
+                .contains(reason, "only " + first, "only " + later)
+                .doesNotContain("operator undid");
+    }
+
+    @Test
+    void undoWarnsOfALaterFleetThatHasNotCompletedTheCommit() {
+        String bad = run("freeze pay-production; push pay.queue=v1");
+        String undo = "commit undo %s --fleet pay-staging --dry-run";
+        assertThat(myrctl(0, undo, bad)).doesNotContain("later fleets");
+
+        run("wait 8");
+
+        assertThat(myrctl(0, undo, bad)).contains("later fleets");
     }
 
     @Test
