@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 public final class MaskedValues {
     public static final String STAND_IN = "[MASKED]";
     private static final String REDACTED = "[REDACTED]";
+    private static final Pattern JSON_SCALAR =
+            Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|(?:\\[(?:MASKED|REDACTED)]|[-+.\\w])++");
 
     private final List<MaskStep> steps;
     private final List<ValueIndex> indexes;
@@ -244,7 +246,21 @@ public final class MaskedValues {
         Value parsed = text.contains("\\") ? RecordTexts.parsed(scalar) : scalar;
         Value inner = parsed.equals(scalar) ? parsed : hideData(parsed, standIn);
         String hidden = hide(inner.equals(parsed) ? text : Json.write(inner), 1, standIn);
-        return hidden.equals(text) ? scalar : Value.of(hidden);
+        if (hidden.equals(text)) {
+            return scalar;
+        }
+        boolean isJson = !RecordTexts.parsed(scalar).equals(scalar);
+        return Value.of(isJson ? quoteStandIns(hidden, standIn) : hidden);
+    }
+
+    /** Keeps JSON valid in which a stand-in has replaced a number. */
+    private static String quoteStandIns(String json, String standIn) {
+        return JSON_SCALAR
+                .matcher(json)
+                .replaceAll(each ->
+                        !each.group().startsWith("\"") && each.group().contains(standIn)
+                                ? "\"$0\""
+                                : "$0");
     }
 
     private String hide(String text, int minLength, String standIn) {

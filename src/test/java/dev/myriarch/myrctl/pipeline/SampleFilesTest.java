@@ -130,6 +130,17 @@ final class SampleFilesTest {
     }
 
     @Test
+    void jsonLineWithANumericCopyStaysValid() {
+        String line = "{'password':73737373737,'copy':[73737373737,1],'text':'a 73737373737'}";
+
+        SampleFiles files = save("web-1", List.of(body(line.replace("'", "\\\""))));
+
+        assertThat(files.input().replace("\\\"", "'"))
+                .contains(
+                        "{'password':'[REDACTED]','copy':['[REDACTED]',1],'text':'a [REDACTED]'}");
+    }
+
+    @Test
     void sampleThatIsTooLargeIsThinnedEvenly() {
         List<String> records =
                 IntStream.range(0, 600)
