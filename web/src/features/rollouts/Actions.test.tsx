@@ -35,3 +35,8 @@ it('does not apply an answer about another rollout to this one', async () => {
   expect(step.queryByRole('button')).toBeNull();
   expect(step.getByRole('link').getAttribute('href')).toBe('/rollouts/other');
 });
+
+it('has no link for the answer to wait', async () => {
+  const step = await show({ kind: 'wait', text: 'wait for it to recover', rolloutId: PAUSED });
+  expect(step.queryByRole('link')).toBeNull();
+});

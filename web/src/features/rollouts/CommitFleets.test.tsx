@@ -98,3 +98,28 @@ it.each([
   const { options } = screen.getByLabelText<HTMLSelectElement>('Fleet');
   expect([...options].map(({ value }) => value)).toEqual(['', ...offered]);
 });
+
+it('shows the next step of a blocked commit, and no action on it', async () => {
+  const api = await startApi();
+  const detail = await get('/commits/{sha}', { path: { sha: URGENT.sha } });
+  const commit = {
+    ...detail.commit,
+    result: 'invalid',
+    fleets: [STAGING],
+    blockedBy: { text: 'a file is invalid', files: [] },
+  };
+  const fleets = [PRODUCTION, STAGING].map((fleet) => ({
+    fleet,
+    revisionStatus: {
+      reason: { code: 'rejected', next: { kind: 'wait', text: `step of ${fleet}`, answers: [] } },
+    },
+  }));
+  api.override('/commits', {
+    status: 200,
+    body: { ...detail, commit, rollouts: [], fleetStates: [] },
+  });
+  api.override('/fleet-history', { status: 200, body: { fleets } });
+  renderPage(<CommitPage />, '/commits/a1b2c3d', '/commits/:sha');
+  await screen.findByText(`Next: step of ${STAGING}`);
+  expect(screen.queryByText('Undo…')).toBeNull();
+});

@@ -4,12 +4,14 @@ import { Link, useParams } from 'react-router';
 import { useRefusal } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import { commitQuery } from '../../shared/api/queries/commits';
+import { historyOverviewQuery } from '../../shared/api/queries/fleets';
 import type { CommitDetail, RolloutSummary } from '../../shared/api/types';
 import { Commits } from '../../shared/history/Commits';
 import { commitName } from '../../shared/lib/gitops';
 import { plural } from '../../shared/lib/numbers';
 import { listedStatus } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
+import { NextStepView } from '../../shared/recovery/NextStepView';
 import { AgentMoves } from '../../shared/ui/AgentMoves';
 import { Breadcrumb } from '../../shared/ui/Breadcrumb';
 import { Button } from '../../shared/ui/Button';
@@ -118,7 +120,9 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
         }
         actions={
           <>
-            <CommitActions key={own} sha={own} detail={withOwnFleets(detail, own)} />
+            {(applied || commit.shippedWith) && (
+              <CommitActions key={own} sha={own} detail={withOwnFleets(detail, own)} />
+            )}
             {waiting.length > 0 && (
               <Button
                 variant={failed ? 'normal' : 'primary'}
@@ -197,7 +201,7 @@ function OtherCommits({ sha, rollouts }: { sha: string; rollouts: RolloutSummary
 }
 
 /** Whose file keeps a commit from the fleets, or which later revision brought it to them. */
-function Blocked({ commit: { shippedWith, blockedBy } }: Pick<CommitDetail, 'commit'>) {
+function Blocked({ commit: { shippedWith, blockedBy, fleets } }: Pick<CommitDetail, 'commit'>) {
   if (shippedWith)
     return (
       <p>
@@ -216,9 +220,19 @@ function Blocked({ commit: { shippedWith, blockedBy } }: Pick<CommitDetail, 'com
               {boundary && ` in boundary ${boundary}`}
             </p>
           ))}
+        <BlockedStep fleets={fleets} />
       </Panel>
     )
   );
+}
+
+/** A blocked commit is in no fleet's history, so its next step is that of a fleet that waits for it. */
+function BlockedStep({ fleets }: { fleets: string[] }) {
+  const reason = useQuery(historyOverviewQuery(1))
+    .data?.fleets.filter(({ fleet }) => fleets.length === 0 || fleets.includes(fleet))
+    .map(({ revisionStatus }) => revisionStatus.reason)
+    .find((each) => each?.code === 'rejected' || each?.code === 'held_back');
+  return <NextStepView next={reason?.next} />;
 }
 
 /** The fleets whose history has no state for the commit. */

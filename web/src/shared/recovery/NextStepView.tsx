@@ -7,6 +7,9 @@ import { actionOf } from './action';
 import styles from './NextStepView.module.css';
 import { useActions } from './useActions';
 
+/** These answers can name a rollout, but its page has no button for them. */
+const ELSEWHERE: NextAnswer['kind'][] = ['wait', 'fix', 'git_revert'];
+
 /**
  * The server's next step: to wait, one command, or a question. No answer is highlighted, because
  * only the operator knows which one applies. The UI adds no advice of its own.
@@ -23,7 +26,8 @@ export function NextStepView({
   const control = (answer: NextAnswer) => {
     const action = actionOf(answer);
     if (action) return button(action);
-    if (!answer.rolloutId) return answer.command && <Command text={answer.command} />;
+    if (!answer.rolloutId || ELSEWHERE.includes(answer.kind))
+      return answer.command && <Command text={answer.command} />;
     return (
       rolloutButton?.(answer) ?? <Link to={`/rollouts/${answer.rolloutId}`}>Open the rollout</Link>
     );
