@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -238,6 +239,7 @@ final class Week {
 
     /**
      * For PREFIX.KEY=VALUE, the online hosts whose names start with the prefix must run that value.
+     * For VALUE|VALUE, some must run each.
      */
     private void expect(String setting, int maxTicks) {
         String[] parts = setting.split("[.=]", 3);
@@ -248,7 +250,7 @@ final class Week {
                             .map(host -> host.runs().get(parts[1]))
                             .distinct()
                             .toList();
-            if (values.equals(List.of(parts[2]))) {
+            if (Set.copyOf(values).equals(Set.of(parts[2].split("\\|", -1)))) {
                 return;
             }
             if (ticks == maxTicks) {
