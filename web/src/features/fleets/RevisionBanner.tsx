@@ -31,8 +31,8 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
       <div className={styles.outcome}>
         <p>
           <strong>{sentence(text)}</strong>
+          {finding && `: ${finding}`}
         </p>
-        {finding && <p>{sentence(finding)}</p>}
         <div className={history.actions}>
           {named?.subject && (
             <p>

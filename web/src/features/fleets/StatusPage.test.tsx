@@ -46,7 +46,7 @@ it('opens the reason of a cell at its own address, and keeps it when an inner di
 });
 
 it.each([
-  [PRODUCTION, /9f8e7d6 failed in fleet/, /^Exports of logs/],
+  [PRODUCTION, /9f8e7d6 failed in fleet/, /^: exports of logs/],
   [STAGING, /exports of logs have failed/i, /answered 413/],
 ])(
   'shows the cause, the commit and the question of %s once, and no green sync',
