@@ -233,7 +233,7 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
                                                                 Map.of())))
                                         .map(change ->
                                                 new Item(change, sync.revision(), fleet, false)));
-        return GitRevertPlanner.plan(
+        return GitRevertPlanner.planApplied(
                 Stream.concat(later, walk.items().stream()).toList(),
                 walk.isComplete(),
                 parts,

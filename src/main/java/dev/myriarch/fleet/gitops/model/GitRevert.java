@@ -38,6 +38,12 @@ public record GitRevert(
         return new GitRevert(Optional.empty(), reason, commits, List.of(), List.of(), List.of());
     }
 
+    GitRevert withSideEffect(String sentence) {
+        List<String> all = new ArrayList<>(sideEffects);
+        all.add(sentence);
+        return new GitRevert(command, summary, commits, fleets, conflicts, all);
+    }
+
     /** One sentence, with every fleet that the command can change. */
     public String text(FleetScope scope) {
         List<String> names = new ArrayList<>(fleets.stream().filter(scope::sees).toList());

@@ -63,6 +63,39 @@ final class GitRevertPlanner {
                 sideEffects(own, parts));
     }
 
+    /**
+     * Like {@link #plan}, for commits that hosts may run. The log does not record whether a commit
+     * added masking, so this assumes it of every change of a configuration or a boundary.
+     */
+    static GitRevert planApplied(
+            List<Item> all, boolean isComplete, Set<Part> parts, Snapshot active) {
+        GitRevert revert = plan(all, isComplete, parts, active);
+        if (revert.command().isEmpty()) {
+            return revert;
+        }
+        List<CommitChange> own =
+                withoutUndone(all).stream().filter(Item::isOwn).map(Item::change).toList();
+        if (own.stream().anyMatch(each -> mayRequireMasking(each, active))) {
+            return GitRevert.withoutCommand(
+                    "reverting the commits could remove masking that a boundary requires; correct the change by editing the files",
+                    revert.commits());
+        }
+        boolean changesConfiguration =
+                own.stream()
+                        .flatMap(each -> each.effects().parts().values().stream())
+                        .anyMatch(each -> each.contains(Part.CONFIG));
+        return changesConfiguration
+                ? revert.withSideEffect(
+                        "if the change added masking, the revert removes it from every affected fleet")
+                : revert;
+    }
+
+    private static boolean mayRequireMasking(CommitChange commit, Snapshot active) {
+        return active.boundaries().stream()
+                .filter(each -> !each.requiredProcessors().isEmpty())
+                .anyMatch(each -> commit.objects().contains(each.meta().key()));
+    }
+
     /** Leaves out each pair of a commit and its exact revert. */
     private static List<Item> withoutUndone(List<Item> all) {
         List<Item> standing = new ArrayList<>();

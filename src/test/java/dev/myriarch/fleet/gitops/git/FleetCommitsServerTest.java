@@ -282,7 +282,8 @@ final class FleetCommitsServerTest {
                 .isEqualTo("reverts 1 commit, which affects pay and web");
         assertThat(revert.text(WEB)).endsWith("web and 1 fleet that you cannot see");
         assertThat(revert.warnings(WEB))
-                .singleElement()
+                .hasSize(2)
+                .first()
                 .asString()
                 .contains("may conflict", later.substring(0, 7));
 
@@ -316,6 +317,37 @@ final class FleetCommitsServerTest {
                 .contains("git revert --no-edit " + change.substring(0, 12));
         assertThat(revert("shop", first, version).fleets()).containsExactly("shop");
         assertThat(revert("pay", first, version).commits()).isEmpty();
+    }
+
+    @Test
+    void revertWarnsOfLostMaskingAndNeverRemovesARequirement() throws Exception {
+        String plain = set("web", 1);
+        repository.apply();
+        assertThat(revert("web", first, plain).warnings(WEB))
+                .singleElement()
+                .asString()
+                .contains("if the change added masking");
+
+        git.commit(
+                "mask.yaml",
+                object(
+                        "Blueprint",
+                        "mask",
+                        "config: {processors: {redaction: {allow_all_keys: true}}}"));
+        git.commit(
+                "required.yaml",
+                object(
+                        "Boundary",
+                        "security",
+                        "directory: sec\nagents: {}\nrequiredProcessors: [{id: redaction, blueprint: mask}]"));
+        git.git("reset", "--quiet", "--soft", plain);
+        String required = set("web", 2);
+        repository.apply();
+
+        assertThat(revert("web", plain, required).command()).isEmpty();
+        assertThat(revert("web", plain, required).text(WEB))
+                .contains("masking that a boundary requires");
+        assertThat(revert("web", first, plain).command()).isPresent();
     }
 
     @Test
