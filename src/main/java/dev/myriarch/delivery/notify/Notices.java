@@ -12,8 +12,10 @@ import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.distribution.release.Release;
 import dev.myriarch.fleet.dataflow.Outage;
+import dev.myriarch.fleet.gitops.model.Boundary;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.RejectedRevision;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.HotfixId;
@@ -245,7 +247,11 @@ public final class Notices {
                 .orElseThrow();
     }
 
-    public static Notification syncFailed(GitopsStatus status, Instant now) {
+    /**
+     * @param boundaries of the active revision
+     */
+    public static Notification syncFailed(
+            GitopsStatus status, List<Boundary> boundaries, Instant now) {
         List<Issue> errors = status.issues().stream().filter(Issue::isError).toList();
         Map<String, String> facts = new LinkedHashMap<>();
         errors.stream()
@@ -274,7 +280,15 @@ public final class Notices {
                         ? "Revision %s was rejected".formatted(newest)
                         : "The repository cannot be read",
                 (isRefused
-                                ? "It has %s.".formatted(Plural.of(errors.size(), "error"))
+                                ? "It has %s: %s."
+                                        .formatted(
+                                                Plural.of(errors.size(), "error"),
+                                                RejectedRevision.of(
+                                                                newest,
+                                                                List.of(),
+                                                                errors,
+                                                                boundaries)
+                                                        .reason())
                                 : sentence(status.message()))
                         + " Agents stay on the previous revision until this is fixed.",
                 facts,

@@ -20,7 +20,17 @@ class NoticesTest {
         assertThat(title(IssueCode.FLEET_AMBIGUOUS)).isEqualTo("Revision abc was rejected");
     }
 
+    @Test
+    void aRejectionNamesTheInvalidFile() {
+        assertThat(notice(IssueCode.FLEET_AMBIGUOUS).toString())
+                .contains("It has 1 error: pay/fleet.yaml is invalid");
+    }
+
     private static String title(IssueCode code) {
+        return notice(code).title();
+    }
+
+    private static Notification notice(IssueCode code) {
         GitopsStatus status =
                 new GitopsStatus(
                         "error",
@@ -29,8 +39,8 @@ class NoticesTest {
                         Optional.of(new Commit("abc", "", "", "", Instant.EPOCH)),
                         Optional.empty(),
                         Optional.empty(),
-                        List.of(Issue.error(code, "", "why")),
+                        List.of(Issue.error(code, "pay/fleet.yaml", "why")),
                         "");
-        return Notices.syncFailed(status, Instant.EPOCH).title();
+        return Notices.syncFailed(status, List.of(), Instant.EPOCH);
     }
 }

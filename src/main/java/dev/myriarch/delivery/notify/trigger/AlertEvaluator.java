@@ -15,7 +15,9 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.dataflow.Outage;
+import dev.myriarch.fleet.gitops.model.Boundary;
 import dev.myriarch.fleet.gitops.model.Issue;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
 import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
@@ -76,7 +78,9 @@ public final class AlertEvaluator {
         if (status.state().equals("error")
                 && (!status.message().isEmpty()
                         || status.issues().stream().anyMatch(Issue::isError))) {
-            notifier.send(Notices.syncFailed(status, now));
+            List<Boundary> boundaries =
+                    histories.get().active().map(Snapshot::boundaries).orElse(List.of());
+            notifier.send(Notices.syncFailed(status, boundaries, now));
         }
         Instant goneBefore = now.minus(threshold.duration());
         if (!server.isRecovering(goneBefore, now)) {
