@@ -161,8 +161,7 @@ public final class AssignmentDecider {
                                         + ShortRevision.of(pin.revision()));
         Optional<FleetSource> found = joining.history().assigned(member.fleet());
         if (found.isEmpty()) {
-            return pinned.map(pin ->
-                            failed(member, pin + ", which the server cannot read; unpin the fleet"))
+            return pinned.map(pin -> failed(member, pin + ", which the server cannot read"))
                     .orElseGet(() -> unpromoted(member));
         }
         FleetSource source = found.get();
@@ -205,10 +204,7 @@ public final class AssignmentDecider {
         Assignment before = member.agent().assignment();
         boolean isMember = before.fleet().equals(Optional.of(member.fleet().name()));
         return following(member)
-                .map(text ->
-                        failed(
-                                member,
-                                text + ", which the server cannot read; promote a later one"))
+                .map(text -> failed(member, text + ", which the server cannot read"))
                 .orElseGet(() ->
                         new Decision(
                                 Result.ASSIGNED,
