@@ -85,7 +85,7 @@ final class PrintedCommitsPgTest {
 
         assertThat(myrctl("describe commit " + own))
                 .containsPattern(
-                        "web-staging +" + own + "\\w* +waiting +the leader has not recorded")
+                        "web-staging +" + own + "\\w* +waiting +the server has not processed")
                 .containsPattern("web-production +" + own + "\\w* +waiting")
                 .doesNotContainPattern("pay-\\w+ +\\w+ +waiting");
     }
@@ -100,6 +100,30 @@ final class PrintedCommitsPgTest {
                 .noneMatch(each -> each.commit().startsWith(innocent))
                 .extracting(NextStep.Answer::kind)
                 .containsExactly("unpin", "fix");
+    }
+
+    @Test
+    void productionWaitsWhileStagingRetries() {
+        run("push web.queue=v1-drops; wait 4");
+        assertThat(myrctl("status web-production")).contains("myrctl rollout retry");
+
+        myrctl("rollout retry web-staging --reason test");
+        world.settle();
+
+        assertThat(myrctl("status web-production"))
+                .contains("Next: wait for the rollout in fleet web-staging");
+    }
+
+    @Test
+    void resumeIsNoAnswerOnceEveryHostHasFailed() {
+        run("push web-staging.queue=v1-rejected; wait 3");
+        assertThat(myrctl("status web-staging")).contains("myrctl rollout resume");
+
+        run("follow web-staging resume; wait 3");
+
+        assertThat(myrctl("status web-staging"))
+                .contains("is paused", "myrctl rollout retry")
+                .doesNotContain("myrctl rollout resume");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.history;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.marks.RolloutMarks;
@@ -38,6 +39,8 @@ public record Circumstances(
         REVERT,
         RESTART,
         FAILED_HOSTS,
+        /** No host has succeeded, and none is left to continue with. */
+        ONLY_FAILED_HOSTS,
         /** A finding pauses the rollout until an operator accepts it. */
         PAUSING_FINDING,
         /** An exporter cannot reach its destination, which an outage would explain too. */
@@ -63,8 +66,13 @@ public record Circumstances(
     }
 
     static Circumstances of(Rollout rollout) {
+        TargetCounts counts = rollout.counts();
+        boolean hasFailed = counts.of(TargetStatus.FAILED) > 0;
         return of(subject(rollout))
-                .plus(Fact.FAILED_HOSTS, rollout.counts().of(TargetStatus.FAILED) > 0)
+                .plus(Fact.FAILED_HOSTS, hasFailed)
+                .plus(
+                        Fact.ONLY_FAILED_HOSTS,
+                        hasFailed && counts.failedOrRolledBack() == counts.eligible())
                 .plus(Fact.PAUSING_FINDING, !DataFlowNotes.pausing(rollout).isEmpty())
                 .plus(
                         Fact.RETRYABLE_EXPORT,

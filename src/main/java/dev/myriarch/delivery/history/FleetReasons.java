@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 final class FleetReasons {
     static final HistoryReason RUNNING = Code.RUNNING.because("the fleet runs it");
     static final HistoryReason UNPLANNED =
-            Code.PENDING.because("the leader has not planned the rollout yet");
+            Code.PENDING.because("the server has not planned the rollout yet");
     static final HistoryReason UNRECORDED =
             Code.UNAVAILABLE
-                    .because("the leader has not recorded the active revision for the fleet yet")
+                    .because("the server has not processed the latest sync for the fleet yet")
                     .withDetails(
                             List.of(
                                     "if this lasts, check that a replica of this release leads, and read its log"));

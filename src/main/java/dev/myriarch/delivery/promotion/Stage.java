@@ -66,7 +66,7 @@ public record Stage(
                 "the checks in fleet %s could confirm no part of the change during the whole soak",
                 "of which the checks in fleet %s could confirm no part during the whole soak"),
         FAILING(
-                "fleet %s is failing, and the soak will restart when it has recovered",
+                "fleet %s is failing, and the soak cannot restart until that is resolved",
                 "with which fleet %s is failing"),
         /** The change came after the revert, so nothing is known against it. */
         PINNED(

@@ -308,7 +308,7 @@ final class FleetHistoryPgTest {
     void aHistoryOfAnEarlierRevisionIsNotUpToDate() {
         activate("r2", PPROF);
 
-        assertThat(fleet()).startsWith("runs r1; the leader has not recorded");
+        assertThat(fleet()).startsWith("runs r1; the server has not processed");
         assertThat(agents()).containsOnly(fleet());
         assertThat(outcome("r2")).isEqualTo("COMING UNAVAILABLE");
     }

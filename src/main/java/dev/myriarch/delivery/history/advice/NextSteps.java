@@ -42,7 +42,7 @@ public final class NextSteps {
         return switch (reason.code()) {
             case RUNNING, LATER_COMMIT, UNDONE, NO_CHANGE, TOO_OLD, NO_AGENTS, PENDING ->
                     NextStep.NOTHING;
-            case UNAVAILABLE -> NextStep.waiting("wait for the leader");
+            case UNAVAILABLE -> NextStep.waiting("wait for the server to update this status");
             case NOT_SYNCED -> NextStep.waiting("wait for the next sync");
             case CHANGES_STOPPED ->
                     NextStep.waiting("wait until an administrator allows changes again");

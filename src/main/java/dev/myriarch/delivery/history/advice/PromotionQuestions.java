@@ -24,7 +24,10 @@ final class PromotionQuestions {
             case "no_evidence", "no_agents" ->
                     at.reason().has(Fact.UNCONFIRMABLE) ? ofUnconfirmable(at) : withoutEvidence(at);
             case "failing", "failed", "reverted" ->
-                    ofUpstream(at).map(step -> withHotfix(at, step)).orElseGet(() -> ofFailure(at));
+                    ofUpstream(at)
+                            .map(step -> withHotfix(at, step))
+                            .or(() -> ofRetry(at))
+                            .orElseGet(() -> ofFailure(at));
             default -> NextStep.NOTHING;
         };
     }
@@ -58,12 +61,7 @@ final class PromotionQuestions {
     private static NextStep withoutEvidence(Situation at) {
         String upstream = at.reason().cause().fleet();
         // A rollout restarts the hosts, which interrupts their reports.
-        if (at.scope().sees(upstream)
-                && at.view().of(upstream).entries().stream()
-                        .map(each -> each.status().reason())
-                        .filter(each -> each.code() == Code.ROLLOUT)
-                        .map(each -> NextSteps.choose(at.view(), at.scope(), upstream, each))
-                        .anyMatch(step -> step.kind() == NextStep.Kind.WAIT)) {
+        if (rollingOutUpstream(at).findAny().isPresent()) {
             return NextStep.waiting("wait for the rollout in fleet " + upstream);
         }
         List<NextAnswer> answers = new ArrayList<>();
@@ -77,6 +75,34 @@ final class PromotionQuestions {
                 .ifPresent(each -> answers.add(each.onlyIf("only its offline hosts prevent that")));
         skipWait(at, "it cannot, and you have checked the change yourself").ifPresent(answers::add);
         return NextStep.ask("can fleet %s still test the change?".formatted(upstream), answers);
+    }
+
+    /** The upstream fleet's entries whose rollout continues without an operator. */
+    private static Stream<HistoryEntry> rollingOutUpstream(Situation at) {
+        String upstream = at.reason().cause().fleet();
+        if (!at.scope().sees(upstream)) {
+            return Stream.empty();
+        }
+        return at.view().of(upstream).entries().stream()
+                .filter(each -> each.status().reason().code() == Code.ROLLOUT)
+                .filter(each ->
+                        NextSteps.choose(at.view(), at.scope(), upstream, each.status().reason())
+                                        .kind()
+                                == NextStep.Kind.WAIT);
+    }
+
+    /** A failure stays open while the upstream fleet tries the same revision again. */
+    private static Optional<NextStep> ofRetry(Situation at) {
+        HistoryReason.Cause cause = at.reason().cause();
+        if (rollingOutUpstream(at).noneMatch(each -> each.revision().equals(cause.revision()))) {
+            return Optional.empty();
+        }
+        NextAnswer wait = at.plain(Kind.WAIT, "wait for the rollout in fleet " + cause.fleet());
+        return Optional.of(
+                NextStep.ask(
+                        "can the commits wait for fleet %s?".formatted(cause.fleet()),
+                        Stream.concat(Stream.of(wait.onlyIf("they can")), hotfix(at).stream())
+                                .toList()));
     }
 
     private static NextStep ofUnconfirmable(Situation at) {

@@ -104,7 +104,7 @@ final class RolloutQuestions {
         if (isPaused && reason.has(Fact.PAUSING_FINDING)) {
             accept().or(() -> at.offer(HistoryAction.Kind.OTHER, Kind.ACCEPT_FINDING))
                     .ifPresent(each -> answers.add(each.onlyIf("the effect is intended")));
-        } else if (isPaused) {
+        } else if (isPaused && !reason.has(Fact.ONLY_FAILED_HOSTS)) {
             answers.add(
                     at.onRollout(Kind.RESUME, "continue with the remaining hosts")
                             .onlyIf(
