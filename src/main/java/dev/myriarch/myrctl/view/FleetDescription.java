@@ -11,6 +11,12 @@ import java.util.stream.Collectors;
 public final class FleetDescription {
     private FleetDescription() {}
 
+    /** An older server sends no label. */
+    private static String pinnedCommit(DescriptionBuilder out) {
+        String label = out.text("status.pin.label");
+        return label.isEmpty() ? ShortId.ofHash(out.text("status.pin.revision")) : label;
+    }
+
     /**
      * @param promotion the fleet's {@code FleetPromotion}
      */
@@ -22,7 +28,7 @@ public final class FleetDescription {
         HistoryDescription.addStatus(out, detail.at("status").at("revisionStatus"));
         out.field(
                 "Pinned",
-                out.phrase("to %s", "status.pin.label"),
+                DescriptionBuilder.around("to %s", pinnedCommit(out)),
                 out.phrase("by %s", "status.pin.pinnedByName"),
                 Durations.ago(out.text("status.pin.pinnedAt")),
                 out.text("status.pin.reason"));
