@@ -111,6 +111,7 @@ final class PrintedCommitsPgTest {
         world.settle();
 
         assertThat(myrctl("status web-production"))
+                .as(myrctl("status web-staging"))
                 .contains("Next: wait for the rollout in fleet web-staging");
     }
 

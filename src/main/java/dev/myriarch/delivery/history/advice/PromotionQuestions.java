@@ -24,9 +24,8 @@ final class PromotionQuestions {
             case "no_evidence", "no_agents" ->
                     at.reason().has(Fact.UNCONFIRMABLE) ? ofUnconfirmable(at) : withoutEvidence(at);
             case "failing", "failed", "reverted" ->
-                    ofUpstream(at)
-                            .map(step -> withHotfix(at, step))
-                            .or(() -> ofRetry(at))
+                    ofRetry(at)
+                            .or(() -> ofUpstream(at).map(step -> withHotfix(at, step)))
                             .orElseGet(() -> ofFailure(at));
             default -> NextStep.NOTHING;
         };
