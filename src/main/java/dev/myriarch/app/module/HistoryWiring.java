@@ -9,6 +9,7 @@ import dev.myriarch.delivery.history.api.HistoryHandlers;
 import dev.myriarch.delivery.history.api.NextStepBodies;
 import dev.myriarch.delivery.history.pg.HistoryStorePg;
 import dev.myriarch.delivery.rollout.api.RolloutHandlers;
+import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.RevisionCache;
@@ -66,7 +67,8 @@ final class HistoryWiring {
                                 agents,
                                 promotions.store(),
                                 promotions.hotfixes(),
-                                commits),
+                                commits,
+                                new RolloutCommitsPg(core.database())),
                         fleet -> core.bus().publish(new BusEvent.FleetHistoryChanged(fleet)),
                         (fleet, e) ->
                                 LOG.log(

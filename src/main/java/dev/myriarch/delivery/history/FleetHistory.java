@@ -49,15 +49,27 @@ public record FleetHistory(
      * @param assigned the entry whose configuration its agents are assigned
      * @param catchUp why hosts lack what has completed
      * @param knownGood the entries that an undo may return to; earlier releases stored none
+     * @param brought see {@link BroughtCommits}; earlier releases stored none
      */
     public record Summary(
             long running,
             long assigned,
             Optional<HistoryReason> catchUp,
             Optional<Rejection> rejection,
-            List<Long> knownGood) {
+            List<Long> knownGood,
+            Map<RolloutId, List<String>> brought) {
         public Summary {
             knownGood = List.copyOf(knownGood);
+            brought = Map.copyOf(brought);
+        }
+
+        public Summary(
+                long running,
+                long assigned,
+                Optional<HistoryReason> catchUp,
+                Optional<Rejection> rejection,
+                List<Long> knownGood) {
+            this(running, assigned, catchUp, rejection, knownGood, Map.of());
         }
     }
 
@@ -72,6 +84,18 @@ public record FleetHistory(
                 List.of(),
                 Map.of(),
                 new Summary(0, 0, Optional.empty(), Optional.empty(), List.of()));
+    }
+
+    FleetHistory withBrought(Map<RolloutId, List<String>> brought) {
+        var next =
+                new Summary(
+                        summary.running(),
+                        summary.assigned(),
+                        summary.catchUp(),
+                        summary.rejection(),
+                        summary.knownGood(),
+                        brought);
+        return new FleetHistory(fleet, revision, position, entries, completed, next);
     }
 
     /** The number of the entry up to which the configuration is complete. */

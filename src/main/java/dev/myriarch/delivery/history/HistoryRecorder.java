@@ -8,6 +8,7 @@ import dev.myriarch.delivery.promotion.Stage;
 import dev.myriarch.delivery.promotion.Stages;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.controller.RolloutCommits;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRenderer;
@@ -59,7 +60,8 @@ public final class HistoryRecorder {
             AgentStore agents,
             PromotionStore promotions,
             HotfixCheck hotfixes,
-            CommitHistory commits) {}
+            CommitHistory commits,
+            RolloutCommits links) {}
 
     /**
      * @param result empty after a failure
@@ -174,7 +176,11 @@ public final class HistoryRecorder {
                 }
                 List<Rollout> rollouts = observer.recent(revisions.of(name));
                 Optional<RolloutId> rolledBackTo = observer.rolledBackTo(rollouts);
-                FleetHistory next = decide(fleet, before, promotion, rollouts, rolledBackTo);
+                FleetHistory next =
+                        withBrought(
+                                decide(fleet, before, promotion, rollouts, rolledBackTo),
+                                before,
+                                rollouts);
                 if (!before.equals(Optional.of(next))) {
                     if (!observer.store().write(before, next)) {
                         return false;
@@ -205,6 +211,17 @@ public final class HistoryRecorder {
                 failed.accept(name, e);
                 return false;
             }
+        }
+
+        private FleetHistory withBrought(
+                FleetHistory next, Optional<FleetHistory> before, List<Rollout> rollouts) {
+            return next.withBrought(
+                    new BroughtCommits(sources.commits(), sources.links())
+                            .of(
+                                    next,
+                                    rollouts,
+                                    revisions.of(next.fleet()).openMarks(),
+                                    before.map(each -> each.summary().brought()).orElse(Map.of())));
         }
 
         private FleetHistory decide(

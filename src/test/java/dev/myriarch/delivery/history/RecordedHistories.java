@@ -9,6 +9,7 @@ import dev.myriarch.delivery.promotion.pg.PromotionStorePg;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.pg.RolloutCommitsPg;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
 import dev.myriarch.distribution.artifact.pg.PackageOfferStorePg;
@@ -90,7 +91,8 @@ public final class RecordedHistories {
                                 agents,
                                 promotions,
                                 new HotfixCheck(revisions.store(), List::of, clock),
-                                commits),
+                                commits,
+                                new RolloutCommitsPg(database)),
                         written::add,
                         failures::put,
                         clock);

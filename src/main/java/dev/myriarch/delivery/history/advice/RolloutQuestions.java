@@ -38,7 +38,15 @@ final class RolloutQuestions {
                 at.commits().broughtBy(reason.cause()).stream()
                         .filter(each -> isFromGit && (isOver || each.status().state().isOpen()))
                         .toList();
-        suspects = at.commits().standing(entries);
+        List<String> brought =
+                reason.cause()
+                        .rollout()
+                        .map(at.view().of(at.fleet()).summary().brought()::get)
+                        .orElse(List.of());
+        suspects =
+                at.commits().standing(entries).stream()
+                        .filter(each -> brought.isEmpty() || brought.contains(each.sha()))
+                        .toList();
     }
 
     static boolean needsDecision(HistoryReason reason) {

@@ -55,6 +55,13 @@ final class HistoryCodec {
                         .put("running", summary.running())
                         .put("assigned", summary.assigned())
                         .texts("knownGood", summary.knownGood())
+                        .objects(
+                                "brought",
+                                summary.brought().entrySet().stream()
+                                        .map(each ->
+                                                new Fields()
+                                                        .put("rollout", each.getKey().toString())
+                                                        .texts("commits", each.getValue())))
                         .object("catchUp", summary.catchUp().map(HistoryCodec::writeReason))
                         .object(
                                 "rejection",
@@ -87,7 +94,12 @@ final class HistoryCodec {
                                 .map(each ->
                                         new Rejection(
                                                 (int) number(each, "commits"), readReason(each))),
-                        json.texts("knownGood").stream().map(Long::valueOf).toList()));
+                        json.texts("knownGood").stream().map(Long::valueOf).toList(),
+                        json.objects("brought").stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                each -> rollout(each).orElseThrow(),
+                                                each -> each.texts("commits")))));
     }
 
     private static Fields writeEntry(HistoryEntry entry) {
