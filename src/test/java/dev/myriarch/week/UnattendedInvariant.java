@@ -56,6 +56,7 @@ final class UnattendedInvariant implements Invariant {
                 exemptIf(!commit.tree().settings(fleet).faulty().isEmpty(), fleet, "a fault");
                 exemptIf(!isDeclared(commit, fleet), fleet, "an undeclared effect");
                 exemptIf(mayLackBaseline(commit, fleet), fleet, "a factor declared in an outage");
+                exemptIf(endsAnalysis(commit, fleet), fleet, "a rename of staging");
                 exemptIf(
                         fleet.isProduction() && cannotSoak(commit.tree(), fleet),
                         fleet,
@@ -63,6 +64,13 @@ final class UnattendedInvariant implements Invariant {
             }
         }
         seenCommits = commits.size();
+    }
+
+    /** A soak cannot end by itself once a rename has ended the analysis of its rollout. */
+    private boolean endsAnalysis(GitBranch.Entry commit, FleetId fleet) {
+        return !fleet.isProduction()
+                && fleet.hasSelfTelemetry()
+                && !commit.tree().name(fleet).equals(world.git.parent(commit).tree().name(fleet));
     }
 
     /** Without exports from before the change, the soak cannot confirm a declared factor. */

@@ -13,22 +13,40 @@ public record Proof(boolean isIdle, List<String> unproven, boolean needsOperator
     /** Also of a change that is not analyzed. */
     public static final Proof WITHOUT_DOUBT = new Proof(false, List.of(), false);
 
+    private static final String RENAMED = "its data flow since the fleet was renamed";
+
+    /** Of a rollout under a former name of the fleet, which the server no longer analyzes. */
+    public static final Proof ENDED_BY_RENAME = new Proof(true, List.of(RENAMED), true);
+
     static final String UNCONFIRMABLE = "more data will not confirm it";
 
     public Proof {
         unproven = List.copyOf(unproven);
     }
 
-    /** Evidence is not lost when traffic ends, or with the memory of a leader. */
+    /**
+     * Evidence is not lost when traffic ends, or with the memory of a leader. After a rename it is,
+     * because a later fault would go unnoticed.
+     */
     Proof improvedBy(Proof later) {
+        if (later.isEndedByRename()) {
+            return later;
+        }
         return new Proof(
                 isIdle && later.isIdle,
                 unproven.stream().filter(later.unproven::contains).toList(),
                 isIdle && later.needsOperator);
     }
 
+    private boolean isEndedByRename() {
+        return needsOperator && unproven.contains(RENAMED);
+    }
+
     /** Whether data can still confirm an idle change. */
     String outlook() {
+        if (isEndedByRename()) {
+            return UNCONFIRMABLE + ", because renaming the fleet ended the analysis";
+        }
         return needsOperator ? UNCONFIRMABLE : "those checks need data";
     }
 }

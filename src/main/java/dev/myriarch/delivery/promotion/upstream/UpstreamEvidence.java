@@ -19,8 +19,10 @@ final class UpstreamEvidence {
 
     /**
      * @param completed the latest first
+     * @param beforeRename those that completed under a former name of the fleet
      */
-    static List<Upstream.Evidence> of(List<Rollout> completed, SoakWatches watches) {
+    static List<Upstream.Evidence> of(
+            List<Rollout> completed, List<Rollout> beforeRename, SoakWatches watches) {
         List<Upstream.Evidence> found = new ArrayList<>();
         Set<String> passed = new HashSet<>();
         for (Rollout rollout : completed) {
@@ -30,19 +32,27 @@ final class UpstreamEvidence {
             if (rollout.analysis().isEmpty() && checks(rollout).findAny().isEmpty()) {
                 continue;
             }
-            Proof proof = proof(rollout, passed, watches);
-            if (!rollout.keepsConfiguration()) {
-                found.add(new Upstream.Evidence(Optional.empty(), rollout.change().to(), proof));
-            }
-            for (Program program : Program.values()) {
-                UpstreamVersions.of(program, List.of(rollout))
-                        .forEach(each ->
-                                found.add(
-                                        new Upstream.Evidence(
-                                                Optional.of(program),
-                                                UpstreamVersions.target(program, each),
-                                                proof)));
-            }
+            found.addAll(ofRollout(rollout, proof(rollout, passed, watches)));
+        }
+        beforeRename.stream()
+                .filter(each -> each.analysis().isPresent())
+                .forEach(each -> found.addAll(ofRollout(each, Proof.ENDED_BY_RENAME)));
+        return found;
+    }
+
+    private static List<Upstream.Evidence> ofRollout(Rollout rollout, Proof proof) {
+        List<Upstream.Evidence> found = new ArrayList<>();
+        if (!rollout.keepsConfiguration()) {
+            found.add(new Upstream.Evidence(Optional.empty(), rollout.change().to(), proof));
+        }
+        for (Program program : Program.values()) {
+            UpstreamVersions.of(program, List.of(rollout))
+                    .forEach(each ->
+                            found.add(
+                                    new Upstream.Evidence(
+                                            Optional.of(program),
+                                            UpstreamVersions.target(program, each),
+                                            proof)));
         }
         return found;
     }

@@ -68,11 +68,7 @@ public record UpstreamObserver(
      */
     public Observation observe(AssignmentHistory history, Fleet fleet, Instant since, Instant now) {
         List<Rollout> rollouts = recent.apply(fleet.name());
-        List<Rollout> completed =
-                rollouts.stream()
-                        .filter(each -> status(each) == RolloutStatus.COMPLETED)
-                        .filter(each -> !each.state().finishedAt().orElseThrow().isBefore(since))
-                        .toList();
+        List<Rollout> completed = completedSince(since, rollouts);
         List<Rollout> analyzed =
                 completed.stream().filter(each -> each.analysis().isPresent()).toList();
         Agents agents = store.agents(fleet.name(), now);
@@ -106,8 +102,27 @@ public record UpstreamObserver(
                                 .map(each -> unjudged(each, now))
                                 .max(Comparator.naturalOrder())
                                 .orElse(Duration.ZERO),
-                        UpstreamEvidence.of(completed, watches)),
+                        UpstreamEvidence.of(
+                                completed,
+                                completedSince(since, underFormerNames(history, revisions)),
+                                watches)),
                 analyzed.stream().map(Rollout::id).toList());
+    }
+
+    private static List<Rollout> completedSince(Instant since, List<Rollout> rollouts) {
+        return rollouts.stream()
+                .filter(each -> status(each) == RolloutStatus.COMPLETED)
+                .filter(each -> !each.state().finishedAt().orElseThrow().isBefore(since))
+                .toList();
+    }
+
+    private List<Rollout> underFormerNames(AssignmentHistory history, FleetRevisions revisions) {
+        return revisions.entries().stream()
+                .map(FleetRevisions.Entry::declaredAs)
+                .distinct()
+                .filter(name -> history.evaluated().fleet(name).isEmpty())
+                .flatMap(name -> recent.apply(name).stream())
+                .toList();
     }
 
     /** A rollout can complete, or be superseded, while all its targets are offline. */
