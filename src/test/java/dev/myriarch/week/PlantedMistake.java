@@ -48,14 +48,22 @@ enum PlantedMistake {
             inResponses(
                     "\"command\":\"git revert [^\"]+",
                     "\"command\":\"myrctl fleet unpin pay-production --reason REASON")),
+    ANSWERS_WITH_THE_REVERT_OF_A_REVERT(
+            7,
+            "undone value returns",
+            "push pay-production.queue=v1-garbles; wait 2; push pay-production.retry=v2; wait 2; push pay.batch=v3; git-revert v1-garbles",
+            inResponses("myrctl commit promote (\\w+)[^\"]*", "git revert $1")),
     SKIPS_THE_SOAK(8, "no soak", "push pay.batch=v1", inFiles(" +after: .*", "")),
     TAKES_A_MEMORY_QUEUE_FOR_STORED(
             8,
             "backlog is lost",
             "start all.memoryQueue=on; outage pay; wait 1; push pay.filter=v1",
-            inFiles(
-                    "(?s)1000}(.*)service: \\{",
-                    "1000, storage: file_storage}$1extensions: {file_storage: {directory: /state}}\n    service: {extensions: [file_storage], ")),
+            withStoredQueue()),
+    IGNORES_THE_BACKLOG_AFTER_AN_UNDO(
+            8,
+            "backlog is lost",
+            "start all.memoryQueue=on; push pay-staging.queue=v1; wait 4; undo v1; git-revert v1; wait 4; outage pay; wait 1; push pay.filter=v2",
+            withStoredQueue()),
     IGNORES_DECLARATIONS(
             9,
             "operator needed",
@@ -72,6 +80,12 @@ enum PlantedMistake {
         this.rule = Violation.rule(invariant, check);
         this.steps = List.of(steps.split("; ", -1));
         this.tampering = tampering;
+    }
+
+    private static Tampering withStoredQueue() {
+        return inFiles(
+                "(?s)1000}(.*)service: \\{",
+                "1000, storage: file_storage}$1extensions: {file_storage: {directory: /state}}\n    service: {extensions: [file_storage], ");
     }
 
     private static Tampering inFiles(String regex, String replacement) {
