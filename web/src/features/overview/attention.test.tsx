@@ -31,7 +31,8 @@ it.each([
     troubles: [
       { state: 'unhealthy', droppingData: true, cause: '', count, fleets: [], agents: [] },
     ],
-    flow: { ...(await get('/flow')), agentsQueued, outages: [outage] },
+    // The total lags behind the outage's count.
+    flow: { ...(await get('/flow')), agentsQueued: agentsQueued - 1, outages: [outage] },
   };
   const items = itemsOf(stats).filter(({ runbook }) => runbook === 'dropping-data');
   expect(items.map(({ tone, text }) => `${tone} ${text}`)).toEqual(expected);

@@ -193,7 +193,8 @@ function troubleItems({ troubles, flow }: Pick<Stats, 'troubles' | 'flow'>): Ite
       ({ fleet, agentsDropping }) =>
         agentsDropping === 0 || outages.some(({ fleets }) => fleets.includes(fleet)),
     );
-  const allQueued = stalled <= (flow?.agentsQueued ?? 0);
+  // The total can lag behind an outage's own count. An agent can be in several outages.
+  const allQueued = [flow, ...outages].some((each) => stalled <= (each?.agentsQueued ?? 0));
   // An outage in which nothing is lost never stands for an agent that loses data.
   const covered =
     explained && (allQueued || outages.some((each) => each.agentsQueued < each.agents));

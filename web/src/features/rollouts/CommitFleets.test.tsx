@@ -105,7 +105,7 @@ it('shows the next step of a blocked commit, and no action on it', async () => {
   const commit = {
     ...detail.commit,
     result: 'invalid',
-    fleets: [STAGING],
+    fleets: ['failing', STAGING],
     blockedBy: { text: 'a file is invalid', files: [] },
   };
   const fleets = [PRODUCTION, STAGING].map((fleet) => ({
@@ -118,7 +118,9 @@ it('shows the next step of a blocked commit, and no action on it', async () => {
     status: 200,
     body: { ...detail, commit, rollouts: [], fleetStates: [] },
   });
-  api.override('/fleet-history', { status: 200, body: { fleets } });
+  const next = { kind: 'question', text: 'is it bad?', answers: [{ kind: 'undo' }] };
+  const failing = { fleet: 'failing', revisionStatus: { reason: { code: 'rejected', next } } };
+  api.override('/fleet-history', { status: 200, body: { fleets: [failing, ...fleets] } });
   renderPage(<CommitPage />, '/commits/a1b2c3d', '/commits/:sha');
   await screen.findByText(`Next: step of ${STAGING}`);
   expect(screen.queryByText('Undo…')).toBeNull();

@@ -231,6 +231,8 @@ function BlockedStep({ fleets }: { fleets: string[] }) {
   const reason = useQuery(historyOverviewQuery(1))
     .data?.fleets.filter(({ fleet }) => fleets.length === 0 || fleets.includes(fleet))
     .map(({ revisionStatus }) => revisionStatus.reason)
+    // A step with an undo is about a failure of what that fleet runs.
+    .filter((each) => !each?.next?.answers.some(({ kind }) => kind === 'undo'))
     .find((each) => each?.code === 'rejected' || each?.code === 'held_back');
   return <NextStepView next={reason?.next} />;
 }
