@@ -110,7 +110,10 @@ public final class NotificationsCapability implements Capability {
                         notifier);
         promotionNotices =
                 new PromotionNotifier(
-                        new PendingPromotionEvents(values, core.clock()), histories, notifier);
+                        new PendingPromotionEvents(values, core.clock()),
+                        histories,
+                        HistoryWiring.labels(core),
+                        notifier);
         releaseNotices =
                 new ReleaseNotifier(
                         new PendingReleases(values), new ReleaseStorePg(core.database()), notifier);

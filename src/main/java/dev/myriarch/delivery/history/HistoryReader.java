@@ -9,7 +9,6 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
-import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.AgentKind;
 import java.time.Instant;
@@ -29,12 +28,11 @@ public record HistoryReader(
     /** The histories at one moment. Immutable. */
     public record View(Optional<Snapshot> active, Map<String, FleetHistory> histories) {
 
-        /** The fleet's own commit in a revision; the revision itself if the history lacks it. */
-        public String label(String fleet, String revision) {
+        /** The fleet's own commit in a revision; empty if no entry names the revision. */
+        public Optional<String> label(String fleet, String revision) {
             FleetHistory history = of(fleet);
             return history.at(history.indexOf(revision, Instant.MAX, Map.of()))
-                    .map(HistoryEntry::label)
-                    .orElse(ShortRevision.compact(revision));
+                    .map(HistoryEntry::label);
         }
 
         public FleetHistory of(String fleet) {

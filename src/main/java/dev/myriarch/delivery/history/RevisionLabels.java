@@ -72,6 +72,30 @@ public record RevisionLabels(HistoryStore store, CommitHistory commits) {
                 .collect(Collectors.joining(" + "));
     }
 
+    /** Also for a revision that the leader has promoted before it has written the history. */
+    public String label(HistoryReader.View view, String fleet, String revision) {
+        String recorded = view.of(fleet).revision();
+        return view.label(fleet, revision)
+                .or(() ->
+                        commits
+                                .log(List.of(recorded, revision))
+                                .between(fleet, recorded, revision)
+                                .stream()
+                                .filter(_ -> HotfixId.parse(revision).isEmpty())
+                                .findFirst()
+                                .map(each -> ShortRevision.compact(each.sha())))
+                .or(() ->
+                        isAfter(revision, view.of(fleet))
+                                ? view.label(fleet, recorded)
+                                : Optional.empty())
+                .orElseGet(() -> label(fleet, revision));
+    }
+
+    private boolean isAfter(String revision, FleetHistory history) {
+        HistoryStore.Sync sync = store.syncs(Set.of(revision)).get(revision);
+        return sync != null && sync.fixes().isEmpty() && sync.position() > history.position();
+    }
+
     private List<String> sources(HotfixId id) {
         return Stream.concat(Stream.of(id.base()), id.fixes().stream())
                 .map(prefix -> {

@@ -14,6 +14,7 @@ import dev.myriarch.distribution.release.Release;
 import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.gitops.model.Boundary;
 import dev.myriarch.fleet.gitops.model.Commit;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RejectedRevision;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
@@ -71,6 +72,7 @@ public final class Notices {
     /**
      * @param key names what happened among all that happens to rollouts
      * @param text what the engine says about it
+     * @param commits the rollout's own, the newest first
      * @return empty when nobody is told of this
      */
     public static Optional<Notification> rollout(
@@ -80,8 +82,9 @@ public final class Notices {
             Rollout rollout,
             RolloutFailures failures,
             HistoryReader.View histories,
+            List<FleetCommit> commits,
             Instant now) {
-        String target = shortTarget(rollout, histories);
+        String target = shortTarget(rollout, histories, commits);
         return NotificationEvent.of(type)
                 .map(event ->
                         new Notification(
@@ -160,7 +163,8 @@ public final class Notices {
     }
 
     /** The fleet's own commit: the revision itself may be a commit of another team. */
-    private static String shortTarget(Rollout rollout, HistoryReader.View histories) {
+    private static String shortTarget(
+            Rollout rollout, HistoryReader.View histories, List<FleetCommit> commits) {
         Rollout.Change change = rollout.change();
         if (!isConfig(rollout)) {
             return change.to();
@@ -171,7 +175,13 @@ public final class Notices {
                                 && each.isHotfix() == HotfixId.parse(change.to()).isPresent())
                 .findFirst()
                 .map(HistoryEntry::label)
-                .orElseGet(() -> histories.label(change.fleet(), change.to()));
+                .or(() -> histories.label(change.fleet(), change.to()))
+                // The leader starts a rollout before it writes the history.
+                .orElseGet(() ->
+                        ShortRevision.compact(
+                                commits.isEmpty() || HotfixId.parse(change.to()).isPresent()
+                                        ? change.to()
+                                        : commits.getFirst().sha()));
     }
 
     /** The engine's texts name the revision, which may be a commit of another team. */
@@ -243,6 +253,7 @@ public final class Notices {
                         rollout,
                         failures,
                         histories,
+                        List.of(),
                         now)
                 .orElseThrow();
     }

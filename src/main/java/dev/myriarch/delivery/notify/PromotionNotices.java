@@ -16,9 +16,13 @@ import java.util.stream.Collectors;
 public final class PromotionNotices {
     private PromotionNotices() {}
 
-    /** A revision that is held again for the same reason has the same key, and is sent once. */
-    public static Notification of(PromotionEvent event, HistoryReader.View histories, Instant now) {
-        String revision = histories.label(event.fleet(), event.revision());
+    /**
+     * A revision that is held again for the same reason has the same key, and is sent once.
+     *
+     * @param revision the fleet's own commit in the event's revision
+     */
+    public static Notification of(
+            PromotionEvent event, String revision, HistoryReader.View histories, Instant now) {
         String text =
                 RevisionLabels.withOwnCommits(
                         Notices.withOwnCommit(event.text(), event.revision(), revision),

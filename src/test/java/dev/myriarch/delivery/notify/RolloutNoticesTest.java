@@ -16,6 +16,7 @@ import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
+import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.lib.base.Value;
 import java.time.Instant;
 import java.util.List;
@@ -89,6 +90,25 @@ class RolloutNoticesTest {
         assertThat(notice.facts()).containsEntry("Fleet commit", "0e1f2a3");
     }
 
+    @Test
+    void aRolloutThatTheHistoryLacksNamesItsOwnCommit() {
+        Notification notice =
+                Notices.rollout(
+                                "key",
+                                "rollout.started",
+                                "it gets c0ffee",
+                                rollout(RolloutPurpose.CHANGE, TargetCounts.NONE),
+                                RolloutFailures.NONE,
+                                new HistoryReader.View(Optional.empty(), Map.of()),
+                                List.of(
+                                        new FleetCommit(
+                                                "0e1f2a3", "Edit", "Ann", "c0ffee", List.of())),
+                                Instant.EPOCH)
+                        .orElseThrow();
+
+        assertThat(notice.summary()).isEqualTo("It gets 0e1f2a3.");
+    }
+
     /** The sync c0ffee ends with a commit of another team. */
     private static HistoryReader.View histories() {
         var entry =
@@ -133,6 +153,7 @@ class RolloutNoticesTest {
                         rollout(purpose, counts),
                         failures,
                         histories(),
+                        List.of(),
                         Instant.EPOCH)
                 .orElseThrow();
     }

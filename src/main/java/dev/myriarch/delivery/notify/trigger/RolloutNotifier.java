@@ -61,20 +61,20 @@ public final class RolloutNotifier {
         Effect.Notify notice = each.notice();
         HistoryReader.View view = histories.get();
         return rollouts.find(notice.rollout())
-                .flatMap(rollout ->
-                        Notices.rollout(
-                                        each.key(),
-                                        notice.type(),
-                                        notice.text(),
-                                        rollout,
-                                        rollouts.failures(rollout),
-                                        view,
-                                        each.at())
-                                .map(message ->
-                                        PromotionNotices.withNextStage(
-                                                message, rollout, view.fleets()))
-                                .map(message ->
-                                        CommitNotices.withCommits(
-                                                message, commits.apply(rollout))));
+                .flatMap(rollout -> {
+                    List<FleetCommit> own = commits.apply(rollout);
+                    return Notices.rollout(
+                                    each.key(),
+                                    notice.type(),
+                                    notice.text(),
+                                    rollout,
+                                    rollouts.failures(rollout),
+                                    view,
+                                    own,
+                                    each.at())
+                            .map(message ->
+                                    PromotionNotices.withNextStage(message, rollout, view.fleets()))
+                            .map(message -> CommitNotices.withCommits(message, own));
+                });
     }
 }
