@@ -2,7 +2,6 @@ package dev.myriarch.delivery.promotion;
 
 import dev.myriarch.delivery.promotion.Stage.Remark;
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -65,17 +64,13 @@ final class Remarks {
                 .forEach((index, isInEffect) ->
                         promotion
                                 .revision()
-                                .ifPresent(revision ->
+                                .ifPresent(_ ->
                                         of(index)
                                                 .add(
                                                         new Remark(
                                                                 "",
                                                                 isInEffect
-                                                                        ? "the revert does not wait for that: until then the fleet follows revision %s, without the reverted commit"
-                                                                                .formatted(
-                                                                                        ShortRevision
-                                                                                                .of(
-                                                                                                        revision))
+                                                                        ? "the revert does not wait for that: until then the fleet follows an earlier revision, without the reverted commit"
                                                                         : WAITING_REVERT,
                                                                 ""))));
     }

@@ -72,7 +72,9 @@ public record Stage(
         PINNED(
                 "fleet %s is pinned after the revert of an earlier change",
                 "which cannot soak, because fleet %s is pinned"),
-        REVERTED("the change was reverted in fleet %s", "which was reverted in fleet %s"),
+        REVERTED(
+                "the change was reverted in fleet %s",
+                "which fleet %s lost when it or another commit was reverted"),
         FAILED("the change failed in fleet %s", "which failed in fleet %s");
 
         private final String ofItself;

@@ -417,7 +417,7 @@ final class PromotionRulesTest {
 
         assertThat(run.minutes(1)).isEqualTo(1);
         assertThat(run.stage(run.head).message(FleetScope.EVERYTHING))
-                .contains("until then the fleet follows revision 1");
+                .contains("until then the fleet follows an earlier revision");
 
         run.completed = run.head;
         assertThat(run.minutes(SOAK)).isEqualTo(1);

@@ -44,9 +44,21 @@ record UpstreamHealth(
             boolean reports) {
         List<Rollout> live =
                 rollouts.stream().filter(each -> each.state().status().isLive()).toList();
-        if (live.stream()
-                .anyMatch(each -> RevisionVerdict.of(each) != FleetRevisions.State.CANDIDATE)) {
-            return Condition.of(Health.FAILING, "its rollout has stopped on a failure");
+        Optional<Rollout> stopped =
+                live.stream()
+                        .filter(each -> RevisionVerdict.of(each) != FleetRevisions.State.CANDIDATE)
+                        .findFirst();
+        if (stopped.isPresent()) {
+            String cause =
+                    revisions.openMarks().stream()
+                            .filter(each -> each.rollout().equals(stopped.get().id().uuid()))
+                            .findFirst()
+                            .map(each -> ": " + each.text())
+                            .orElse("");
+            return Condition.of(
+                    Health.FAILING,
+                    "the rollout in fleet %s has stopped on a failure%s"
+                            .formatted(fleet.name(), cause));
         }
         Optional<CheckFinding> regression =
                 analyzed.stream().flatMap(each -> regressions(revisions, each)).findFirst();
