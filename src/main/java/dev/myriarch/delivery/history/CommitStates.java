@@ -96,7 +96,7 @@ public final class CommitStates {
         if (isOnHosts(entry)) {
             return revertedOnHosts.contains(commit) ? State.UNDONE : State.IN_EFFECT;
         }
-        if (status.reason().code() == Code.REVERTED) {
+        if (status.reason().code() == Code.REVERTED || isWithdrawnByRevert(status)) {
             return State.UNDONE;
         }
         if (status.state() == HistoryEntry.State.ROLLING_OUT) {
@@ -115,7 +115,10 @@ public final class CommitStates {
     public HistoryReason reasonOf(HistoryEntry entry, OwnCommit commit) {
         HistoryReason own = entry.status().reason();
         State state = stateOf(entry, commit);
-        if (state == State.UNDONE && own.code() != Code.REVERTED && own.code() != Code.UNDONE) {
+        if (state == State.UNDONE
+                && own.code() != Code.REVERTED
+                && own.code() != Code.UNDONE
+                && !isWithdrawnByRevert(entry.status())) {
             return Code.UNDONE.because("a later commit has undone it");
         }
         if (state == State.IN_EFFECT && own.code() == Code.LATER_COMMIT) {
@@ -126,6 +129,13 @@ public final class CommitStates {
                                     "the fleet runs a later revision that contains it"));
         }
         return own;
+    }
+
+    /** The fleet ran it, and a revert in an upstream fleet now holds it back without a pin. */
+    private static boolean isWithdrawnByRevert(HistoryEntry.Status status) {
+        return status.ran()
+                && status.reason().code() == Code.PROMOTION
+                && status.reason().cause().detailCode().equals("reverted");
     }
 
     /** During a revert, the hosts still have the open entries that had completed before. */

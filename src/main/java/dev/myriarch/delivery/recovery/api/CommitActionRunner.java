@@ -9,6 +9,7 @@ import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.UuidV7;
@@ -88,16 +89,16 @@ public record CommitActionRunner(
         if (errors.size() == plan.changes().size()) {
             throw errors.getFirst();
         }
-        awaitReverts(pins).forEach(each -> results.put(each.fleet(), each));
+        awaitReverts(request.active(), pins).forEach(each -> results.put(each.fleet(), each));
         return List.copyOf(results.values());
     }
 
-    private List<CommitFleetResultDto> awaitReverts(Map<Pin, ActionPlan> pins) {
+    private List<CommitFleetResultDto> awaitReverts(Snapshot active, Map<Pin, ActionPlan> pins) {
         RevertProgress progress = new RevertProgress(context);
         progress.await(pins.keySet());
         List<CommitFleetResultDto> results = new ArrayList<>();
         pins.forEach((pin, plan) -> {
-            RevertProgress.Result result = progress.of(pin, plan);
+            RevertProgress.Result result = progress.of(active, pin, plan);
             results.add(
                     new CommitFleetResultDto(
                             pin.fleet(),

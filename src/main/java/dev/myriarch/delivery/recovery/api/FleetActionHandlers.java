@@ -147,7 +147,8 @@ public final class FleetActionHandlers {
                                 caller.reference(), UndoReason.escape(reason), expedite, now));
         RevertProgress progress = new RevertProgress(context);
         progress.await(List.of(pin));
-        RevertProgress.Result result = progress.of(pin, plans.action().orElseThrow());
+        RevertProgress.Result result =
+                progress.of(found.active(), pin, plans.action().orElseThrow());
         return result(
                 result.message(),
                 result.rollout(),

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Plural;
 import java.time.Duration;
 import java.util.Collection;
@@ -38,7 +39,12 @@ record RevertProgress(FleetContext context) {
                 .isPresent();
     }
 
-    Result of(Pin pin, ActionPlan plan) {
+    Result of(Snapshot active, Pin pin, ActionPlan plan) {
+        // The revert of an upstream fleet can withdraw the promotion, which ends this pin at once.
+        boolean mayLosePin =
+                active.fleet(pin.fleet()).stream()
+                        .flatMap(each -> each.upstreams().stream())
+                        .anyMatch(each -> context.pin(each).isPresent());
         boolean isRequested = isRequested(pin);
         Optional<Rollout> rollout = context.rollouts().find(new RolloutId(pin.id()));
         String outcome =
@@ -48,8 +54,13 @@ record RevertProgress(FleetContext context) {
                                         ? "the rollout will start once the leader has planned it"
                                         : "no agent has to change");
         return new Result(
-                "fleet %s is pinned to %s; %s%s"
-                        .formatted(pin.fleet(), plan.revisionName(), outcome, plan.consequences()),
+                "fleet %s %s to %s; %s%s"
+                        .formatted(
+                                pin.fleet(),
+                                mayLosePin ? "returns" : "is pinned",
+                                plan.revisionName(),
+                                outcome,
+                                plan.consequences()),
                 rollout.map(Rollout::id));
     }
 }
