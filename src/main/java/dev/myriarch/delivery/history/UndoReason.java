@@ -27,7 +27,7 @@ public final class UndoReason {
     /**
      * The first digits of the hash. Earlier releases escaped nothing, so use it only for advice.
      */
-    static Optional<String> commitIn(String reason) {
+    public static Optional<String> commitIn(String reason) {
         return START.matcher(reason).results().findFirst().map(each -> each.group(1));
     }
 }

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.recovery.plan;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +25,19 @@ public record CommitDelta(
 
     /** How {@code git revert} begins a subject. */
     private static final String REVERT = "Revert \"";
+
+    /** Without each of these commits whose {@code git revert} is gained too, and that revert. */
+    CommitDelta withoutRevertedGains(List<FleetCommit> fixed) {
+        List<FleetCommit> left = new ArrayList<>(gains);
+        for (FleetCommit commit : fixed) {
+            left.stream()
+                    .dropWhile(each -> !each.equals(commit))
+                    .filter(each -> each.subject().equals(REVERT + commit.subject() + '"'))
+                    .findFirst()
+                    .ifPresent(revert -> left.removeAll(List.of(commit, revert)));
+        }
+        return new CommitDelta(loses, List.copyOf(left), restored, isKnown);
+    }
 
     CommitDelta withRestored(List<FleetCommit> others) {
         return new CommitDelta(loses, gains, others, isKnown);

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.recovery.plan;
 
+import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.recovery.FleetDiff;
 import dev.myriarch.delivery.recovery.RevertPlan;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
@@ -96,6 +97,15 @@ public record PinPlanner(ActionPlanner planner) {
                     "no setting of %s comes back, because later commits revert or replace them all"
                             .formatted(CommitDelta.titles(fixed)));
         }
+        boolean isRepaired =
+                delta.isKnown()
+                        && areOnlyLaterCommits(
+                                restored, pin, commits.of(to), stored.of(fleet.name()));
+        if (isRepaired) {
+            warnings.add(
+                    "this brings back what the undo of an earlier commit also took back: "
+                            + CommitDelta.titles(restored));
+        }
         if (!waiting.isEmpty()) {
             warnings.add(
                     "the fleet gets its promoted revision, without what still awaits promotion: %s; if that has the fix, unpin after its promotion"
@@ -109,12 +119,39 @@ public record PinPlanner(ActionPlanner planner) {
                 new ActionTarget(
                         fleet.name(),
                         Optional.of(to).filter(each -> !each.isEmpty()),
-                        delta.withRestored(restored),
+                        delta.withoutRevertedGains(fixed)
+                                .withRestored(isRepaired ? List.of() : restored),
                         source.map(each -> planner.diff(fleet, each, isOver))
                                 .orElse(FleetDiff.NONE),
                         List.of(),
                         ActionDelays.ofCommit(planner.context(), active, fleet),
                         warnings));
+    }
+
+    /**
+     * Whether the restored commits were only taken back because they follow the one that the
+     * operator undid. A second revert, or a failure since the pinned revision, may be about them.
+     */
+    private static boolean areOnlyLaterCommits(
+            List<FleetCommit> restored, Pin pin, List<FleetCommit> all, FleetRevisions own) {
+        List<FleetCommit> later =
+                UndoReason.commitIn(pin.request().reason()).stream()
+                        .flatMap(undone ->
+                                all.stream()
+                                        .dropWhile(each -> !each.sha().startsWith(undone))
+                                        .skip(1))
+                        .toList();
+        boolean hasFailure =
+                own.entries().stream()
+                        .dropWhile(each -> !each.revision().equals(pin.revision()))
+                        .anyMatch(each ->
+                                each.state() == FleetRevisions.State.FAILING
+                                        || each.state() == FleetRevisions.State.STOPPED
+                                        || !own.marksOn(each.revision()).isEmpty());
+        return !restored.isEmpty()
+                && later.containsAll(restored)
+                && pin.reverted().at().equals(pin.request().at())
+                && !hasFailure;
     }
 
     /**
