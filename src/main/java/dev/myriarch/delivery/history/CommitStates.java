@@ -131,11 +131,10 @@ public final class CommitStates {
         return own;
     }
 
-    /** The fleet ran it, and a revert in an upstream fleet now holds it back without a pin. */
+    /** An operator reverted it, and an upstream fleet now holds it back in place of the pin. */
     private static boolean isWithdrawnByRevert(HistoryEntry.Status status) {
-        return status.ran()
-                && status.reason().code() == Code.PROMOTION
-                && status.reason().cause().detailCode().equals("reverted");
+        return status.reason().has(Circumstances.Fact.REVERTED_HERE)
+                && status.reason().outlook() != HistoryReason.Outlook.COMING;
     }
 
     /** During a revert, the hosts still have the open entries that had completed before. */

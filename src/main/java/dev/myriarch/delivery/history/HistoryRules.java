@@ -8,6 +8,7 @@ import dev.myriarch.delivery.promotion.Stage;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.Pin;
 import java.time.Instant;
@@ -161,7 +162,23 @@ final class HistoryRules {
                                 .beforeHotfix()
                                 .filter(stage -> index < indexOf(stage.revision())))
                 .map(stage -> FleetReasons.promotion(stage, history, facts))
+                .map(reason ->
+                        reason.with(
+                                reason.circumstances()
+                                        .plus(
+                                                Circumstances.Fact.REVERTED_HERE,
+                                                wasReverted(index))))
                 .orElse(FleetReasons.UNPLANNED);
+    }
+
+    /** Whether a revert took the fleet from a revision with this entry to one without it. */
+    private boolean wasReverted(int index) {
+        List<FleetRevisions.Entry> had = facts.revisions().entries();
+        return IntStream.range(1, had.size())
+                .anyMatch(at ->
+                        had.get(at).byRevert()
+                                && indexOf(had.get(at).revision()) < index
+                                && index <= indexOf(had.get(at - 1).revision()));
     }
 
     /** An entry that is still on its way alone can run, although a later one undoes it. */
