@@ -2,8 +2,13 @@ package dev.myriarch.week;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.history.HistoryReader;
+import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.history.UndoReason;
+import dev.myriarch.delivery.history.pg.HistoryStorePg;
+import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.PooledDatabase;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.myrctl.remote.ResponseFields;
@@ -12,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
@@ -31,12 +37,14 @@ final class CommitActionsPgTest {
     private static final WeekDatabase DATABASE = WeekDatabase.create();
 
     @TempDir private Path directory;
+    private PooledDatabase database;
     private World world;
     private Week week;
 
     @BeforeEach
     void start() {
-        world = new World(directory, DATABASE.emptied(), _ -> {});
+        database = DATABASE.emptied();
+        world = new World(directory, database, _ -> {});
         week = new Week(world, "");
         week.start();
     }
@@ -78,8 +86,8 @@ final class CommitActionsPgTest {
                 .contains("does not run the commit");
         run("git-revert v2");
         assertThat(myrctl(0, "fleet unpin pay-staging"))
-                .contains("undone " + later, "no setting of " + bad)
-                .doesNotContain(bad + "  UNDONE");
+                .contains("it gains " + later, "also took back: " + later, "no setting of " + bad)
+                .doesNotContain("UNDONE", "gains  " + bad);
         run("until pay-staging.batch=v4; expect pay.queue=v0");
     }
 
@@ -100,6 +108,33 @@ final class CommitActionsPgTest {
         assertThat(myrctl(0, "status pay-staging"))
                 .contains("operator undid " + bad + ", which also took back 1 other commit")
                 .doesNotContain("only " + later, "after its promotion");
+    }
+
+    @Test
+    void unpinWarnsOfALaterCommitThatWasUndoneSeparately() {
+        String first = run("push pay-staging.queue=v1; wait 3");
+        String second = run("push pay.batch=v2; wait 2");
+        myrctl(0, "commit undo %s --reason test", second);
+        run("wait 2");
+        myrctl(0, "commit undo %s --reason test", first);
+        run("wait 2; git-revert v1");
+
+        assertThat(myrctl(0, "fleet unpin pay-staging --dry-run"))
+                .contains("brings back what was undone: " + second);
+    }
+
+    @Test
+    void labelIsTheOwnCommitBeforeTheHistoryHasTheRevision() {
+        var store = new HistoryStorePg(database);
+        var labels = new RevisionLabels(store, new CommitHistoryPg(database));
+        String recorded = run("push pay-production.queue=v1");
+        var outdated = new HistoryReader.View(Optional.empty(), store.all());
+        String unrecorded = run("commit pay-staging.queue=v2");
+        run("push web.queue=v3");
+        String head = world.git.head().sha();
+
+        assertThat(labels.label(outdated, "pay-production", head)).isEqualTo(recorded);
+        assertThat(labels.label(outdated, "pay-staging", head)).isEqualTo(unrecorded);
     }
 
     @Test
@@ -186,6 +221,8 @@ final class CommitActionsPgTest {
     @Test
     void oneAcceptanceTakesAFilterToProduction() {
         String filter = run("push web.filter=v1-filters; wait 6");
+        assertThat(myrctl(0, "status web-production"))
+                .contains("the rollout in fleet web-staging has stopped on a failure: ");
         String other = run("push web-production.batch=v2");
         assertThat(myrctl(1, "commit accept %s --reason test", other)).contains("no open failure");
         String staging = token("--role operator --fleet web-staging");
@@ -311,9 +348,15 @@ final class CommitActionsPgTest {
     void undoRevertsALaterFleetWhosePromotionItWithdraws() {
         String bad = run("push pay.queue=v1; wait 8; expect pay-production.queue=v1");
         run("push pay.batch=v2");
-
-        myrctl(0, "commit undo %s --reason test", bad);
+        assertThat(myrctl(0, "commit undo %s --reason test", bad))
+                .contains("pay-staging is pinned to", "pay-production returns to");
         run("wait 3; expect pay.queue=v0");
+        Value history = world.history(FleetId.of("pay-production"));
+        assertThat(ResponseFields.list(history, "items"))
+                .as("%s", Json.write(history))
+                .filteredOn(each -> ResponseFields.text(each, "title.revision").startsWith(bad))
+                .extracting(each -> ResponseFields.text(each, "commitState"))
+                .containsExactly("undone");
 
         Value latest =
                 ResponseFields.list(world.leader().get("/rollouts?fleet=pay-production"), "items")
