@@ -60,6 +60,15 @@ final class TiersScriptTest {
     }
 
     @Test
+    void aCommandThatReadsStandardInputSkipsNoLaterCommand() throws IOException {
+        commitList("[one]\nrun cat\nrun touch target/second\n");
+
+        repository.run("scripts/tiers run one");
+
+        assertThat(directory.resolve("target/second")).exists();
+    }
+
+    @Test
     void endsAProcessThatAPartLeftRunning() throws IOException {
         repository.write("leak.sh", "sleep 600 &\n");
         String commit = commitList("[one]\nrun sh leak.sh\n");
