@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -67,11 +68,14 @@ final class VerdictRules {
                         .mapToInt(RolloutTarget::wave)
                         .max()
                         .orElse(-1);
+        // Once an agent has succeeded, those that were already unhealthy do not stop a revert.
+        boolean ignoresUnhealthy =
+                kept.rollout().purpose() == RolloutPurpose.REVERT && lastSuccess >= 0;
         List<RolloutTarget> failed =
                 kept.targets().values().stream()
                         .filter(target ->
                                 target.state().status() == TargetStatus.FAILED
-                                        || target.wasUnhealthyBefore())
+                                        || (target.wasUnhealthyBefore() && !ignoresUnhealthy))
                         .toList();
         int lastFailure = failed.stream().mapToInt(RolloutTarget::wave).max().orElse(-1);
         List<RolloutTarget> seen = acknowledged.getOrDefault(kept.rollout().id(), List.of());
