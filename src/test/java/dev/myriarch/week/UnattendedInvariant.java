@@ -66,7 +66,7 @@ final class UnattendedInvariant implements Invariant {
         seenCommits = commits.size();
     }
 
-    /** A soak cannot end by itself once a rename has ended the analysis of its rollout. */
+    /** A soak cannot end automatically once a rename has ended the analysis of its rollout. */
     private boolean endsAnalysis(GitBranch.Entry commit, FleetId fleet) {
         return !fleet.isProduction()
                 && fleet.hasSelfTelemetry()
