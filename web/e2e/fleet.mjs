@@ -233,6 +233,7 @@ async function surviveOutage() {
   await open('Overview');
   await page.getByText(`${AGENTS} agents in 3 fleets`).waitFor();
   await page.setViewportSize(PHONE);
+  await page.getByText(/^(Reconnecting \d\d|Stale since)/).waitFor(); // the header's longest texts
   await examine(page, 'outage');
   await page.setViewportSize(DESKTOP);
   assert.equal(await banner.count(), 1, 'the outage is announced once');

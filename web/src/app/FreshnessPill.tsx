@@ -45,7 +45,7 @@ export function FreshnessPill({ state }: { state: LiveState }) {
   return (
     <span className={styles.pill} data-tone={tone} title={hint}>
       <span className={styles.dot} />
-      {text}
+      <span className={styles.text}>{text}</span>
     </span>
   );
 }
