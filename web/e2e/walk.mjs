@@ -97,6 +97,7 @@ commit('gateway.example.net', 'gateway.example.org');
 await openRollout(page);
 assert.equal(await myrctl('rollout', 'approve', fleet, '--reason=again', '--yes'), 0);
 await shows(page, 'Running');
+terminal.length = 0; // the picture has room only for the rollback
 assert.equal(await myrctl('rollout', 'rollback', fleet, '--reason=wrong-gateway', '--yes'), 0);
 await page
   .getByText(/^Roll(ing|ed) back$/)
