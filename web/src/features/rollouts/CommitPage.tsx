@@ -234,7 +234,12 @@ function BlockedStep({ fleets }: { fleets: string[] }) {
     // A step with an undo is about a failure of what that fleet runs.
     .filter((each) => !each?.next?.answers.some(({ kind }) => kind === 'undo'))
     .find((each) => each?.code === 'rejected' || each?.code === 'held_back');
-  return <NextStepView next={reason?.next} />;
+  if (reason) return <NextStepView next={reason.next} />;
+  return fleets.slice(0, 1).map((fleet) => (
+    <Link key={fleet} to={`/fleets/${encodeURIComponent(fleet)}`}>
+      Next step of fleet {fleet}
+    </Link>
+  ));
 }
 
 /** The fleets whose history has no state for the commit. */
