@@ -18,12 +18,12 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
   const entries = useQuery(fleetHistoryQuery(detail.fleet.name)).data?.items;
   if (!status) return pin && <PinNote pin={pin} />;
   const { text, running, reason } = status;
-  // The reason names the latest revision. Of several reverted or suspected commits, it may be the wrong one.
-  const ambiguous =
-    pin || (reason?.next?.answers ?? []).filter(({ kind }) => kind === 'undo').length > 1;
-  const cause = ambiguous
-    ? undefined
-    : entries?.find(({ title }) => title.revision === reason?.revision)?.title;
+  // The reason names the latest revision, which need not be the reverted or suspected commit.
+  const latest = entries?.find(({ title }) => title.revision === reason?.revision);
+  const suspectsAnother = reason?.next?.answers.some(
+    ({ kind, commit }) => kind === 'undo' && commit?.sha !== latest?.commits[0]?.sha,
+  );
+  const cause = pin || suspectsAnother ? undefined : latest?.title;
   const finding = findingOf(reason);
   const named = cause ?? running;
   return (

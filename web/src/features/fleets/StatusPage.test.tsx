@@ -64,6 +64,23 @@ it.each([
   },
 );
 
+it('names no waiting commit above the question about another one', async () => {
+  const api = await startApi();
+  const detail = await get('/fleets/{name}', { path: { name: PRODUCTION } });
+  const undo = detail.status.revisionStatus?.reason?.next?.answers.find(
+    ({ kind }) => kind === 'undo',
+  );
+  Object.assign(undo?.commit ?? {}, { sha: 'earlier' });
+  const history = await get('/fleets/{name}/history', { path: { name: PRODUCTION } });
+  api.override(`/fleets/${PRODUCTION}/history`, { status: 200, body: history });
+  api.override(`/fleets/${PRODUCTION}/`, { status: 404 });
+  api.override(`/fleets/${PRODUCTION}`, { status: 200, body: detail });
+  renderPage(<FleetPage />, `/fleets/${PRODUCTION}`, '/fleets/:name');
+  const banner = await screen.findByLabelText('Revision');
+  await within(screen.getByLabelText('Change history')).findByText(BAD.subject);
+  expect(within(banner).queryByText(new RegExp(BAD.subject))).toBeNull();
+});
+
 it('shows what a rollout waits for if the banner does not say it', async () => {
   const api = await startApi();
   const { items } = await get('/rollouts', { query: { status: ['paused'] } });

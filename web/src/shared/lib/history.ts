@@ -45,9 +45,12 @@ const FAULTS: HistoryReason['code'][] = [
 
 /** What went wrong, if an operator has to decide on it. A reason's own sentence has only the state. */
 export function findingOf(reason: HistoryReason | undefined): string | undefined {
-  return reason?.next?.kind === 'question' && FAULTS.includes(reason.code)
-    ? reason.details[0]
-    : undefined;
+  if (reason?.next?.kind !== 'question') return undefined;
+  // During a blocked sync, a step with an undo is about a failure of what the fleet runs.
+  const hasFault = ['rejected', 'held_back'].includes(reason.code)
+    ? reason.next.answers.some(({ kind }) => kind === 'undo')
+    : FAULTS.includes(reason.code);
+  return hasFault ? reason.details[0] : undefined;
 }
 
 /** How a fleet or an agent compares with Git. */

@@ -5,6 +5,7 @@ import dev.myriarch.lib.base.Ellipsis;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Why an entry, a fleet or an agent is in its state.
@@ -125,6 +126,24 @@ public record HistoryReason(
     HistoryReason withDetails(List<String> next) {
         return new HistoryReason(
                 code, text, outlook, cause, next, upstreamDetails, actions, circumstances);
+    }
+
+    /** Puts what is wrong with the running revision before this reason's own details. */
+    public HistoryReason withFindingOf(HistoryReason failure) {
+        String finding =
+                "the running revision has failed: "
+                        + failure.details().stream().findFirst().orElse(failure.text());
+        return new HistoryReason(
+                code,
+                text,
+                outlook,
+                cause,
+                Stream.concat(Stream.of(finding), details.stream()).toList(),
+                upstreamDetails.isEmpty()
+                        ? upstreamDetails
+                        : Stream.concat(Stream.of(finding), upstreamDetails.stream()).toList(),
+                actions,
+                circumstances);
     }
 
     HistoryReason withActions(List<HistoryAction> next) {

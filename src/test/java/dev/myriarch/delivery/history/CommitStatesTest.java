@@ -23,12 +23,14 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class CommitStatesTest {
     private static final RolloutId ROLLOUT = new RolloutId(new UUID(1, 1));
     private final List<HistoryEntry> entries = new ArrayList<>();
     private final Set<Long> failed = new HashSet<>();
+    private Optional<FleetHistory.Rejection> rejection = Optional.empty();
 
     /** Each commit adds a setting, or reverts the last commit that touched one. */
     @Test
@@ -129,8 +131,8 @@ final class CommitStatesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PROMOTION", "HELD_BACK"})
-    void aRegressionKeepsItsQuestionWhileALaterCommitWaits(Code code) {
+    @CsvSource({"PROMOTION, false", "PROMOTION, true", "HELD_BACK, false"})
+    void aRegressionKeepsItsQuestionWhileALaterCommitWaits(Code code, boolean isAlsoRejected) {
         commit("first", Optional.empty());
         String revision = commit("second", Optional.empty()).sha();
         HistoryReason failure =
@@ -147,17 +149,27 @@ final class CommitStatesTest {
                                         true,
                                         Optional.of(failure),
                                         List.of()));
+        HistoryReason waits = code.because("it waits");
+        if (isAlsoRejected) {
+            HistoryReason rejected = Code.REJECTED.because("a file is invalid");
+            rejection = Optional.of(new FleetHistory.Rejection(1, rejected));
+            waits = FleetReasons.withRejection(waits, rejected);
+        }
         var status =
                 new RevisionStatus(
                         Optional.of(running),
                         HistoryEntry.State.WAITING,
                         1,
                         false,
-                        Optional.of(code.because("it waits")));
+                        Optional.of(waits));
         var view = new HistoryReader.View(Optional.empty(), Map.of("f", history()));
 
-        assertThat(NextSteps.ofStatus(view, FleetScope.EVERYTHING, "f", status).text())
+        assertThat(NextSteps.urgentFailure(view, FleetScope.EVERYTHING, "f", status))
+                .contains(failure);
+        assertThat(NextSteps.choose(view, FleetScope.EVERYTHING, "f", failure).text())
                 .isEqualTo("is c1 bad?");
+        assertThat(waits.withFindingOf(failure).details())
+                .startsWith("the running revision has failed: why");
     }
 
     @Test
@@ -250,7 +262,7 @@ final class CommitStatesTest {
                 0,
                 entries,
                 Map.of(),
-                new FleetHistory.Summary(0, 0, Optional.empty(), Optional.empty(), good));
+                new FleetHistory.Summary(0, 0, Optional.empty(), rejection, good));
     }
 
     private OwnCommit commit(String subject, Optional<String> reverts) {

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.history.FleetHistory;
 import dev.myriarch.delivery.history.HistoryAction;
 import dev.myriarch.delivery.history.HistoryReader.View;
 import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.RevisionStatus;
 import dev.myriarch.delivery.history.RolloutReasons;
 import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
@@ -65,27 +66,27 @@ public final class NextSteps {
     }
 
     /**
-     * For the reason of a status. A failure of what the hosts run keeps its question while later
-     * commits soak, and during a blocked sync if an undo, which needs no commit, can end it.
+     * The failure of what the hosts run, if its question replaces the step of the status's reason.
+     * It does while later commits soak, and during a blocked sync if an undo, which needs no
+     * commit, can end it.
      */
-    public static NextStep ofStatus(
+    public static Optional<HistoryReason> urgentFailure(
             View view, FleetScope scope, String fleet, RevisionStatus status) {
         HistoryReason reason = status.reason().orElseThrow();
-        NextStep own = choose(view, scope, fleet, reason);
+        if (!List.of(Code.PROMOTION, Code.REJECTED, Code.HELD_BACK).contains(reason.code())) {
+            return Optional.empty();
+        }
+        boolean isSyncBlocked = reason.code() != Code.PROMOTION || reason.has(Fact.BLOCKED_SYNC);
         return status.running()
                 .flatMap(each -> each.status().failure())
-                .map(failure -> choose(view, scope, fleet, failure))
-                .filter(step ->
-                        switch (reason.code()) {
-                            case PROMOTION ->
-                                    own.kind() == NextStep.Kind.WAIT
-                                            && step.kind() == NextStep.Kind.QUESTION;
-                            case REJECTED, HELD_BACK ->
-                                    step.answers().stream()
-                                            .anyMatch(each -> each.kind() == Kind.UNDO);
-                            default -> false;
-                        })
-                .orElse(own);
+                .filter(failure -> {
+                    NextStep step = choose(view, scope, fleet, failure);
+                    return isSyncBlocked
+                            ? step.answers().stream().anyMatch(each -> each.kind() == Kind.UNDO)
+                            : step.kind() == NextStep.Kind.QUESTION
+                                    && choose(view, scope, fleet, reason).kind()
+                                            == NextStep.Kind.WAIT;
+                });
     }
 
     /** Empty if the rollout has ended and needs nothing. */

@@ -101,8 +101,7 @@ public record HistoryBodies(
                 status.reason().isEmpty(),
                 status.commitsBehind(),
                 status.running().map(each -> title(each, scope)),
-                status.reason()
-                        .map(each -> reason(each, NextSteps.ofStatus(view, scope, fleet, status))));
+                status.reason().map(each -> reason(each, status)));
     }
 
     static RevisionTitleDto title(HistoryEntry entry, FleetScope scope) {
@@ -156,6 +155,15 @@ public record HistoryBodies(
 
     private HistoryReasonDto reason(HistoryReason reason) {
         return reason(reason, NextSteps.choose(view, scope, fleet, reason));
+    }
+
+    private HistoryReasonDto reason(HistoryReason reason, RevisionStatus status) {
+        return NextSteps.urgentFailure(view, scope, fleet, status)
+                .map(failure ->
+                        reason(
+                                reason.withFindingOf(failure),
+                                NextSteps.choose(view, scope, fleet, failure)))
+                .orElseGet(() -> reason(reason));
     }
 
     private HistoryReasonDto reason(HistoryReason reason, NextStep next) {
