@@ -57,7 +57,7 @@ async function expectRates() {
     await page.locator(`[data-edge="${edge}"]`, { hasText: /^[1-9][\d.]*k?\/s$/ }).waitFor();
   }
   await page
-    .locator('[data-edge="logs/passwords otlp_http/siem"]', { hasText: '/s lost' })
+    .locator('[data-edge="logs/passwords otlp_http/siem"]', { hasText: '/s failed' })
     .waitFor();
 }
 

@@ -89,7 +89,7 @@ function Flow({ flow, agents }: { flow: FleetFlow; agents: number }) {
         <table aria-label="Current rates">
           <thead>
             <tr>
-              {['Items', 'In', 'Out', 'Lost'].map((name) => (
+              {['Items', 'In', 'Out', 'Failed'].map((name) => (
                 <th key={name} scope="col">
                   {name}
                 </th>

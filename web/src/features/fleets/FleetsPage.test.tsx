@@ -22,7 +22,7 @@ describe('the fleets', () => {
     renderPage(<FleetsPage />, '/fleets');
     const edge = within(await screen.findByRole('row', { name: /^edge/ }));
     await edge.findByText('900/s sent');
-    edge.getByText('300/s lost');
+    edge.getByText('300/s failed');
     await edge.findByRole('link', { name: 'Awaiting approval' });
     within(screen.getByRole('row', { name: /^gateways/ })).getByText('no reports');
   });

@@ -14,7 +14,7 @@ it.each([
 it.each([
   [3, 0, { received: 9, sent: 9 }, 'Data is flowing'],
   [3, 1, { received: 9, sent: 6, failed: 3 }, '1 agent dropping data'],
-  [3, 0, { received: 9, sent: 8, refused: 1 }, 'Some data is being lost'],
+  [3, 0, { received: 9, sent: 8, refused: 1 }, 'Some data is not getting through'],
   [3, 0, { received: 9 }, 'Receiving, but sending nothing'],
   [3, 0, {}, 'No traffic'],
   [0, 0, {}, 'No agent reports its rates'],

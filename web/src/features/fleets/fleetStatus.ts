@@ -33,7 +33,7 @@ export function flowStatus({
       word: `${plural(agentsDropping - agentsQueued, 'agent')} dropping data`,
     };
   if (signals.some((each) => each.refused + each.failed > 0))
-    return { tone: 'attention', word: 'Some data is being lost' };
+    return { tone: 'attention', word: 'Some data is not getting through' };
   if (agentsQueued > 0)
     return { ...QUEUED, word: `${plural(agentsQueued, 'agent')} queueing data` };
   if (signals.some((each) => each.sent > 0)) return { tone: 'ok', word: 'Data is flowing' };

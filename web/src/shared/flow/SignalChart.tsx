@@ -38,7 +38,7 @@ export function SignalChart({
     const { left, width } = event.currentTarget.getBoundingClientRect();
     onPoint(period.from + ((event.clientX - left) / width) * span);
   };
-  const peakLost = samples.reduce((peak, each) => Math.max(peak, each.lost), 0);
+  const peakFailed = samples.reduce((peak, each) => Math.max(peak, each.failed), 0);
   return (
     <figure className={styles.chart} data-signal={signal}>
       <figcaption>
@@ -70,10 +70,10 @@ export function SignalChart({
           viewBox="0 0 100 100"
           preserveAspectRatio="none"
           role="img"
-          aria-label={`${signal} over time: peak ${rateText(peakOf(samples))}, peak loss ${rateText(peakLost)}`}
+          aria-label={`${signal} over time: peak ${rateText(peakOf(samples))}, peak failed ${rateText(peakFailed)}`}
         >
           <path className={styles.grid} d="M0 0H100M0 50H100M0 100H100" />
-          {SERIES.filter((series) => series !== 'lost' || peakLost > 0).map((series) => {
+          {SERIES.filter((series) => series !== 'failed' || peakFailed > 0).map((series) => {
             const { line, area } = pathsOf(samples, series, period, top);
             return (
               <g key={series} data-series={series}>

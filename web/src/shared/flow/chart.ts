@@ -18,7 +18,8 @@ export function atStepEnds({ to, stepSeconds, points }: FlowSeries): FlowPoint[]
   });
 }
 
-export const SERIES = ['received', 'sent', 'lost'] as const;
+/** `failed` includes refused items. It is not always a loss: a client or a stored queue may retry. */
+export const SERIES = ['received', 'sent', 'failed'] as const;
 export type Sample = { time: number } & Record<(typeof SERIES)[number], number>;
 
 const SIGNALS = ['logs', 'metrics', 'traces', 'profiles'] as const;
@@ -33,14 +34,14 @@ export function samplesOf(points: readonly FlowPoint[]): [signal: string, sample
         time: Date.parse(time),
         received: rates?.received ?? 0,
         sent: rates?.sent ?? 0,
-        lost: rates ? rates.refused + rates.failed : 0,
+        failed: rates ? rates.refused + rates.failed : 0,
       };
     }),
   ]).filter(([, samples]) => peakOf(samples) > 0);
 }
 
 export function peakOf(samples: readonly Sample[]): number {
-  return samples.reduce((peak, each) => Math.max(peak, each.received, each.sent, each.lost), 0);
+  return samples.reduce((peak, each) => Math.max(peak, each.received, each.sent, each.failed), 0);
 }
 
 /** The top of the axis: a round number above the peak, whose half is round too. */
@@ -66,7 +67,7 @@ export function pathsOf(
     const previous = samples[index - 1];
     // A red line along the axis would suggest a loss where there is none.
     const hidden =
-      series === 'lost' && !(previous?.lost || sample.lost || samples[index + 1]?.lost);
+      series === 'failed' && !(previous?.failed || sample.failed || samples[index + 1]?.failed);
     const gap = !previous || sample.time - previous.time > period.step * 1.5;
     if (gap || hidden) runs.push([]);
     if (hidden) return;

@@ -28,7 +28,7 @@ describe('rates on edges', () => {
     );
     expect(labels(a?.receivers)).toEqual(['10/s']);
     expect(labels(b?.receivers)).toEqual(['10/s', undefined]);
-    expect(labels(a?.exporters)).toEqual([undefined, '1/s lost']);
+    expect(labels(a?.exporters)).toEqual([undefined, '1/s failed']);
     expect(a?.exporters[0]?.node.note).toBe('14/s out');
     expect(a?.exporters[1]?.node.trouble?.text).toBe('25% of logs dropped');
     expect(a?.processors[0]?.note).toBe('−60%');
@@ -151,7 +151,7 @@ describe('the layout', () => {
 });
 
 it('leaves a gap in a chart where reports are missing', () => {
-  const samples = [0, 10, 50].map((time) => ({ time, received: 0, sent: 5, lost: 0 }));
+  const samples = [0, 10, 50].map((time) => ({ time, received: 0, sent: 5, failed: 0 }));
   expect(pathsOf(samples, 'sent', { from: 0, to: 100, step: 10 }, 10).line).toBe(
     'M0.00 50.00L10.00 50.00h0M50.00 50.00h0',
   );

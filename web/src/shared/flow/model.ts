@@ -77,10 +77,10 @@ export function lanesOf(graph: PipelineGraph, flow: Flow | undefined, failures?:
     const known =
       (side === 'receivers' && !member.partial) || isOnlyUser(graph, pipeline, side, member);
     const figures = known ? figuresOf(member, pipeline.signal) : undefined;
-    const lost = figures ? figures.refused + figures.failed : 0;
+    const failed = figures ? figures.refused + figures.failed : 0;
     const rate = figures && passed(side, figures);
     let label = rate === undefined ? undefined : rateText(rate);
-    if (side === 'exporters' && lost > 0) label = `${rateText(lost)} lost`;
+    if (side === 'exporters' && failed > 0) label = `${rateText(failed)} failed`;
     const failing =
       node.trouble?.tone === 'failed' && node.trouble.signals.includes(pipeline.signal);
     return { node, member, rate, label, failing };

@@ -28,7 +28,7 @@ it('puts rates on edges and the error on its exporter, and opens details by keyb
   const exporter = await button(FAILING);
   expect(document.querySelector('[data-edge="otlp logs"]')?.textContent).toBe('1.2k/s');
   expect(document.querySelector('[data-edge="logs otlp_http/out"]')?.textContent).toBe(
-    '1.2k/s lost',
+    '1.2k/s failed',
   );
   fireEvent.keyDown(await button(/^receiver otlp/), { key: 'ArrowRight' });
   expect(document.activeElement).toBe(await button('processor batch'));
@@ -79,7 +79,7 @@ it('is a list on a phone', async () => {
   await startApi();
   showPhone();
   renderPage(<AgentPipelines agent={await agent()} />, '/');
-  await screen.findByText('1.2k/s lost');
+  await screen.findByText('1.2k/s failed');
   within(screen.getByRole('list', { name: 'exporters of logs' })).getByText('401 Unauthorized');
 });
 
@@ -102,7 +102,7 @@ it("shows a blueprint with a fleet's rates, or as declared", async () => {
 it('charts the throughput with rollouts marked, and as a table', async () => {
   const api = await startApi();
   renderPage(<Throughput />, '/');
-  await screen.findByRole('img', { name: 'logs over time: peak 1.2k/s, peak loss 1.2k/s' });
+  await screen.findByRole('img', { name: 'logs over time: peak 1.2k/s, peak failed 1.2k/s' });
   await screen.findByRole('list', { name: 'Rollouts in this period' });
   fireEvent.click(screen.getByLabelText('7 d'));
   fireEvent.click(await button('Show as table'));
