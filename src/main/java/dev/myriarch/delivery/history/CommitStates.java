@@ -5,6 +5,7 @@ import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,9 @@ public final class CommitStates {
     private final Set<OwnCommit> revertedInGit;
     private final Set<OwnCommit> revertedOnHosts;
 
+    /** The hashes of the commits that the hosts lost when the branch was reset. */
+    private final Set<String> dropped;
+
     public CommitStates(FleetHistory history) {
         this.history = history;
         Map<String, OwnCommit> byHash = new HashMap<>();
@@ -46,7 +50,40 @@ public final class CommitStates {
             byRevertSubject.put(REVERT + commit.subject() + '"', commit);
         }
         revertedInGit = revertedIn(history.entries().stream());
-        revertedOnHosts = revertedIn(history.entries().stream().filter(this::isOnHosts));
+        List<HistoryEntry> reached =
+                history.entries().stream()
+                        .filter(each -> !each.isHotfix() && isOnHosts(each))
+                        .toList();
+        List<HistoryEntry> kept = withoutDropped(reached);
+        revertedOnHosts = revertedIn(kept.stream());
+        dropped = new HashSet<>();
+        reached.forEach(entry -> of(entry).forEach(each -> dropped.add(each.sha())));
+        for (HistoryEntry entry : kept) {
+            of(entry).forEach(each -> dropped.remove(each.sha()));
+            dropped.remove(entry.revision());
+            dropped.remove(entry.source().through());
+        }
+    }
+
+    /** A force push or a directory can return to a revision, which drops the entries since then. */
+    private static List<HistoryEntry> withoutDropped(List<HistoryEntry> entries) {
+        Map<String, Integer> first = new HashMap<>();
+        for (int index = 0; index < entries.size(); index++) {
+            first.putIfAbsent(entries.get(index).revision(), index);
+            first.putIfAbsent(entries.get(index).source().through(), index);
+        }
+        List<HistoryEntry> kept = new ArrayList<>();
+        int index = entries.size() - 1;
+        while (index >= 0) {
+            HistoryEntry entry = entries.get(index);
+            kept.add(entry);
+            // An entry that was undone before it ran has taken nothing from the hosts.
+            index =
+                    entry.status().reason().code() == Code.UNDONE
+                            ? index - 1
+                            : Math.min(index - 1, first.getOrDefault(entry.revision(), index));
+        }
+        return kept.reversed();
     }
 
     /** The words that users see; {@link HistoryEntry.State} is the released form. */
@@ -94,7 +131,9 @@ public final class CommitStates {
             return State.UNDONE;
         }
         if (isOnHosts(entry)) {
-            return revertedOnHosts.contains(commit) ? State.UNDONE : State.IN_EFFECT;
+            return revertedOnHosts.contains(commit) || dropped.contains(commit.sha())
+                    ? State.UNDONE
+                    : State.IN_EFFECT;
         }
         if (status.reason().code() == Code.REVERTED || isWithdrawnByRevert(status)) {
             return State.UNDONE;
@@ -119,16 +158,29 @@ public final class CommitStates {
                 && own.code() != Code.REVERTED
                 && own.code() != Code.UNDONE
                 && !isWithdrawnByRevert(entry.status())) {
-            return Code.UNDONE.because("a later commit has undone it");
+            return Code.UNDONE.because(
+                    dropped.contains(commit.sha())
+                            ? "the repository was reset to a revision without it"
+                            : "a later commit has undone it");
         }
         if (state == State.IN_EFFECT && own.code() == Code.LATER_COMMIT) {
             return entry.status()
                     .failure()
                     .orElse(
                             Code.RUNNING.because(
-                                    "the fleet runs a later revision that contains it"));
+                                    mayBeRewritten(entry)
+                                            ? "the fleet runs a later revision, and a force push may have removed it; check the configuration"
+                                            : "the fleet runs a later revision that contains it"));
         }
         return own;
+    }
+
+    /** After an amend or a rebase, the server cannot tell which changes the new commits keep. */
+    private boolean mayBeRewritten(HistoryEntry entry) {
+        return history.after(indexOf(entry)).stream()
+                .filter(this::isOnHosts)
+                .flatMap(each -> each.commits().stream())
+                .anyMatch(each -> each.headSubject().isPresent());
     }
 
     /** An operator reverted it, and an upstream fleet now holds it back in place of the pin. */

@@ -128,6 +128,11 @@ final class CommitStatesTest {
                         Fact.RETRYABLE_EXPORT,
                         Fact.FAILED_HOSTS);
         assertThat(paused.answers().getFirst().text()).contains("then try the failed hosts again");
+        assertThat(step.answers().getFirst().when()).contains("has only just come back");
+        assertThat(paused.answers())
+                .filteredOn(each -> each.when().startsWith("it was down and has recovered"))
+                .map(NextAnswer::kind)
+                .containsExactly(NextAnswer.Kind.RETRY);
     }
 
     @ParameterizedTest
@@ -235,6 +240,63 @@ final class CommitStatesTest {
                 .isEqualTo("(a force push, or several commits)");
     }
 
+    @Test
+    void aResetUndoesTheDroppedCommitsOnceTheHostsHaveIt() {
+        commit("first", Optional.empty());
+        commit("second", Optional.empty());
+        forcePush("c0");
+        HistoryEntry reset = entries.set(2, entries.get(2).with(HistoryEntry.Status.NEW));
+        assertThat(undone()).isEmpty();
+
+        entries.set(2, reset);
+        commit("third", Optional.empty());
+        assertThat(undone()).containsExactly("c1");
+
+        forcePush("c1");
+        assertThat(undone()).containsExactly("c3");
+    }
+
+    @Test
+    void aResetThatDropsARevertRestoresItsTarget() {
+        commit("first", Optional.empty());
+        commit("undo", Optional.of("c0"));
+        forcePush("c0");
+
+        assertThat(undone()).containsExactly("c1");
+    }
+
+    @Test
+    void aRewrittenBranchIsNotSaidToContainEarlierCommits() {
+        OwnCommit first = commit("first", Optional.empty());
+        forcePush("amended");
+        entries.set(
+                0,
+                entries.getFirst()
+                        .with(
+                                new HistoryEntry.Status(
+                                        HistoryEntry.State.REPLACED,
+                                        FleetReasons.followed(entries.getLast()),
+                                        true,
+                                        Optional.empty(),
+                                        List.of())));
+
+        assertThat(undone()).isEmpty();
+        assertThat(new CommitStates(history()).reasonOf(entries.getFirst(), first).text())
+                .contains("a force push may have removed it");
+    }
+
+    private List<String> undone() {
+        var states = new CommitStates(history());
+        return entries.stream()
+                .filter(each -> states.stateOf(each) == CommitStates.State.UNDONE)
+                .map(HistoryEntry::revision)
+                .toList();
+    }
+
+    private void forcePush(String sha) {
+        add(new OwnCommit(sha, "", "", false, Optional.empty(), Optional.of("head")));
+    }
+
     private static List<NextAnswer.Kind> kinds(NextStep step) {
         return step.answers().stream().map(NextAnswer::kind).toList();
     }
@@ -266,9 +328,14 @@ final class CommitStatesTest {
     }
 
     private OwnCommit commit(String subject, Optional<String> reverts) {
+        return add(
+                new OwnCommit(
+                        "c" + entries.size(), subject, "Ada", false, reverts, Optional.empty()));
+    }
+
+    private OwnCommit add(OwnCommit commit) {
         int index = entries.size();
-        String sha = "c" + index;
-        var commit = new OwnCommit(sha, subject, "Ada", false, reverts, Optional.empty());
+        String sha = commit.sha();
         entries.add(
                 new HistoryEntry(
                         index + 1L,

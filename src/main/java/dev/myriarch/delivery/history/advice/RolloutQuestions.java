@@ -107,7 +107,10 @@ final class RolloutQuestions {
         if (hasFailedHosts) {
             answers.add(
                     at.onRollout(Kind.RETRY, "try the failed hosts again")
-                            .onlyIf("you have repaired the hosts or the destination"));
+                            .onlyIf(
+                                    reason.has(Fact.RETRYABLE_EXPORT)
+                                            ? "it was down and has recovered, or you have repaired the hosts"
+                                            : "you have repaired the hosts or the destination"));
         }
         if (isPaused && reason.has(Fact.PAUSING_FINDING)) {
             accept().or(() -> at.offer(HistoryAction.Kind.OTHER, Kind.ACCEPT_FINDING))
@@ -195,9 +198,14 @@ final class RolloutQuestions {
                         Stream.of(
                                 at.plain(
                                                 Kind.WAIT,
-                                                "wait for it to recover%s; changing the collectors would not help"
-                                                        .formatted(then))
-                                        .onlyIf("it is down")),
+                                                "wait for %s to recover%s; changing the collectors would not help"
+                                                        .formatted(
+                                                                isOver ? "the exports" : "it",
+                                                                then))
+                                        .onlyIf(
+                                                isOver
+                                                        ? "it is down, or has only just come back"
+                                                        : "it is down")),
                         ifBad().stream().map(each -> each.onlyIf("it is up, and " + each.when())))
                 .toList();
     }
