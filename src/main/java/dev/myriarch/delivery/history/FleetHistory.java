@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The stored answer to what a fleet runs, what waits, and why. {@link HistoryIntake} adds entries,
@@ -101,6 +102,18 @@ public record FleetHistory(
     /** The number of the entry up to which the configuration is complete. */
     long completedConfiguration() {
         return completed.getOrDefault(RolloutKind.CONFIG, Completed.NONE).entry();
+    }
+
+    /** Whether a rollout has an open finding that an outage of the destination could explain. */
+    public boolean hasRetryableExportFailure() {
+        return Stream.concat(
+                        summary.catchUp().stream(),
+                        entries.stream()
+                                .map(HistoryEntry::status)
+                                .flatMap(each ->
+                                        Stream.concat(
+                                                Stream.of(each.reason()), each.failure().stream())))
+                .anyMatch(each -> each.has(Circumstances.Fact.RETRYABLE_EXPORT));
     }
 
     int indexOf(long number) {

@@ -36,6 +36,9 @@ public final class Notices {
     private static final String LATER_LOSS =
             "Data is lost, without a further message, once a queue is full or its retries run out (after 5 minutes by default).";
 
+    private static final String NO_RETRY =
+            " A rollout does not retry its failed hosts automatically.";
+
     private static final int SHOWN = 5;
 
     private Notices() {}
@@ -382,9 +385,26 @@ public final class Notices {
                 NotificationEvent.AGENT_OUTAGE_ENDED,
                 destination + " " + since,
                 "Exports have recovered from the outage of " + destination,
-                "Most agents of each fleet no longer report failing exports. Any that still do get a separate message.",
+                "Most agents of each fleet no longer report failing exports. Any that still do get a separate message."
+                        + NO_RETRY
+                        + seeStatus("FLEET"),
                 facts,
                 "agents?healthState=dropping_data",
+                now);
+    }
+
+    /** Names no cause: the destination may be back, or someone may have undone a change. */
+    public static Notification fleetRecovered(
+            DroppingFleet fleet, int reporting, Instant since, Instant now) {
+        return new Notification(
+                NotificationEvent.AGENT_OUTAGE_ENDED,
+                "fleet %s %s".formatted(fleet.name(), since),
+                "Fleet %s is delivering data again".formatted(fleet.name()),
+                "No reporting agent is dropping data or has a stalled queue."
+                        + NO_RETRY
+                        + seeStatus(fleet.name()),
+                Map.of("Reporting agents", "%d of %d".formatted(reporting, fleet.total())),
+                "agents?fleet=" + fleet.name(),
                 now);
     }
 

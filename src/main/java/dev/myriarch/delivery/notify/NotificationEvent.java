@@ -30,7 +30,7 @@ public enum NotificationEvent {
     AGENT_OFFLINE_MANY("agent.offline_many", Severity.CRITICAL),
     /** Collectors of a fleet drop data. */
     AGENT_DROPPING_DATA("agent.dropping_data", Severity.CRITICAL),
-    /** The fleets that could not deliver to a destination have recovered. */
+    /** The fleets of a destination outage have recovered, or a fleet that failed outside one. */
     AGENT_OUTAGE_ENDED("agent.outage_ended", Severity.INFO),
     /**
      * Where the audit log ends, once a day, so that somebody outside can tell whether it was

@@ -183,6 +183,15 @@ public final class DroppingRule {
                         .noneMatch(sample -> isTroubled(sample.figures().of(key)));
     }
 
+    /** Whether an exporter sends data, and no component loses any or is stalled. */
+    public static boolean delivers(FlowFigures figures) {
+        return figures.components().values().stream().noneMatch(DroppingRule::isTroubled)
+                && figures.components().keySet().stream()
+                        .anyMatch(key ->
+                                key.component().kind() == FlowComponentKind.EXPORTER
+                                        && figures.of(key).sent() > 0);
+    }
+
     private static boolean isTroubled(ComponentFigures figures) {
         return lostShare(figures) >= LEAVE_SHARE || isStuck(figures);
     }

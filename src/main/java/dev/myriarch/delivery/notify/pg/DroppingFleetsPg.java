@@ -2,6 +2,7 @@ package dev.myriarch.delivery.notify.pg;
 
 import dev.myriarch.delivery.notify.DroppingFleet;
 import dev.myriarch.fleet.dataflow.ComponentError;
+import dev.myriarch.fleet.dataflow.FleetFlow;
 import dev.myriarch.fleet.dataflow.FlowStore;
 import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.dataflow.Queued;
@@ -97,6 +98,11 @@ public final class DroppingFleetsPg {
                                 fleet.example().map(AgentId::new).flatMap(this::error),
                                 fleet.queued()))
                 .toList();
+    }
+
+    /** Empty when no agent of the fleet is reporting. */
+    public Optional<FleetFlow> flow(String fleet) {
+        return flows.fleet(fleet);
     }
 
     public List<Outage> outages(Instant now) {

@@ -11,14 +11,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The outages whose end has yet to be notified, so that the next leader knows them too.
- * Thread-safe.
+ * The outages and failing fleets whose recovery has yet to be notified, so that the next leader
+ * knows them too. Thread-safe.
  */
 public record NotifiedOutagesPg(KeyValueStore values) {
     private static final String PREFIX = "notify/outage/";
+    private static final String FLEET_PREFIX = "notify/failing-fleet/";
     private static final Duration LIFETIME = Duration.ofDays(7);
     private static final int MAX_LISTED = 1_000;
 
@@ -72,6 +74,31 @@ public record NotifiedOutagesPg(KeyValueStore values) {
 
     public void remove(Notified outage) {
         values.delete(key(outage.destination()));
+    }
+
+    /** For a fleet that fails outside a recognized outage. */
+    public void addFleet(String fleet, Instant since) {
+        boolean _ =
+                values.putIfAbsent(
+                        FLEET_PREFIX + fleet,
+                        since.toString().getBytes(StandardCharsets.UTF_8),
+                        LIFETIME);
+    }
+
+    /** By name, when each one was added. */
+    public Map<String, Instant> failingFleets() {
+        return values.list(FLEET_PREFIX, MAX_LISTED).entrySet().stream()
+                .collect(
+                        Collectors.toMap(
+                                each -> each.getKey().substring(FLEET_PREFIX.length()),
+                                each ->
+                                        Instant.parse(
+                                                new String(
+                                                        each.getValue(), StandardCharsets.UTF_8))));
+    }
+
+    public void removeFleet(String fleet) {
+        values.delete(FLEET_PREFIX + fleet);
     }
 
     private static String key(String destination) {

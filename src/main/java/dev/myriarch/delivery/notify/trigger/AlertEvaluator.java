@@ -14,6 +14,7 @@ import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.dataflow.DroppingRule;
 import dev.myriarch.fleet.dataflow.Outage;
 import dev.myriarch.fleet.gitops.model.Boundary;
 import dev.myriarch.fleet.gitops.model.Issue;
@@ -23,7 +24,10 @@ import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Checks for persistent problems that cause no event (a failing sync, many offline agents, data
@@ -93,7 +97,23 @@ public final class AlertEvaluator {
         }
         List<DroppingFleet> fleets = dropping.count(now);
         fleets.forEach(fleet -> evaluate(fleet, now));
+        // The message about the end of an outage replaces those of its fleets.
+        Set<String> inOutage =
+                notified.list().stream()
+                        .flatMap(each -> each.fleets().stream())
+                        .collect(Collectors.toSet());
+        Map<String, Instant> failing = notified.failingFleets();
+        failing.keySet().stream().filter(inOutage::contains).forEach(notified::removeFleet);
+        List<DroppingFleet> others =
+                fleets.stream().filter(each -> !inOutage.contains(each.name())).toList();
+        rememberFailing(
+                others.stream()
+                        .filter(each -> each.unrecovered() > 0 && !failing.containsKey(each.name()))
+                        .toList(),
+                histories,
+                now);
         if (!server.isRecovering(now)) {
+            notifyRecovered(others, failing, now);
             notifyEnded(outages, fleets, now);
         }
         rollouts.live().stream()
@@ -106,6 +126,38 @@ public final class AlertEvaluator {
                                         histories.get(),
                                         rollout.state().updatedAt(),
                                         now)));
+    }
+
+    /** A rollout can report failing exports before the fleet's own message is due. */
+    private void rememberFailing(
+            List<DroppingFleet> fleets, Supplier<HistoryReader.View> histories, Instant now) {
+        if (fleets.isEmpty()) {
+            return;
+        }
+        HistoryReader.View view = histories.get();
+        fleets.stream()
+                .filter(each ->
+                        each.dropping() > 0 || view.of(each.name()).hasRetryableExportFailure())
+                .forEach(each -> notified.addFleet(each.name(), now));
+    }
+
+    private void notifyRecovered(
+            List<DroppingFleet> fleets, Map<String, Instant> failing, Instant now) {
+        for (DroppingFleet fleet : fleets) {
+            Instant since = failing.get(fleet.name());
+            if (since == null || fleet.unrecovered() > 0) {
+                continue;
+            }
+            // An agent that goes offline also stops counting as dropping data, so the rates decide.
+            dropping.flow(fleet.name())
+                    .filter(flow ->
+                            flow.at().isAfter(since) && DroppingRule.delivers(flow.figures()))
+                    .ifPresent(flow ->
+                            notifier.send(
+                                    Notices.fleetRecovered(
+                                            fleet, flow.agentsReporting(), since, now),
+                                    () -> notified.removeFleet(fleet.name())));
+        }
     }
 
     /** An outage is also no longer listed when only one fleet still fails, which is no recovery. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.delivery.executor.VersionLab;
+import dev.myriarch.delivery.history.FailedExports;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.notify.MessageBodies;
 import dev.myriarch.delivery.notify.NotificationEvent.Severity;
@@ -21,8 +22,10 @@ import dev.myriarch.delivery.rollout.pg.PendingNotices;
 import dev.myriarch.distribution.release.Release;
 import dev.myriarch.distribution.release.pg.PendingReleases;
 import dev.myriarch.distribution.release.pg.ReleaseStorePg;
+import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.Dropping;
 import dev.myriarch.fleet.dataflow.Outage;
+import dev.myriarch.fleet.dataflow.pg.FleetRates;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.fleet.dataflow.pg.OutageStorePg;
 import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
@@ -68,6 +71,7 @@ class NotificationsPgTest {
     private final KeyValueStorePg values = new KeyValueStorePg(lab.database(), lab.clock());
     private final List<String> heard = Collections.synchronizedList(new ArrayList<>());
     private HttpServer receiver;
+    private HistoryReader.View histories = NO_HISTORIES;
     private Instant restoredAt = Instant.EPOCH;
 
     @BeforeEach
@@ -131,7 +135,7 @@ class NotificationsPgTest {
                     .evaluate(
                             lab.clock().instant(),
                             new ServerAvailability(GRACE, restoredAt, Instant.EPOCH, Instant.EPOCH),
-                            () -> NO_HISTORIES);
+                            () -> histories);
         }
     }
 
@@ -193,6 +197,58 @@ class NotificationsPgTest {
                 .hasSize(3)
                 .last()
                 .isEqualTo("agent.dropping_data: 6 of 6 agents of f are dropping data");
+    }
+
+    @Test
+    void aFleetOutsideAnOutageIsNotifiedOnceItsRatesShowARecovery() {
+        lab.report(1, "0.149.1");
+        dropData(1);
+        look();
+        heard.clear();
+        DroppingAgents.stopAll(lab.database());
+        look();
+        export(0, 0);
+        look();
+        export(10, 10);
+        look();
+        assertThat(heard).as("silent, idle, then still failing").isEmpty();
+
+        export(10, 0);
+        look();
+        look();
+        assertThat(heard).containsExactly("agent.outage_ended: Fleet f is delivering data again");
+    }
+
+    @Test
+    void theEndOfAShortStallIsNotifiedOnlyIfARolloutReportedIt() {
+        lab.report(1, "0.149.1");
+        stallBriefly();
+        assertThat(heard).isEmpty();
+
+        histories = FailedExports.in("f");
+        stallBriefly();
+        assertThat(heard).containsExactly("agent.outage_ended: Fleet f is delivering data again");
+    }
+
+    private void stallBriefly() {
+        dropData(1);
+        lab.database()
+                .update(
+                        "WITH queued AS (UPDATE agent_flows SET is_queued = true) UPDATE agent_dropping SET since = ?",
+                        parameters -> parameters.instant(lab.clock().instant()));
+        look();
+        DroppingAgents.stopAll(lab.database());
+        export(10, 0);
+        look();
+    }
+
+    private void export(double sent, double failed) {
+        lab.clock().advance(Duration.ofSeconds(10));
+        FleetRates.store(
+                lab.database(),
+                "f",
+                new ComponentFigures(0, 0, sent, failed, 0, 0),
+                lab.clock().instant());
     }
 
     private void dropData(int number) {
@@ -438,6 +494,7 @@ class NotificationsPgTest {
         assertThat(heard).as("the fleet still fails").noneMatch(each -> each.contains("ended"));
         heard.clear();
         DroppingAgents.stopAll(lab.database());
+        export(10, 0);
         look();
         look();
         assertThat(heard)
