@@ -73,7 +73,9 @@ export function verdictHeadline(rollout: Rollout): Headline {
   const error = (failures?.agents ?? 0) > explained || explained === 0 ? state.error : undefined;
   const finding = leadingFinding(rollout);
   if (finding) {
-    const [text = '', advice] = findingText(finding).split(/; (?=if that is intended, )/);
+    const [text = '', advice] = findingText(finding).split(
+      /; (?=if that is intended, |the matching declaration )/,
+    );
     return {
       tone: finding.severity === 'pause' ? 'attention' : 'failed',
       text,
