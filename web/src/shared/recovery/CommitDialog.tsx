@@ -52,6 +52,7 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
       possible={query.data?.planId !== undefined}
       consent={query.data && consentOf(kind, query.data)}
       needsReason
+      fieldsFirst={kind === 'undo'}
       selector={
         <SelectField label="Fleet" value={fleet} onChange={setFleet}>
           <option value="">
@@ -106,6 +107,9 @@ function CommitPlan({
       <PlanView
         fleets={fleets.map(({ failures, rollbackRolloutId, ...fleet }) => ({
           ...fleet,
+          // The rest of the sentence has the commits and delays, which PlanView lists.
+          summary:
+            fleet.method === 'revert' ? fleet.summary.split('; it loses ')[0] : fleet.summary,
           more: (
             <>
               <Warnings texts={failures} />

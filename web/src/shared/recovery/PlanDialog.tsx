@@ -30,6 +30,8 @@ type Props<T> = {
   /** The label of a checkbox that the operator must select first. */
   consent?: string | undefined;
   needsReason?: boolean;
+  /** Puts the consent and the reason above the plan, which can be several screens long. */
+  fieldsFirst?: boolean;
   /** A field that selects another plan. */
   selector?: ReactNode;
   send: (plan: T, reason: string) => Promise<Result>;
@@ -68,6 +70,19 @@ export function PlanDialog<T>(props: Props<T>) {
   });
   const loading = query.isFetching || query.isPlaceholderData;
   const ready = send !== undefined && !loading && possible && (!consent || consented === shown);
+  const fields = possible && (
+    <>
+      {consent && (
+        <CheckField
+          checked={consented === shown}
+          onChange={(checked) => setConsented(checked ? shown : undefined)}
+        >
+          <strong>{consent}</strong>
+        </CheckField>
+      )}
+      <ReasonField required={needsReason} value={reason} onChange={setReason} />
+    </>
+  );
   return (
     <Dialog title={props.title} open wide onClose={onClose}>
       {run.data?.report ?? (
@@ -79,20 +94,13 @@ export function PlanDialog<T>(props: Props<T>) {
           incomplete={!ready}
         >
           {props.selector}
+          {props.fieldsFirst && fields}
           {query.isEnabled && (
             <QueryState query={query} what="the plan" skeleton={<Skeleton lines={8} />}>
               {props.children}
             </QueryState>
           )}
-          {possible && consent && (
-            <CheckField
-              checked={consented === shown}
-              onChange={(checked) => setConsented(checked ? shown : undefined)}
-            >
-              <strong>{consent}</strong>
-            </CheckField>
-          )}
-          {possible && <ReasonField required={needsReason} value={reason} onChange={setReason} />}
+          {!props.fieldsFirst && fields}
         </DialogForm>
       )}
     </Dialog>

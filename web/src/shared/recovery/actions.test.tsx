@@ -134,6 +134,20 @@ it('shows an equal diff once, and names the fleet in which the undo failed', asy
   );
 });
 
+it('asks for the reason of an undo above the diff, and lists the lost commits once', async () => {
+  const plan = commitPlan('undo', [STAGING]);
+  const summary = `fleet ${STAGING} gets d539ee3; it loses 9f8e7d6 (${BAD.subject})`;
+  const fleets = plan.fleets.map((fleet) => ({ ...fleet, summary }));
+  await open({ kind: 'undo', ...COMMIT }, { [UNDO_PLAN]: { ...plan, fleets } });
+  const diff = await screen.findByText('+compression: gzip');
+  expect
+    .soft(screen.getByLabelText(/^Reason/).compareDocumentPosition(diff))
+    .toBe(Node.DOCUMENT_POSITION_FOLLOWING);
+  const text = screen.getByRole('region', { name: `Plan for ${STAGING}` }).textContent;
+  expect(text).toContain('gets d539ee3');
+  expect(text.split(BAD.subject)).toHaveLength(2);
+});
+
 it('removes a required mask only with consent', async () => {
   const plan = { ...commitPlan('undo', [STAGING]), needsConsent: true };
   plan.fleets[0]?.plan?.lostRequired.push('transform/cards');
