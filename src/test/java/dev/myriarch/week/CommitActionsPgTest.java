@@ -70,7 +70,8 @@ final class CommitActionsPgTest {
                 .contains(
                         "pay-production gets " + kept,
                         "it loses " + bad,
-                        "also takes back " + later)
+                        "also takes back " + later,
+                        "to keep that, correct the fault in Git")
                 .containsPattern("git revert --no-edit " + bad + "\\w+\\s+[^0-9a-f]")
                 .containsOnlyOnce("--- now")
                 .doesNotContain(foreign);
@@ -107,6 +108,10 @@ final class CommitActionsPgTest {
         assertThat(first.kind()).isEqualTo(kind);
         assertThat(myrctl(0, "status pay-staging"))
                 .contains("operator undid " + bad + ", which also took back 1 other commit")
+                .contains(
+                        kind.equals("fix")
+                                ? "by hand, keeping the later commits; if it added masking"
+                                : "git revert")
                 .doesNotContain("only " + later, "after its promotion");
     }
 
@@ -516,7 +521,9 @@ final class CommitActionsPgTest {
                     "{apiVersion: myriarch.dev/v1alpha1, kind: Boundary, metadata: {name: team}, spec: {directory: team, agents: {}, requiredProcessors: [{id: attributes/redact, blueprint: pay}]}}");
         });
 
-        assertThat(myrctl(1, "%s --reason test", undo)).contains("--allow-unmasked");
+        assertThat(myrctl(1, "%s --reason test", undo))
+                .contains("commit a fix that keeps it", "--allow-unmasked")
+                .doesNotContain("undo the commit in Git");
         assertThat(post("/commits/" + mask + "/actions/undo", "\"fleets\": [\"pay-production\"]"))
                 .isEqualTo(412);
         assertThat(myrctl(0, "%s --reason test --allow-unmasked", undo))

@@ -103,7 +103,7 @@ final class FleetRemedies implements FleetFacts.Remedies {
                 revert.conflicts().isEmpty()
                         ? ""
                         : "; git revert may conflict with later commits to the same files";
-        return edit(change + warning, revision);
+        return edit(change + warning + HistoryAction.KEEP_MASKING, revision);
     }
 
     private static HistoryAction edit(String change, String revision) {

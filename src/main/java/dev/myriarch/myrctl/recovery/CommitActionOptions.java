@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
  */
 public final class CommitActionOptions {
     private static final String CONSENT =
-            "the undo removes or changes a processor that a boundary requires; undo the commit in Git, or add --allow-unmasked";
+            "the undo removes or changes a processor that a boundary requires; commit a fix that keeps it, or add --allow-unmasked";
 
     @Parameters(paramLabel = "COMMIT", description = "The hash, or its beginning.")
     private String sha = "";

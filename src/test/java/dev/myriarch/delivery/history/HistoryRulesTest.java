@@ -152,7 +152,8 @@ final class HistoryRulesTest {
                         List.of());
 
         assertThat(FleetRemedies.undoByEdit("f", "pay", revert).text())
-                .startsWith("commit an edit that undoes web (Batch more); git revert may conflict");
+                .startsWith("commit an edit that undoes web (Batch more); git revert may conflict")
+                .endsWith("correct that masking instead of removing it");
     }
 
     @Test

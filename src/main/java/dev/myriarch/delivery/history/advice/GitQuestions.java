@@ -119,7 +119,10 @@ final class GitQuestions {
     }
 
     private static NextAnswer undoByEdit(Situation at, OwnCommit commit) {
-        return at.plain(Kind.FIX, "commit an edit that undoes " + commit.label() + thenUnpin(at));
+        return at.plain(
+                Kind.FIX,
+                "undo the lines of %s by hand, keeping the later commits%s; commit and push%s"
+                        .formatted(commit.label(), HistoryAction.KEEP_MASKING, thenUnpin(at)));
     }
 
     /**

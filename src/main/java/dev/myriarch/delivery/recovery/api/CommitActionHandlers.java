@@ -140,7 +140,7 @@ public record CommitActionHandlers(
         if (!plan.lostRequired().isEmpty() && !body.allowUnmasked().orElse(false)) {
             throw new MyriarchException(
                     ErrorCode.PRECONDITION_FAILED,
-                    "the undo removes or changes what a boundary requires: %s; undo the commit in Git, or consent with allowUnmasked"
+                    "the undo removes or changes what a boundary requires: %s; commit a fix that keeps it, or consent with allowUnmasked"
                             .formatted(String.join(", ", plan.lostRequired())));
         }
     }

@@ -84,7 +84,7 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                         .toList();
         if (!others.isEmpty()) {
             notes.addFirst(
-                    "this also takes back %s; to keep that, undo the commit in Git instead, or do so later and unpin once that revert is promoted"
+                    "this also takes back %s; to keep that, correct the fault in Git instead, or do so later and unpin once that fix is promoted"
                             .formatted(CommitDelta.titles(others)));
         }
         if (parts.size() > 1) {
