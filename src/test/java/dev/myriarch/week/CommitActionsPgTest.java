@@ -528,6 +528,9 @@ final class CommitActionsPgTest {
                 .isEqualTo(412);
         assertThat(myrctl(0, "%s --reason test --allow-unmasked", undo))
                 .contains("pay-production is pinned");
+        run("wait 15");
+        assertThat(myrctl(0, "status pay-production"))
+                .containsPattern("Git: .*may be exported without the required attributes/redact");
     }
 
     /** Returns the short hash of the latest commit. */

@@ -62,6 +62,9 @@ record FleetFacts(
 
         /** See {@link Circumstances.Fact#CARRIES_FAILURE}. */
         boolean carriesFailure(Stage stage);
+
+        /** The processors that a boundary requires now, and did not in the assigned revision. */
+        List<String> unenforced();
     }
 
     HistoryStore.Hosts hostsOf(RolloutKind kind) {

@@ -92,10 +92,17 @@ final class FleetReasons {
                 history.after(last).isEmpty()
                         ? "Git still has the change"
                         : "no later commit has ended the pin";
+        List<String> unenforced = facts.remedies().unenforced();
+        String warning =
+                unenforced.isEmpty()
+                        ? ""
+                        : "; data may be exported without the required "
+                                + String.join(", ", unenforced);
         HistoryReason reason =
                 index <= last
-                        ? Code.REVERTED.because("an operator reverted the fleet, and " + git)
-                        : Code.PINNED.because("the fleet is pinned after a revert");
+                        ? Code.REVERTED.because(
+                                "an operator reverted the fleet, and " + git + warning)
+                        : Code.PINNED.because("the fleet is pinned after a revert" + warning);
         List<HistoryAction> partialUndos =
                 first == last || last - first >= MAX_PARTIAL_UNDOS
                         ? List.of()

@@ -9,6 +9,7 @@ import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.GitRevert;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
@@ -177,6 +178,16 @@ final class FleetRemedies implements FleetFacts.Remedies {
                 .filter(each -> each.kind() == Stage.Remedy.Kind.PROMOTE)
                 .map(Stage.Remedy::revision)
                 .anyMatch(carriesOtherFailure);
+    }
+
+    @Override
+    public List<String> unenforced() {
+        Snapshot active = assignments.evaluated();
+        return active.fleet(history.fleet())
+                .filter(fleet -> !active.requiredProcessors(fleet).isEmpty())
+                .flatMap(fleet ->
+                        assignments.assigned(fleet).map(each -> each.unenforced(active, fleet)))
+                .orElse(List.of());
     }
 
     private Optional<HistoryAction> of(Stage.Remedy remedy) {

@@ -101,7 +101,7 @@ public final class FleetReverts {
                         .map(each -> targets.gitRange(each, active.revisionOf(name)))
                         .orElse(""),
                 context.rollouts().findLive(name, RolloutKind.CONFIG).map(Rollout::id),
-                source.map(each -> LostMasking.unenforced(active, fleet, each)).orElse(List.of()));
+                source.map(each -> each.unenforced(active, fleet)).orElse(List.of()));
     }
 
     private static Optional<String> refusal(String revision, FleetDiff diff, Optional<Pin> pin) {

@@ -1,12 +1,7 @@
 package dev.myriarch.delivery.recovery;
 
 import dev.myriarch.delivery.catalogue.MaskingProcessor;
-import dev.myriarch.fleet.assignment.FleetSource;
-import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
-import dev.myriarch.fleet.gitops.model.Fleet;
-import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,16 +10,6 @@ import java.util.stream.Stream;
 /** Finds the masking that a fleet loses with another configuration. Pure. */
 public final class LostMasking {
     private LostMasking() {}
-
-    /** The processors that the active revision requires of the fleet, and the target does not. */
-    public static List<String> unenforced(Snapshot active, Fleet fleet, FleetSource target) {
-        List<RequiredProcessor> earlier = target.revision().requiredProcessors(target.fleet());
-        return active.requiredProcessors(fleet).stream()
-                .filter(now -> earlier.stream().noneMatch(each -> each.covers(now)))
-                .map(RequiredProcessor::id)
-                .distinct()
-                .toList();
-    }
 
     /**
      * The IDs of the masking processors that a pipeline loses. One with other settings counts as

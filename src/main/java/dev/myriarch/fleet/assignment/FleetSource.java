@@ -4,12 +4,14 @@ import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.blueprint.render.RenderRequest;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.model.Snapshot.InventoryFacts;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -33,6 +35,16 @@ public record FleetSource(
     boolean renders(ConfigHash hash, Agent agent, Optional<ComponentSet> components) {
         return render(agent, components) instanceof RenderResult.Rendered rendered
                 && rendered.hash().equals(hash);
+    }
+
+    /** The processors that the active revision requires of the fleet, and this one does not. */
+    public List<String> unenforced(Snapshot active, Fleet current) {
+        List<RequiredProcessor> earlier = revision.requiredProcessors(fleet);
+        return active.requiredProcessors(current).stream()
+                .filter(now -> earlier.stream().noneMatch(each -> each.covers(now)))
+                .map(RequiredProcessor::id)
+                .distinct()
+                .toList();
     }
 
     public boolean selects(Agent agent) {

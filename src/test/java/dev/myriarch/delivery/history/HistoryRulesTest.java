@@ -261,6 +261,11 @@ final class HistoryRulesTest {
 
     private static final class RangeRemedies implements FleetFacts.Remedies {
         @Override
+        public List<String> unenforced() {
+            return List.of();
+        }
+
+        @Override
         public boolean carriesFailure(Stage stage) {
             return false;
         }

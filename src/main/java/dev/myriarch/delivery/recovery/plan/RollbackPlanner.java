@@ -1,7 +1,6 @@
 package dev.myriarch.delivery.recovery.plan;
 
 import dev.myriarch.delivery.recovery.FleetDiff;
-import dev.myriarch.delivery.recovery.LostMasking;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
@@ -81,9 +80,7 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                                         .to(each))
                         .orElse(CommitDelta.UNKNOWN),
                 diff(rollout, returning.size(), changes(returning)),
-                source.flatMap(each ->
-                                active.fleet(fleet)
-                                        .map(now -> LostMasking.unenforced(active, now, each)))
+                source.flatMap(each -> active.fleet(fleet).map(now -> each.unenforced(active, now)))
                         .orElse(List.of()),
                 List.of(),
                 returning.size() == due.size()
