@@ -152,7 +152,7 @@ record EffectSymptoms(
                                                     && !each.subject().equals(own.subject()))
                                             || each.subject().code() == FindingCode.VANISHED);
             if (all.stream().anyMatch(decides)) {
-                all.replaceAll(each -> decides.test(each) ? advising(each, expected) : each);
+                all.replaceAll(each -> decides.test(each) ? withFactors(each, expected) : each);
             } else if (others.stream()
                     .anyMatch(each ->
                             each.subject().code().isLoss()
@@ -161,7 +161,7 @@ record EffectSymptoms(
                 all.add(own.graded(Grade.UNCLEAR, ""));
             } else if (own.isCertain()) {
                 all.removeIf(isSame.or(each -> each.subject().equals(own.subject())));
-                all.add(advising(own, expected));
+                all.add(withFactors(own, expected));
             } else {
                 all.add(own);
             }
@@ -176,7 +176,7 @@ record EffectSymptoms(
                                         && each.isCertain()
                                         && isLevel(each)
                                         && each.isAbout(Set.of(expected.name()))
-                                ? advising(each, expected)
+                                ? withFactors(each, expected)
                                 : each);
             }
         }
@@ -189,7 +189,7 @@ record EffectSymptoms(
     }
 
     /** Adds the expected and the measured factor, and the line that declares the measured one. */
-    private Symptom advising(Symptom symptom, ExpectedStep expected) {
+    private Symptom withFactors(Symptom symptom, ExpectedStep expected) {
         if (!expected.step().isMeasured()) {
             return symptom;
         }
@@ -218,7 +218,7 @@ record EffectSymptoms(
             text +=
                     "; "
                             + seen.expectations()
-                                    .advice(
+                                    .matchingDeclaration(
                                             DeclaredEffect.ofFactor(
                                                     name.component(),
                                                     Optional.of(name.signal()),

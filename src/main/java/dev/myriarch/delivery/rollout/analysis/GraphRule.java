@@ -74,7 +74,7 @@ final class GraphRule {
                         effect.signal(),
                         detail),
                 Symptom.Grade.PAUSE,
-                text + "; " + seen.expectations().advice(effect),
+                text + "; " + seen.expectations().matchingDeclaration(effect),
                 seen.target().startedAt(),
                 Optional.empty());
     }

@@ -128,7 +128,7 @@ record LevelRules(RoundInput round, ControlGroup control) {
             text +=
                     "; "
                             + seen.expectations()
-                                    .advice(
+                                    .matchingDeclaration(
                                             DeclaredEffect.of(
                                                     leaving.get().component(),
                                                     Optional.of(leaving.get().signal()),

@@ -364,7 +364,7 @@ final class Round {
                 new Symptom(
                         symptom.subject(),
                         symptom.grade(),
-                        Expectations.withoutAdvice(symptom.text())
+                        Expectations.withoutDeclaration(symptom.text())
                                 + "; this undoes an earlier change",
                         symptom.since(),
                         symptom.chart());

@@ -27,7 +27,7 @@ public record Expectations(
         boolean isLenient) {
     public static final Expectations NONE = of(List.of());
 
-    private static final String IF_INTENDED = "if that is intended, ";
+    private static final String MATCHING = "the matching declaration ";
 
     public Expectations {
         required = List.copyOf(required);
@@ -84,8 +84,29 @@ public record Expectations(
                                                 && each.type() == DeclaredEffect.Type.REMOVED));
     }
 
-    /** How to declare what was measured. A second factor would multiply with the first. */
-    public String advice(DeclaredEffect measured) {
+    /** For a finding. It gives no advice, because the next step is shown beside it. */
+    public String matchingDeclaration(DeclaredEffect measured) {
+        return MATCHING
+                + correction(measured)
+                        .map(each ->
+                                "at %s would be %s"
+                                        .formatted(each.location(), each.effect().yaml()))
+                        .orElseGet(() -> "is " + measured.yaml());
+    }
+
+    /** For the plan of a branch, which has no next step. */
+    String advice(DeclaredEffect derived) {
+        return "if that is intended, "
+                + correction(derived)
+                        .map(each ->
+                                "change %s to %s".formatted(each.location(), each.effect().yaml()))
+                        .orElseGet(() -> "commit a Change that expects " + derived.yaml());
+    }
+
+    private record Correction(String location, DeclaredEffect effect) {}
+
+    /** The declaration to replace, because a second factor would multiply with the first. */
+    private Optional<Correction> correction(DeclaredEffect measured) {
         List<Declaration> declared =
                 required.stream()
                         .filter(each ->
@@ -99,26 +120,24 @@ public record Expectations(
                                         each -> each.effect().type() == DeclaredEffect.Type.FACTOR))
                         .toList();
         if (declared.isEmpty()) {
-            return IF_INTENDED + "commit a Change that expects " + measured.yaml();
+            return Optional.empty();
         }
         double others =
                 effects(declared.subList(0, declared.size() - 1))
                         .mapToDouble(DeclaredEffect::factor)
                         .reduce(1, (one, other) -> one * other);
-        return IF_INTENDED
-                + "change %s to %s"
-                        .formatted(
-                                declared.getLast().location(),
-                                DeclaredEffect.ofFactor(
-                                                measured.component(),
-                                                measured.signal(),
-                                                measured.factor() / others)
-                                        .yaml());
+        return Optional.of(
+                new Correction(
+                        declared.getLast().location(),
+                        DeclaredEffect.ofFactor(
+                                measured.component(),
+                                measured.signal(),
+                                measured.factor() / others)));
     }
 
-    /** The text of a finding without the {@link #advice} at its end. */
-    public static String withoutAdvice(String text) {
-        int start = text.lastIndexOf("; " + IF_INTENDED);
+    /** The text of a finding without the {@link #matchingDeclaration} at its end. */
+    public static String withoutDeclaration(String text) {
+        int start = text.lastIndexOf("; " + MATCHING);
         return start < 0 ? text : text.substring(0, start);
     }
 

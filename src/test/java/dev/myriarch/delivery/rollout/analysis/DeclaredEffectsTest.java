@@ -133,7 +133,9 @@ final class DeclaredEffectsTest {
                                 .map(each -> each.changed())
                                 .distinct())
                 .containsExactly(100.0, 55.0);
-        assertThat(lab.finding().text()).contains("if that is intended");
+        assertThat(lab.finding().text())
+                .contains("the matching declaration")
+                .doesNotContain("intended", "commit");
     }
 
     @Test

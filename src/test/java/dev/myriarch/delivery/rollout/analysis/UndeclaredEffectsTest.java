@@ -126,7 +126,9 @@ final class UndeclaredEffectsTest {
                 _ -> flow(100, 0));
         assertThat(lab.run(4, 0)).isEqualTo(FELL);
         assertThat(lab.run(30, 0)).isEqualTo(FELL);
-        assertThat(lab.finding().text()).contains("if that is intended");
+        assertThat(lab.finding().text())
+                .contains("the matching declaration")
+                .doesNotContain("intended", "commit");
     }
 
     @Test

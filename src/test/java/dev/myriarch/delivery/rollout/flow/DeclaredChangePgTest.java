@@ -106,13 +106,13 @@ final class DeclaredChangePgTest {
         Rollout paused = await("staging", RolloutStatus.PAUSED);
         assertThat(finding())
                 .contains(
-                        "commit a Change that expects {exporter: otlp_http/gateway, signal: logs, factor: 0.6}");
+                        "the matching declaration is {exporter: otlp_http/gateway, signal: logs, factor: 0.6}");
 
         factors.put("first", 0.2);
         assertThat(plan("less").warnings()).isEmpty();
         fleet.commit("less", AFTER);
         steps(3);
-        assertThat(finding()).contains("change Change-first.yaml:7 to");
+        assertThat(finding()).contains("at Change-first.yaml:7 would be");
 
         factors.put("first", 0.6);
         fleet.commit("less", AFTER);
