@@ -432,6 +432,16 @@ final class CommitActionsPgTest {
     }
 
     @Test
+    void aHeldFleetAsksAboutEachCommitThatCanHaveCausedTheFailure() {
+        String bad = run("push pay.batch=v1-drops");
+        String harmless = run("push pay.queue=v2; wait 6");
+        String team = token("--role operator --fleet pay-production");
+
+        assertThat(nextStep(team, bad))
+                .contains("is %s bad, or another waiting commit (%s)?".formatted(harmless, bad));
+    }
+
+    @Test
     void withoutEvidenceTheNextStepPromotesAFailedCommitAndItsFixByTheFleet() {
         run("push web.batch=v1-drops; wait 6; push web.queue=v2-cures; wait 6");
         run("die web-staging-1; die web-staging-2; wait 1");

@@ -165,14 +165,42 @@ final class PromotionQuestions {
         }
         at.gitRevert(suspects)
                 .ifPresent(each -> answers.add(each.onlyIf(GitQuestions.allBad(suspects))));
+        List<OwnCommit> others = otherSuspects(at, suspects);
         NextAnswer fix =
-                at.plain(Kind.FIX, "commit a fix for both fleets")
-                        .onlyIf("you can correct the fault");
+                others.isEmpty()
+                        ? at.plain(Kind.FIX, "commit a fix for both fleets")
+                                .onlyIf("you can correct the fault")
+                        : at.plain(
+                                        Kind.FIX,
+                                        "commit a fix for both fleets, or undo the bad commit in Git")
+                                .onlyIf("another commit is bad, or you can correct the fault");
         answers.add(suspects.stream().findFirst().map(fix::about).orElse(fix));
         hotfix(at)
                 .or(() -> skipWait(at, "you know that the waiting commits are fine for this fleet"))
                 .ifPresent(answers::add);
-        return NextStep.ask("is %s bad?".formatted(Situation.names(suspects)), answers);
+        String alternative =
+                others.isEmpty()
+                        ? ""
+                        : ", or another waiting commit (%s)".formatted(Situation.names(others));
+        return NextStep.ask(
+                "is %s bad%s?".formatted(Situation.names(suspects), alternative), answers);
+    }
+
+    /**
+     * A stage names one revision, but the upstream fleet can have failed with several commits. A
+     * commit that is offered as a hotfix needs no soak, or has passed it.
+     */
+    private static List<OwnCommit> otherSuspects(Situation at, List<OwnCommit> named) {
+        String revision = at.reason().cause().revision();
+        List<HistoryEntry> held =
+                at.commits().withReason(Code.PROMOTION).stream()
+                        .filter(each -> each.status().reason().cause().revision().equals(revision))
+                        .filter(each ->
+                                each.status().reason().action(HistoryAction.Kind.HOTFIX).isEmpty())
+                        .toList();
+        return at.commits().standing(held).stream()
+                .filter(each -> !named.contains(each) && !at.commits().isUndo(each))
+                .toList();
     }
 
     /**
