@@ -38,7 +38,7 @@ public record Proof(boolean isIdle, List<String> unproven, boolean needsOperator
                 isIdle && later.needsOperator);
     }
 
-    private boolean isEndedByRename() {
+    boolean isEndedByRename() {
         return needsOperator && unproven.contains(RENAMED);
     }
 

@@ -242,10 +242,19 @@ public final class SoakRules {
             Set<Program> lacking = lacking(soak, upstream);
             boolean isGone = !hasArrived || !changedLater.containsAll(lacking);
             boolean isUnstarted = soak.state() == State.WAITING || soak.state() == State.UNTRIED;
+            Optional<Proof> proof = proof(soak, steps.subList(index, nextSoak), upstream);
+            // A later soak must not count for it: a loss since the rename is in that baseline.
+            boolean isHeldByRename =
+                    hasArrived
+                            && step.isPending()
+                            && proof.filter(Proof::isEndedByRename).isPresent()
+                            && isUnedited(promotion, name, index, position);
             boolean mayStart =
                     hasArrived
                             && isUnstarted
-                            && (isLatest || startsAlone(promotion, name, index, position));
+                            && (isLatest
+                                    || isHeldByRename
+                                    || startsAlone(promotion, name, index, position));
             boolean isOpen =
                     soak.state() != State.FAILED
                             && (step.isPending() || soak.state() == State.SOAKING || mayStart);
@@ -259,7 +268,6 @@ public final class SoakRules {
                                     || (mayStart
                                             && !Collections.disjoint(
                                                     lacking, upstream.withoutHost())));
-            Optional<Proof> proof = proof(soak, steps.subList(index, nextSoak), upstream);
             if (isUntried) {
                 soak = soak.with(State.UNTRIED);
             } else if ((isOpen && (isGone || health == Health.FAILING))
@@ -340,8 +348,13 @@ public final class SoakRules {
     private static boolean startsAlone(Promotion promotion, String upstream, int index, int last) {
         Soak soak = promotion.steps().get(index).soak(upstream).orElseThrow();
         return (soak.state() == State.UNTRIED || !soak.versions().isEmpty())
-                && promotion.steps().subList(index + 1, last + 1).stream()
-                        .noneMatch(later -> soak.isEditedBy(later.change(upstream)));
+                && isUnedited(promotion, upstream, index, last);
+    }
+
+    private static boolean isUnedited(Promotion promotion, String upstream, int index, int last) {
+        Soak soak = promotion.steps().get(index).soak(upstream).orElseThrow();
+        return promotion.steps().subList(index + 1, last + 1).stream()
+                .noneMatch(later -> soak.isEditedBy(later.change(upstream)));
     }
 
     private static Set<Program> lacking(Soak soak, Upstream upstream) {

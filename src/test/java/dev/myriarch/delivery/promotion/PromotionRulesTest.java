@@ -160,6 +160,19 @@ final class PromotionRulesTest {
                         "revision 1 was promoted to fleet production; 1 part unproven in fleet staging: traces");
     }
 
+    @Test
+    void aLaterSoakDoesNotCountForAChangeWhoseAnalysisARenameHasEnded() {
+        run.shared("x", 0, 1);
+        run.evidence = List.of(new Upstream.Evidence(Optional.empty(), "1", Proof.ENDED_BY_RENAME));
+        run.shared("y", 0, 1);
+
+        assertThat(run.minutes(3 * SOAK)).isZero();
+        assertThat(run.stage(2).blocker().orElseThrow().isUnconfirmable()).isTrue();
+
+        run.shared("x", 1, 2);
+        assertThat(run.minutes(3 * SOAK)).isEqualTo(3);
+    }
+
     private static List<Upstream.Evidence> evidence(boolean isIdle, String... unproven) {
         return List.of(
                 new Upstream.Evidence(
