@@ -17,16 +17,14 @@ import dev.myriarch.lib.http.server.TlsIdentity;
 import dev.myriarch.lib.settings.ListenAddress;
 import dev.myriarch.updater.settings.RelayRules;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongConsumer;
+import java.util.concurrent.Semaphore;
 
 /**
  * Gives archives to hosts that show the key. Everything that a stranger on the network of the site
@@ -40,6 +38,10 @@ final class RelayListener implements AutoCloseable {
     /** A host that is sent away loads over the line that the relay is there to spare. */
     private static final Duration BUSY_HOST = Duration.ofSeconds(30);
 
+    /** Half of the systemd unit's TasksMax. */
+    private static final int MAX_DOWNLOAD_THREADS = 128;
+
+    private final Semaphore downloadThreads = new Semaphore(MAX_DOWNLOAD_THREADS);
     private final RelayedArchives archives;
     private final RelayKey key;
     private final BandwidthLimiter rate;
@@ -107,7 +109,8 @@ final class RelayListener implements AutoCloseable {
                         ? archives.find(sha256).orElseThrow(RelayListener::notHere)
                         : refuse();
         return new ApiResponse.Content(
-                new Counted(ContentSource.ofFile(file, rate), archives::served),
+                new RelayDownload(
+                        ContentSource.ofFile(file, rate), downloadThreads, archives::served),
                 "application/octet-stream",
                 '"' + sha256 + '"',
                 Map.of());
@@ -119,30 +122,6 @@ final class RelayListener implements AutoCloseable {
 
     private static MyriarchException notHere() {
         return new MyriarchException(ErrorCode.NOT_FOUND, "this relay does not have the archive");
-    }
-
-    /** Tells how many bytes a host has taken. */
-    private record Counted(ContentSource source, LongConsumer taken) implements ContentSource {
-        @Override
-        public long length() {
-            return source.length();
-        }
-
-        @Override
-        public Optional<Instant> modifiedAt() {
-            return source.modifiedAt();
-        }
-
-        @Override
-        public void copy(long first, long count, OutputStream out) throws IOException {
-            source.copy(first, count, out);
-            taken.accept(count);
-        }
-
-        @Override
-        public void release() throws IOException {
-            source.release();
-        }
     }
 
     /** With the real port. */

@@ -93,16 +93,12 @@ public interface ContentSource {
         private static final int TRANSFER = 1 << 20;
 
         @Override
-        @SuppressWarnings("ThreadPriorityCheck")
         public void copy(long first, long count, OutputStream out) throws IOException {
             long done = 0;
             while (done < count) {
                 long sent = send(first + done, count - done, out);
                 rate.pause(sent);
                 done += sent;
-                // Virtual threads are not preempted. With TLS and a fast client this loop never
-                // blocks, so one download per core would stall every other connection.
-                Thread.yield();
             }
         }
 

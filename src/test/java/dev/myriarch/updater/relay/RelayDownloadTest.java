@@ -1,8 +1,9 @@
-package dev.myriarch.lib.http.rest;
+package dev.myriarch.updater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.http.net.BandwidthLimiter;
+import dev.myriarch.lib.http.rest.ContentSource;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -14,10 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ContentSourceTest {
+final class RelayDownloadTest {
     private static final int DOWNLOADS = Runtime.getRuntime().availableProcessors() + 2;
 
     private final Set<Thread> started = ConcurrentHashMap.newKeySet();
@@ -28,7 +30,11 @@ final class ContentSourceTest {
         try (var sparse = new RandomAccessFile(file.toFile(), "rw")) {
             sparse.setLength(32 << 20);
         }
-        ContentSource source = ContentSource.ofFile(file, BandwidthLimiter.UNLIMITED);
+        ContentSource source =
+                new RelayDownload(
+                        ContentSource.ofFile(file, BandwidthLimiter.UNLIMITED),
+                        new Semaphore(DOWNLOADS),
+                        _ -> {});
         Callable<Integer> download = () -> countStartedAfterDownload(source);
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
