@@ -399,11 +399,12 @@ public final class Notices {
         return new Notification(
                 NotificationEvent.AGENT_OUTAGE_ENDED,
                 "fleet %s %s".formatted(fleet.name(), since),
-                "Fleet %s is delivering data again".formatted(fleet.name()),
+                "Fleet %s is delivering data again; %d of %d agents report"
+                        .formatted(fleet.name(), reporting, fleet.total()),
                 "No reporting agent is dropping data or has a stalled queue."
                         + NO_RETRY
                         + seeStatus(fleet.name()),
-                Map.of("Reporting agents", "%d of %d".formatted(reporting, fleet.total())),
+                Map.of(),
                 "agents?fleet=" + fleet.name(),
                 now);
     }

@@ -216,7 +216,9 @@ class NotificationsPgTest {
         export(10, 0);
         look();
         look();
-        assertThat(heard).containsExactly("agent.outage_ended: Fleet f is delivering data again");
+        assertThat(heard)
+                .containsExactly(
+                        "agent.outage_ended: Fleet f is delivering data again; 1 of 1 agents report");
     }
 
     @Test
@@ -227,7 +229,9 @@ class NotificationsPgTest {
 
         histories = FailedExports.in("f");
         stallBriefly();
-        assertThat(heard).containsExactly("agent.outage_ended: Fleet f is delivering data again");
+        assertThat(heard)
+                .containsExactly(
+                        "agent.outage_ended: Fleet f is delivering data again; 1 of 1 agents report");
     }
 
     private void stallBriefly() {
