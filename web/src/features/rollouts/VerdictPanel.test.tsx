@@ -91,11 +91,14 @@ it('states a loss once, with its hosts, a chart and no default answer', async ()
   expect(screen.queryByText('Accept finding…')).toBeNull();
 });
 
-it('shows the declaration to add below the title', async () => {
-  const text = 'otlp: logs fell; if that is intended, commit a Change that expects {factor: 0.7}';
+it.each([
+  'the matching declaration is',
+  'if that is intended, commit a Change that expects', // in findings that a release has stored
+])('shows "%s" below the title', async (words) => {
+  const text = `otlp: logs fell; ${words} {factor: 0.7}`;
   const { state } = await show(PAUSED, () => ({ analysis: analysis([{ ...fall('otlp'), text }]) }));
   within(state).getByText('otlp: logs fell');
-  within(state).getByText('If that is intended, commit a Change that expects {factor: 0.7}');
+  within(state).getByText(`${words} {factor: 0.7}`, { exact: false });
 });
 
 it('leads with the wave and the chart of a failed wave check', async () => {
