@@ -63,7 +63,8 @@ final class FleetRemedies implements FleetFacts.Remedies {
                             .restoresFailure(revert, logSince)) {
                         return edit(
                                 titles(revert.commits())
-                                        + ", except for what it fixes; git revert could restore a change that has failed",
+                                        + ", except for what it fixes; git revert could restore a change that has failed"
+                                        + HistoryAction.KEEP_MASKING,
                                 to);
                     }
                     if (revert.command().isEmpty() || !revert.conflicts().isEmpty()) {

@@ -107,7 +107,10 @@ final class PromotionQuestions {
     private static NextStep ofUnconfirmable(Situation at) {
         List<NextAnswer> answers = new ArrayList<>();
         answers.add(
-                at.plain(Kind.FIX, "commit a fix, or undo the change in Git")
+                at.plain(
+                                Kind.FIX,
+                                "commit a fix, or undo the change in Git"
+                                        + HistoryAction.KEEP_MASKING)
                         .onlyIf("it does not"));
         skipWait(at, "it does").ifPresent(answers::add);
         return NextStep.ask(
@@ -172,7 +175,8 @@ final class PromotionQuestions {
                                 .onlyIf("you can correct the fault")
                         : at.plain(
                                         Kind.FIX,
-                                        "commit a fix for both fleets, or undo the bad commit in Git")
+                                        "commit a fix for both fleets, or undo the bad commit in Git"
+                                                + HistoryAction.KEEP_MASKING)
                                 .onlyIf("another commit is bad, or you can correct the fault");
         answers.add(suspects.stream().findFirst().map(fix::about).orElse(fix));
         hotfix(at)
