@@ -2,6 +2,8 @@ package dev.myriarch.delivery.rollout.expectation;
 
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.gitops.model.Declaration;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +42,9 @@ public final class UndoRule {
                 false,
                 undone.stream().map(ComponentSignal::component).collect(Collectors.toSet()),
                 undone.stream()
-                        .filter(key -> DiffFactors.needsFactor(change, key))
+                        .filter(key ->
+                                DiffFactors.needsFactor(change, key)
+                                        || isDeclaredFilter(key, change, own))
                         .flatMap(filter ->
                                 change.after()
                                         .components()
@@ -49,6 +53,33 @@ public final class UndoRule {
                                                         && change.isProcessorBefore(filter, key)))
                         .map(ComponentSignal::component)
                         .collect(Collectors.toSet()));
+    }
+
+    /**
+     * Whether the revision that gave a processor its present settings declared a fall, at the
+     * processor or at an exporter behind it. A processor of any type can discard items.
+     */
+    private static boolean isDeclaredFilter(
+            ComponentSignal processor, ConfigChange change, List<Supplier<RenderedRevision>> own) {
+        Set<List<?>> present = change.before().own(processor);
+        for (int index = 1; index < own.size(); index++) {
+            RenderedRevision after = own.get(index - 1).get();
+            RenderedRevision before = own.get(index).get();
+            if (ConfigChange.between(before, after).isReadable()
+                    && after.config().own(processor).equals(present)
+                    && !before.config().own(processor).equals(present)) {
+                return Declaration.without(after.declarations(), before.declarations()).stream()
+                        .map(Declaration::effect)
+                        .filter(each ->
+                                each.type() == DeclaredEffect.Type.FACTOR && each.factor() < 1)
+                        .flatMap(each -> change.touched(each).stream())
+                        .anyMatch(key ->
+                                key.equals(processor)
+                                        || (isExporter(key)
+                                                && change.isProcessorBefore(processor, key)));
+            }
+        }
+        return false;
     }
 
     /**

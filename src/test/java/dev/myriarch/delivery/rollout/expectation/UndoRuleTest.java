@@ -2,6 +2,10 @@ package dev.myriarch.delivery.rollout.expectation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.gitops.model.Declaration;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -75,6 +79,36 @@ final class UndoRuleTest {
                 .isEqualTo(explained);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "a fall at the exporter, EXPORTER, otlp, 0.5, false, true",
+        "a fall at the processor, PROCESSOR, b, 0.5, false, true",
+        "a rise, EXPORTER, otlp, 2, false, false",
+        "another exporter, EXPORTER, debug, 0.5, false, false",
+        "an older declaration, EXPORTER, otlp, 0.5, true, false"
+    })
+    void anUndoAmongOtherRevisionsExplainsTheEndOfItsDeclaredFall(
+            String what,
+            FlowComponentKind kind,
+            String id,
+            double factor,
+            boolean isOlder,
+            boolean mayRise) {
+        var effect = DeclaredEffect.ofFactor(new ComponentRef(kind, id), Optional.empty(), factor);
+        List<Declaration> declared = List.of(new Declaration("less", effect, "less.yaml", 1));
+        Undo undo =
+                UndoRule.of(
+                        ConfigChange.between(revision("ab"), revision("ac")),
+                        List.of(
+                                () -> revision("abc!", declared),
+                                () -> revision("ab", declared),
+                                () -> revision("a", isOlder ? declared : List.of())),
+                        List.of());
+        assertThat(undo.rising().contains(new ComponentRef(FlowComponentKind.EXPORTER, "otlp")))
+                .as(what)
+                .isEqualTo(mayRise);
+    }
+
     private static boolean isUndo(String own, String upstream, String to) {
         return UndoRule.of(
                         ConfigChange.between(history(own).getFirst().get(), revision(to)),
@@ -92,6 +126,10 @@ final class UndoRuleTest {
     }
 
     private static RenderedRevision revision(String letters) {
+        return revision(letters, List.of());
+    }
+
+    private static RenderedRevision revision(String letters, List<Declaration> declarations) {
         String text =
                 "service: {pipelines: {logs: {receivers: [otlp], processors: %s, exporters: [otlp]}}}"
                         .formatted(
@@ -102,7 +140,7 @@ final class UndoRuleTest {
         return new RenderedRevision(
                 text,
                 new ComponentFacts(() -> Optional.of(text.getBytes(StandardCharsets.UTF_8))),
-                List.of(),
+                declarations,
                 !letters.endsWith("!"));
     }
 }
