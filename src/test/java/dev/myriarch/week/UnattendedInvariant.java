@@ -61,6 +61,10 @@ final class UnattendedInvariant implements Invariant {
                         fleet.isProduction() && cannotSoak(commit.tree(), fleet),
                         fleet,
                         "a value that staging has dropped");
+                exemptIf(
+                        fleet.isProduction() && addsDroppedKey(commit, fleet),
+                        fleet,
+                        "a key that staging has dropped");
             }
         }
         seenCommits = commits.size();
@@ -99,6 +103,26 @@ final class UnattendedInvariant implements Invariant {
                         world.git.isShared(production, value)
                                 && world.online(production).stream()
                                         .noneMatch(host -> host.runs().has(value)));
+    }
+
+    /** The server cannot tell whether staging dropped a setting because of its key or its value. */
+    private boolean addsDroppedKey(GitBranch.Entry commit, FleetId production) {
+        FleetId staging = production.staging();
+        return commit.tree().hasUpstream(production)
+                && Tree.KEYS.stream()
+                        .filter(key ->
+                                sets(commit, production, key)
+                                        && !sets(world.git.parent(commit), production, key)
+                                        && !sets(commit, staging, key))
+                        .anyMatch(key ->
+                                world.git.applied().stream()
+                                        .anyMatch(each ->
+                                                each.index() < commit.index()
+                                                        && sets(each, staging, key)));
+    }
+
+    private static boolean sets(GitBranch.Entry commit, FleetId fleet, String key) {
+        return !commit.tree().settings(fleet).get(key).isEmpty();
     }
 
     @Override
