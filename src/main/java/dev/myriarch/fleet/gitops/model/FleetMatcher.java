@@ -62,14 +62,18 @@ public final class FleetMatcher {
         }
     }
 
-    /** Of fleets that do not match, the one with the fewest conditions that fail. */
+    /**
+     * The fleet with the fewest conditions that fail. Empty if a fleet matches, as it can before
+     * the agent is assigned.
+     */
     public static Optional<Nearest> nearest(List<Fleet> fleets, Map<String, String> view) {
         return fleets.stream()
                 .map(fleet -> new Nearest(fleet, fleet.match().selector().misses(view)))
                 .min(
                         Comparator.comparingInt((Nearest each) -> each.misses().size())
                                 .thenComparingInt(each -> -each.fleet().match().priority())
-                                .thenComparing(each -> each.fleet().name()));
+                                .thenComparing(each -> each.fleet().name()))
+                .filter(each -> !each.misses().isEmpty());
     }
 
     /** Fleets whose selector matches, by name. */

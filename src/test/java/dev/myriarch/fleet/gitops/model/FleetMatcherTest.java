@@ -41,6 +41,12 @@ final class FleetMatcherTest {
                 .isInstanceOf(FleetMatcher.Match.Unassigned.class);
     }
 
+    @Test
+    void noFleetIsTheClosestWhenOneMatches() {
+        assertThat(FleetMatcher.nearest(fleets("a 1 windows"), LINUX)).isPresent();
+        assertThat(FleetMatcher.nearest(fleets("a 1 windows", "b 1 linux"), LINUX)).isEmpty();
+    }
+
     /** Each as name, priority and os.type. */
     private static List<Fleet> fleets(String... texts) {
         TestRepository repository =
