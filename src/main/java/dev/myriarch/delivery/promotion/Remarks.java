@@ -3,6 +3,7 @@ package dev.myriarch.delivery.promotion;
 import dev.myriarch.delivery.promotion.Stage.Remark;
 import dev.myriarch.lib.base.Plural;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,11 +16,14 @@ final class Remarks {
     static final String WAITING_REVERT =
             "the revert is not in effect: its revision contains commits that still wait, and no earlier revision lacks only the reverted change";
 
+    private static final String EFFECTIVE_REVERT =
+            "the revert does not wait for that: until then the fleet follows an earlier revision, without the reverted commit";
     private static final int MAX_NAMED = 5;
 
     private final PromotionPass pass;
     private final List<Step> steps;
     private final List<List<Remark>> byStep = new ArrayList<>();
+    private final Set<Remark> aboutSoak = new HashSet<>();
 
     Remarks(PromotionPass pass) {
         this.pass = pass;
@@ -32,6 +36,16 @@ final class Remarks {
 
     List<Remark> of(int index) {
         return byStep.get(index);
+    }
+
+    /** A step that an upstream revert holds does not wait for a soak, so no remark explains one. */
+    List<Remark> of(int index, List<Stage.Wait> waits) {
+        boolean isReverted =
+                waits.stream()
+                        .map(Stage.Wait::reason)
+                        .anyMatch(each ->
+                                each == Stage.Reason.REVERTED || each == Stage.Reason.PINNED);
+        return of(index).stream().filter(each -> !isReverted || !aboutSoak.contains(each)).toList();
     }
 
     /** Explains why earlier commits wait for longer than their own soak. */
@@ -52,7 +66,7 @@ final class Remarks {
                                         .formatted(upstream)
                                 : "values of %d earlier commits were changed before the end of their soak in fleet %s; nothing after them is promoted until these settings stay the same for the whole soak, or an operator skips the wait"
                                         .formatted(count, upstream);
-                of(index).add(new Remark(upstream, text, ""));
+                addAboutSoak(index, new Remark(upstream, text, ""));
             }
         }
     }
@@ -60,19 +74,21 @@ final class Remarks {
     /** Whether a revert behind waiting changes is in effect, although its own revision waits. */
     private void addReverts() {
         Promotion promotion = pass.promotion();
-        RevertRules.pendingReverts(promotion)
-                .forEach((index, isInEffect) ->
-                        promotion
-                                .revision()
-                                .ifPresent(_ ->
-                                        of(index)
-                                                .add(
-                                                        new Remark(
-                                                                "",
-                                                                isInEffect
-                                                                        ? "the revert does not wait for that: until then the fleet follows an earlier revision, without the reverted commit"
-                                                                        : WAITING_REVERT,
-                                                                ""))));
+        if (promotion.revision().isPresent()) {
+            RevertRules.pendingReverts(promotion)
+                    .forEach((index, isInEffect) -> {
+                        if (isInEffect) {
+                            addAboutSoak(index, new Remark("", EFFECTIVE_REVERT, ""));
+                        } else {
+                            of(index).add(new Remark("", WAITING_REVERT, ""));
+                        }
+                    });
+        }
+    }
+
+    private void addAboutSoak(int index, Remark remark) {
+        of(index).add(remark);
+        aboutSoak.add(remark);
     }
 
     /** Each step has the parts of the earlier ones that are promoted with it. */

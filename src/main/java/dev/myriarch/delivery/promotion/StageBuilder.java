@@ -147,7 +147,7 @@ final class StageBuilder {
                 waits,
                 Optional.empty(),
                 step.progress().skip(),
-                waits.isEmpty() ? List.of() : remarks.of(index),
+                waits.isEmpty() ? List.of() : remarks.of(index, waits),
                 Optional.empty(),
                 remedies(index, target));
     }
