@@ -92,6 +92,27 @@ final class CommitActionsPgTest {
         run("until pay-staging.batch=v4; expect pay.queue=v0");
     }
 
+    @Test
+    void productionWaitsForTheUpstreamRevertAndThenExplainsNoSoak() {
+        String bad = run("push pay.queue=v1; wait 2");
+        String later = run("push pay.batch=v2; wait 2");
+        String viewer = token("--role viewer");
+
+        myrctl(0, "commit undo %s --reason test", bad);
+        world.settle();
+        assertThat(nextStep(viewer, later))
+                .contains("wait for the rollout in fleet pay-staging")
+                .doesNotContain("promote");
+
+        run("wait 3; git-revert v1; wait 1");
+        assertThat(
+                        Json.write(
+                                new ApiClient(world.leader().url(), viewer)
+                                        .get("/fleets/pay-production/history")))
+                .contains("was reverted")
+                .doesNotContain("the revert does not wait", "before the end of");
+    }
+
     /** A later commit to the same file may conflict with the {@code git revert}. */
     @ParameterizedTest
     @CsvSource({"pay-staging.batch, fix", "pay.batch, git_revert"})

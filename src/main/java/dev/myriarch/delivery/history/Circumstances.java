@@ -55,6 +55,8 @@ public record Circumstances(
         CARRIES_FAILURE,
         /** The upstream fleet has nothing from before the change to compare with. */
         UNCONFIRMABLE,
+        /** The soak is paused because the destination of the upstream fleet is unavailable. */
+        UPSTREAM_OUTAGE,
         /** An operator reverted the entry in this fleet, and its promotion was then withdrawn. */
         REVERTED_HERE,
         /** Besides this reason, the server applies no commits. */

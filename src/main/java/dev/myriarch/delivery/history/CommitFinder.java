@@ -40,7 +40,7 @@ public record CommitFinder(HistoryReader reader, RolloutStore rollouts, Promotio
                                 .skip(1)
                                 .anyMatch(each ->
                                         each.isUndone() && each.sha().startsWith(prefix)))) {
-            return Lookup.without(FleetReasons.undone(Optional.empty()));
+            return Lookup.without(FleetReasons.undone());
         }
         Optional<String> applied =
                 history.at(

@@ -61,11 +61,30 @@ final class FleetReasons {
                 .with(Outlook.NEVER);
     }
 
-    static HistoryReason undone(Optional<HistoryEntry> by) {
+    /** The head of a force push is not to blame: it may be an older commit of another team. */
+    static HistoryReason undone(FleetHistory history, int undoing) {
+        Optional<HistoryEntry> by = history.at(undoing);
+        if (by.isEmpty()
+                || by.get().commits().stream().allMatch(each -> each.headSubject().isEmpty())) {
+            return undone(by.map(HistoryEntry::label).orElse("a later commit"), by);
+        }
+        boolean isReset =
+                history.entries().stream()
+                        .limit(undoing)
+                        .flatMap(each -> Stream.of(each.revision(), each.source().through()))
+                        .anyMatch(by.get().revision()::equals);
+        return undone(isReset ? "a reset of the repository" : "a force push or a later commit", by);
+    }
+
+    static HistoryReason undone() {
+        return undone("a later commit", Optional.empty());
+    }
+
+    private static HistoryReason undone(String actor, Optional<HistoryEntry> by) {
         return Code.UNDONE
                 .because(
                         "%s undid or overwrote the change before it completed in the fleet"
-                                .formatted(by.map(HistoryEntry::label).orElse("a later commit")))
+                                .formatted(actor))
                 .with(Cause.of(by.map(HistoryEntry::revision).orElse("")))
                 .with(Outlook.NEVER);
     }
@@ -92,12 +111,7 @@ final class FleetReasons {
                 history.after(last).isEmpty()
                         ? "Git still has the change"
                         : "no later commit has ended the pin";
-        List<String> unenforced = facts.remedies().unenforced();
-        String warning =
-                unenforced.isEmpty()
-                        ? ""
-                        : "; data may be exported without the required "
-                                + String.join(", ", unenforced);
+        String warning = unenforcedWarning(facts);
         HistoryReason reason =
                 index <= last
                         ? Code.REVERTED.because(
@@ -237,7 +251,7 @@ final class FleetReasons {
                         .orElse(Cause.NONE);
         return new HistoryReason(
                 Code.PROMOTION,
-                RevisionLabels.withOwnCommits(sentence(stage), history),
+                RevisionLabels.withOwnCommits(sentence(stage), history) + unenforcedWarning(facts),
                 hasFailed && recheck.isEmpty() ? Outlook.BLOCKED : otherwise,
                 cause,
                 Stream.concat(stage.details(own).stream(), recheck.stream()).toList(),
@@ -245,10 +259,21 @@ final class FleetReasons {
                         .toList(),
                 facts.remedies().of(stage),
                 Circumstances.NONE
+                        .plus(
+                                Fact.UPSTREAM_OUTAGE,
+                                stage.blocker().filter(Stage.Wait::isForDestination).isPresent())
                         .plus(Fact.CARRIES_FAILURE, facts.remedies().carriesFailure(stage))
                         .plus(
                                 Fact.UNCONFIRMABLE,
                                 stage.blocker().filter(Stage.Wait::isUnconfirmable).isPresent()));
+    }
+
+    /** Empty unless a pin or a pending promotion keeps a required processor from the hosts. */
+    private static String unenforcedWarning(FleetFacts facts) {
+        List<String> unenforced = facts.remedies().unenforced();
+        return unenforced.isEmpty()
+                ? ""
+                : "; data may be exported without the required " + String.join(", ", unenforced);
     }
 
     /**

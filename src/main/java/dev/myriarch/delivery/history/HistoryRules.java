@@ -126,7 +126,7 @@ final class HistoryRules {
             return ended(
                     index,
                     State.REPLACED,
-                    FleetReasons.undone(history.at(history.indexOf(entry.sample().undoneBy()))));
+                    FleetReasons.undone(history, history.indexOf(entry.sample().undoneBy())));
         }
         if (index > promoted && index != assigned) {
             return entry.isHotfix()

@@ -131,6 +131,11 @@ public record Stage(
             this(upstream, reason, revision, detail, until, List.of(), List.of());
         }
 
+        /** Whether it ends when the destination of the upstream fleet recovers. */
+        public boolean isForDestination() {
+            return reason == Reason.NO_EVIDENCE && detail.startsWith(Upstream.Condition.OUTAGE);
+        }
+
         /** Whether no further data can end it. */
         public boolean isUnconfirmable() {
             return reason == Reason.IDLE && detail.startsWith(Proof.UNCONFIRMABLE);

@@ -67,6 +67,9 @@ public record Upstream(
             String detail,
             List<String> hosts,
             List<String> commands) {
+        /** Begins the detail during an outage; the number of agents follows. */
+        public static final String OUTAGE = "the destination is unavailable for ";
+
         static final Condition UNKNOWN = of(Health.NO_EVIDENCE, "");
 
         public Condition {

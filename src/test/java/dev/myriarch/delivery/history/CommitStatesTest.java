@@ -129,6 +129,10 @@ final class CommitStatesTest {
                         Fact.FAILED_HOSTS);
         assertThat(paused.answers().getFirst().text()).contains("then try the failed hosts again");
         assertThat(step.answers().getFirst().when()).contains("has only just come back");
+        assertThat(paused.answers().getFirst().when()).isEqualTo("it is down");
+        NextStep withoutFailedHosts =
+                choose(Code.ROLLOUT_PAUSED, "paused", revision, Fact.RETRYABLE_EXPORT);
+        assertThat(withoutFailedHosts.answers().getFirst().when()).contains("only just come back");
         assertThat(paused.answers())
                 .filteredOn(each -> each.when().startsWith("it was down and has recovered"))
                 .map(NextAnswer::kind)
@@ -283,6 +287,17 @@ final class CommitStatesTest {
         assertThat(undone()).isEmpty();
         assertThat(new CommitStates(history()).reasonOf(entries.getFirst(), first).text())
                 .contains("a force push may have removed it");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c0, a reset of the repository", "amended, a force push or a later commit"})
+    void theHeadOfAForcePushIsNotSaidToHaveUndoneAChange(String head, String actor) {
+        commit("first", Optional.empty());
+        commit("second", Optional.empty());
+        forcePush(head);
+
+        assertThat(FleetReasons.undone(history(), 1).text()).startsWith("c1 undid");
+        assertThat(FleetReasons.undone(history(), 2).text()).startsWith(actor + " undid");
     }
 
     private List<String> undone() {

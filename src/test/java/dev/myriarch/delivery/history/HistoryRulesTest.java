@@ -6,7 +6,9 @@ import dev.myriarch.delivery.history.HistoryEntry.State;
 import dev.myriarch.delivery.history.HistoryStore.Hosts;
 import dev.myriarch.delivery.history.HistoryStore.Lack;
 import dev.myriarch.delivery.history.HistoryStore.LackingHost;
+import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.promotion.Stage;
+import dev.myriarch.delivery.promotion.Upstream;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
@@ -14,6 +16,7 @@ import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.GitRevert;
 import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.platform.domain.FleetScope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +38,7 @@ final class HistoryRulesTest {
     private long commits;
     private Map<String, String> labels = Map.of();
     private List<Stage> stages = List.of();
+    private List<String> unenforced = List.of();
 
     @Test
     void aMarkedEntryAndItsSuccessorsAreNotWell() {
@@ -136,6 +140,46 @@ final class HistoryRulesTest {
 
         assertThat(decide("r1", CURRENT).text())
                 .endsWith("blocked by revision own, which failed in fleet staging");
+    }
+
+    @Test
+    void aWithdrawnPromotionWarnsOfAMissingRequiredProcessor() {
+        decide(commit(), CURRENT);
+        hold(Stage.Reason.REVERTED, "");
+        unenforced = List.of("transform/mask");
+
+        assertThat(decide("r1", CURRENT).text())
+                .endsWith("staging; data may be exported without the required transform/mask");
+    }
+
+    @Test
+    void aSoakWaitsForTheDestinationDuringAnOutage() {
+        decide(commit(), CURRENT);
+        hold(Stage.Reason.NO_EVIDENCE, Upstream.Condition.OUTAGE + "1 agent");
+        HistoryReason reason = decide("r1", CURRENT).reason().orElseThrow();
+        var view = new HistoryReader.View(Optional.empty(), Map.of("f", history));
+        var own = new FleetScope(Optional.of(Set.of("f")), Optional.empty());
+
+        assertThat(NextSteps.choose(view, FleetScope.EVERYTHING, "f", reason).text())
+                .isEqualTo("wait for the destination of fleet staging to recover");
+        assertThat(NextSteps.choose(view, own, "f", reason).text()).doesNotContain("destination");
+    }
+
+    /** Adds a commit that waits for fleet staging. */
+    private void hold(Stage.Reason reason, String detail) {
+        var wait = new Stage.Wait("staging", reason, commit(), detail, Optional.empty());
+        stages =
+                List.of(
+                        new Stage(
+                                wait.revision(),
+                                Stage.State.HELD,
+                                true,
+                                List.of(wait),
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of(),
+                                Optional.empty(),
+                                List.of()));
     }
 
     @Test
@@ -259,10 +303,10 @@ final class HistoryRulesTest {
         return RevisionStatus.ofFleet(history, true);
     }
 
-    private static final class RangeRemedies implements FleetFacts.Remedies {
+    private final class RangeRemedies implements FleetFacts.Remedies {
         @Override
         public List<String> unenforced() {
-            return List.of();
+            return unenforced;
         }
 
         @Override

@@ -24,15 +24,15 @@ final class PromotionQuestions {
             case "no_evidence", "no_agents" ->
                     at.reason().has(Fact.UNCONFIRMABLE) ? ofUnconfirmable(at) : withoutEvidence(at);
             case "failing", "failed", "reverted" ->
-                    ofRetry(at)
+                    ofUpstreamRollout(at)
                             .or(() -> ofUpstream(at).map(step -> withHotfix(at, step)))
                             .orElseGet(() -> ofFailure(at));
             default -> NextStep.NOTHING;
         };
     }
 
-    /** It needs an operator only if it delays the revert of a change that the hosts still have. */
-    private static NextStep ofSoak(Situation at) {
+    /** A soak needs an operator only if it delays the revert of a change that the hosts have. */
+    private static Optional<NextStep> ofDelayedRevert(Situation at) {
         CommitStates commits = at.commits();
         List<HistoryEntry> behindOthers =
                 commits.withReason(Code.PROMOTION).stream()
@@ -48,7 +48,11 @@ final class PromotionQuestions {
                                         .formatted(revert.label()),
                                 List.of(
                                         at.plain(Kind.WAIT, "wait for the soak").onlyIf("it can"),
-                                        at.onCommit(Kind.PROMOTE, revert).onlyIf("it is urgent"))))
+                                        at.onCommit(Kind.PROMOTE, revert).onlyIf("it is urgent"))));
+    }
+
+    private static NextStep ofSoak(Situation at) {
+        return ofDelayedRevert(at)
                 .orElseGet(() ->
                         at.reason().cause().detailCode().equals("soaking")
                                 ? NextStep.NOTHING
@@ -59,6 +63,13 @@ final class PromotionQuestions {
 
     private static NextStep withoutEvidence(Situation at) {
         String upstream = at.reason().cause().fleet();
+        if (at.reason().has(Fact.UPSTREAM_OUTAGE) && at.scope().sees(upstream)) {
+            return ofDelayedRevert(at)
+                    .orElse(
+                            NextStep.waiting(
+                                    "wait for the destination of fleet %s to recover"
+                                            .formatted(upstream)));
+        }
         // A rollout restarts the hosts, which interrupts their reports.
         if (rollingOutUpstream(at).findAny().isPresent()) {
             return NextStep.waiting("wait for the rollout in fleet " + upstream);
@@ -90,10 +101,14 @@ final class PromotionQuestions {
                                 == NextStep.Kind.WAIT);
     }
 
-    /** A failure stays open while the upstream fleet tries the same revision again. */
-    private static Optional<NextStep> ofRetry(Situation at) {
+    /** There is nothing to decide while the upstream fleet reverts, or retries the revision. */
+    private static Optional<NextStep> ofUpstreamRollout(Situation at) {
         HistoryReason.Cause cause = at.reason().cause();
-        if (rollingOutUpstream(at).noneMatch(each -> each.revision().equals(cause.revision()))) {
+        boolean isReverted = cause.detailCode().equals("reverted");
+        if (rollingOutUpstream(at)
+                .noneMatch(each ->
+                        each.revision().equals(cause.revision())
+                                || (isReverted && each.status().reason().has(Fact.REVERT)))) {
             return Optional.empty();
         }
         NextAnswer wait = at.plain(Kind.WAIT, "wait for the rollout in fleet " + cause.fleet());

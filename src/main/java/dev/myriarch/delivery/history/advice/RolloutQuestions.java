@@ -192,8 +192,8 @@ final class RolloutQuestions {
         if (!reason.has(Fact.RETRYABLE_EXPORT)) {
             return ifBad();
         }
-        String then =
-                !isOver && reason.has(Fact.FAILED_HOSTS) ? ", then try the failed hosts again" : "";
+        boolean needsRetry = !isOver && reason.has(Fact.FAILED_HOSTS);
+        String then = needsRetry ? ", then try the failed hosts again" : "";
         return Stream.concat(
                         Stream.of(
                                 at.plain(
@@ -203,9 +203,9 @@ final class RolloutQuestions {
                                                                 isOver ? "the exports" : "it",
                                                                 then))
                                         .onlyIf(
-                                                isOver
-                                                        ? "it is down, or has only just come back"
-                                                        : "it is down")),
+                                                needsRetry
+                                                        ? "it is down"
+                                                        : "it is down, or has only just come back")),
                         ifBad().stream().map(each -> each.onlyIf("it is up, and " + each.when())))
                 .toList();
     }

@@ -163,8 +163,7 @@ record UpstreamHealth(
         }
         if (agents.delayed() > 0) {
             return Condition.of(
-                    Health.NO_EVIDENCE,
-                    "the destination is unavailable for " + Plural.of(agents.delayed(), "agent"));
+                    Health.NO_EVIDENCE, Condition.OUTAGE + Plural.of(agents.delayed(), "agent"));
         }
         if (agents.working() == 0 || agents.unhealthy() > 0) {
             return Condition.of(
