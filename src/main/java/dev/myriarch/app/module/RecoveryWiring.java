@@ -2,6 +2,7 @@ package dev.myriarch.app.module;
 
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.promotion.SoakSkips;
+import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.recovery.RevisionReconciler;
@@ -89,7 +90,11 @@ final class RecoveryWiring {
                         core.stores().replicas()::withoutPins,
                         core.bus(),
                         core.clock());
-        this.reconciler = new RevisionReconciler(context, core.repository().assignment()::reassign);
+        this.reconciler =
+                new RevisionReconciler(
+                        context,
+                        new WithdrawnPromotions(PromotionWiring.store(core))::include,
+                        core.repository().assignment()::reassign);
         RenderedConfigs rendered = core.stores().repository().rendered();
         var planner =
                 new ActionPlanner(

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -40,6 +41,7 @@ import java.util.stream.Collectors;
 public final class RevisionReconciler {
     private final FleetContext context;
     private final Consumer<List<AgentId>> reassign;
+    private final BiPredicate<String, String> isWithdrawn;
 
     /** By suspended pin, the rolled back fix that did not restore it; it only saves work. */
     private final Map<UUID, FleetRevisions.Entry> judged = new ConcurrentHashMap<>();
@@ -53,10 +55,15 @@ public final class RevisionReconciler {
     private volatile Set<UUID> started = Set.of();
 
     /**
+     * @param isWithdrawn whether a fleet's promotion of a revision is withdrawn
      * @param reassign evaluates agents with the current pins
      */
-    public RevisionReconciler(FleetContext context, Consumer<List<AgentId>> reassign) {
+    public RevisionReconciler(
+            FleetContext context,
+            BiPredicate<String, String> isWithdrawn,
+            Consumer<List<AgentId>> reassign) {
         this.context = context;
+        this.isWithdrawn = isWithdrawn;
         this.reassign = reassign;
     }
 
@@ -339,8 +346,7 @@ public final class RevisionReconciler {
 
     /** After each commit, and after the rollback of a fix. */
     private boolean check(Snapshot active, Pin pin, Optional<FleetRevisions.Entry> failedFix) {
-        if (context.renderer().judge(pin, active, pin.fleet())
-                instanceof Verdict.Stays(List<String> remaining)) {
+        if (judge(active, pin) instanceof Verdict.Stays(List<String> remaining)) {
             Pin checked = pin.checked(active.revision(), remaining);
             return pin.holds()
                     ? context.update(pin, checked, List.of())
@@ -356,6 +362,21 @@ public final class RevisionReconciler {
         return pin.holds()
                 ? context.update(pin, released(active, pin), List.of(unpinned(active, pin, why)))
                 : !checked.equals(pin) && context.update(pin, checked, List.of());
+    }
+
+    /**
+     * A withdrawn promotion is no fix: the earlier revision can have other values that the operator
+     * has reverted too. It ends the pin only if that changes no agent.
+     */
+    private Verdict judge(Snapshot active, Pin pin) {
+        Verdict verdict = context.renderer().judge(pin, active, pin.fleet());
+        return verdict instanceof Verdict.Ends
+                        && pin.holds()
+                        && isWithdrawn.test(pin.fleet(), pin.reverted().revision())
+                ? active.fleet(pin.fleet())
+                        .map(fleet -> context.renderer().judgeAnyChange(pin, active, fleet))
+                        .orElse(verdict)
+                : verdict;
     }
 
     private static Pin released(Snapshot active, Pin pin) {

@@ -276,6 +276,18 @@ public final class FleetRenderer {
                 .orElseGet(Verdict.Ends::new);
     }
 
+    /** Stricter than {@link #judge}: the pin stays if its end would change any setting. */
+    public Verdict judgeAnyChange(Pin pin, Snapshot commit, Fleet fleet) {
+        AssignmentHistory history = revisions.before(commit);
+        Optional<FleetSource> good = history.pinned(pin);
+        Optional<FleetSource> followed = history.followed(fleet);
+        if (good.isEmpty() || followed.isEmpty()) {
+            return new Verdict.Stays(List.of());
+        }
+        FleetSource next = followed.get();
+        return compare(good.get(), next, next, next.fleet().name(), members(fleet.name()));
+    }
+
     public boolean isRolledBack(FleetRevisions.Entry fix) {
         return fix.state() == FleetRevisions.State.STOPPED
                 && fix.rollout().filter(revisions.store()::isRolledBack).isPresent();

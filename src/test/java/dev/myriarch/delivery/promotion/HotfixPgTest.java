@@ -169,7 +169,9 @@ final class HotfixPgTest {
         startWithHotfix();
         lab.requestRevert("production");
         List<AgentId> evaluated = new ArrayList<>();
-        var leader = new RevisionReconciler(lab.database.fleetContext(), evaluated::addAll);
+        var leader =
+                new RevisionReconciler(
+                        lab.database.fleetContext(), (_, _) -> false, evaluated::addAll);
         assertThat(leader.record(lab.active())).isTrue();
 
         new FleetReverts(lab.database.fleetContext()).unpin("production", "user:1", "");

@@ -262,7 +262,8 @@ class RevertedChangePgTest {
         Snapshot judged = lab.active();
         fleet.activate("r5", lab.repository("fixed", ""));
 
-        new RevisionReconciler(fleet.fleetContext(), _ -> {}).reconcilePins(judged);
+        new RevisionReconciler(fleet.fleetContext(), (_, _) -> false, _ -> {})
+                .reconcilePins(judged);
 
         assertThat(lab.pin()).isEmpty();
     }
@@ -272,7 +273,9 @@ class RevertedChangePgTest {
         lab.finishBad(RevertLab.APPROVAL);
         lab.revert("", false);
         fleet.activate("r3", lab.repository("third", ""));
-        assertThat(new RevisionReconciler(fleet.fleetContext(), _ -> {}).record(lab.active()))
+        assertThat(
+                        new RevisionReconciler(fleet.fleetContext(), (_, _) -> false, _ -> {})
+                                .record(lab.active()))
                 .isTrue();
         fleet.activate("r4", lab.repository("fourth", ""));
 
@@ -476,7 +479,7 @@ class RevertedChangePgTest {
         List<BusEvent> events = new ArrayList<>();
         var _ = context.bus().subscribe("test", events::add);
 
-        new RevisionReconciler(context, _ -> {}).reconcilePins(lab.active());
+        new RevisionReconciler(context, (_, _) -> false, _ -> {}).reconcilePins(lab.active());
 
         assertThat(events).isEmpty();
     }

@@ -410,7 +410,11 @@ public final class FleetInDatabase implements AutoCloseable {
     public void run() {
         snapshot.current()
                 .ifPresent(active -> {
-                    var reconciler = new RevisionReconciler(fleetContext(), assignment::reassign);
+                    var reconciler =
+                            new RevisionReconciler(
+                                    fleetContext(),
+                                    new WithdrawnPromotions(promotionStore())::include,
+                                    assignment::reassign);
                     reconciler.reconcilePins(
                             promotions()
                                     .reconcile(

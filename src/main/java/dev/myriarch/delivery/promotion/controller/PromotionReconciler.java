@@ -314,7 +314,10 @@ public final class PromotionReconciler {
 
         private boolean write(Optional<Promotion> before, Promotion next, Instant now) {
             boolean moves = !before.map(Promotion::promoted).equals(Optional.of(next.promoted()));
-            if (moves && !next.isEvaluated() && !checkPinAgain(next.fleet(), now)) {
+            // The end of a withdrawal can end a pin, even if both revisions render the same.
+            boolean mayAffectPin =
+                    !next.isEvaluated() || revisions.before(active).pin(next.fleet()).isPresent();
+            if (moves && mayAffectPin && !checkPinAgain(next.fleet(), now)) {
                 return false;
             }
             List<PromotionEvent> events = PromotionEvent.of(before, next);

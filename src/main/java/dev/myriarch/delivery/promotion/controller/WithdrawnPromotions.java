@@ -16,4 +16,17 @@ public record WithdrawnPromotions(PromotionStore store) implements RolloutRunner
                 .anyMatch(
                         step -> started.contains(step.revision()) && !step.progress().isReplaced());
     }
+
+    /**
+     * @param revision one that was promoted to the fleet; a hotfix stands for its base
+     */
+    public boolean include(String fleet, String revision) {
+        return store.find(fleet)
+                .filter(promotion -> {
+                    int index = promotion.indexOf(revision);
+                    return index > promotion.promotedIndex()
+                            && !promotion.steps().get(index).progress().isReplaced();
+                })
+                .isPresent();
+    }
 }

@@ -43,7 +43,9 @@ final class Assignments {
     boolean reconcile() {
         RevisionReconciler reconciler =
                 new RevisionReconciler(
-                        world.services().context(), ids -> ids.forEach(this::evaluate));
+                        world.services().context(),
+                        (_, _) -> false,
+                        ids -> ids.forEach(this::evaluate));
         Optional<Snapshot> active =
                 pending > 0
                         ? Optional.empty()
