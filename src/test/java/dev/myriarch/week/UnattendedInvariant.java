@@ -4,7 +4,9 @@ import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Invariant 9: without approvals, declared harmless commits with traffic need no operator, and
@@ -100,9 +102,35 @@ final class UnattendedInvariant implements Invariant {
     private boolean cannotSoak(Tree tree, FleetId production) {
         return tree.settings(production).valuesNotIn(tree.settings(production.staging())).stream()
                 .anyMatch(value ->
-                        world.git.isShared(production, value)
+                        (world.git.isShared(production, value)
+                                        || hasLostCounterpart(tree, production, value))
                                 && world.online(production).stream()
                                         .noneMatch(host -> host.runs().has(value)));
+    }
+
+    /**
+     * If one sync edits a shared blueprint and changes a key in both fleets, the server cannot tell
+     * an override from a template. Production's value then depends on the one that staging got.
+     */
+    private boolean hasLostCounterpart(Tree tree, FleetId production, String value) {
+        FleetId staging = production.staging();
+        Optional<GitBranch.Entry> sync =
+                world.git.applied().stream()
+                        .filter(each -> each.tree().settings(production).has(value))
+                        .findFirst()
+                        .filter(each -> each.index() > 0);
+        if (sync.isEmpty()) {
+            return false;
+        }
+        Tree before = world.git.appliedBefore(sync.get()).tree();
+        Tree after = sync.get().tree();
+        List<String> changedSince =
+                tree.settings(staging).keysThatDifferFrom(after.settings(staging));
+        return Stream.of("all", production.team)
+                        .anyMatch(file -> !before.values(file).equals(after.values(file)))
+                && after.settings(staging).keysThatDifferFrom(before.settings(staging)).stream()
+                        .filter(changedSince::contains)
+                        .anyMatch(key -> after.settings(production).get(key).equals(value));
     }
 
     /** The server cannot tell whether staging dropped a setting because of its key or its value. */
