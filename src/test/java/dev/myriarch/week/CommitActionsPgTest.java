@@ -370,10 +370,11 @@ final class CommitActionsPgTest {
                 .doesNotContain("promoted too");
     }
 
-    @Test
-    void undoRevertsALaterFleetWhosePromotionItWithdraws() {
-        String bad = run("push pay.queue=v1; wait 8; expect pay-production.queue=v1");
-        run("push pay.batch=v2");
+    @ParameterizedTest
+    @ValueSource(strings = {"wait 8; push pay.batch=v2", "until pay-production.queue=v1"})
+    void undoRevertsALaterFleetWhosePromotionItWithdraws(String steps) {
+        String bad = run("push pay.queue=v1");
+        run(steps + "; expect pay-production.queue=v1");
         assertThat(myrctl(0, "commit undo %s --reason test", bad))
                 .contains("pay-staging is pinned to", "pay-production returns to");
         run("wait 3; expect pay.queue=v0");

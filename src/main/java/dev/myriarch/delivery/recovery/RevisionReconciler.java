@@ -329,8 +329,14 @@ public final class RevisionReconciler {
      */
     private static boolean hasPromotionMovedBeforeStart(Snapshot active, Pin pin) {
         Pin.Reverted change = pin.reverted();
+        // A pin that the leader passes on or restores is never expedited. A withdrawal sets the
+        // checked revision to the pinned one if the reverted one is Git's head.
+        boolean isNew =
+                pin.request().expedited()
+                        || change.checked().equals(change.revision())
+                        || change.checked().equals(pin.revision());
         return pin.state() == Pin.State.REQUESTED
-                && change.checked().equals(change.revision())
+                && isNew
                 && change.declaredAs().equals(pin.fleet())
                 && active.fleet(pin.fleet()).filter(each -> !each.upstreams().isEmpty()).isPresent()
                 && !active.revisionOf(pin.fleet()).equals(change.revision());

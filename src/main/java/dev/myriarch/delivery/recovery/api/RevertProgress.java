@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.recovery.api;
 
 import dev.myriarch.delivery.recovery.FleetContext;
+import dev.myriarch.delivery.recovery.FleetDiff;
 import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -52,7 +53,7 @@ record RevertProgress(FleetContext context) {
                         .orElse(
                                 isRequested
                                         ? "the rollout will start once the leader has planned it"
-                                        : "no agent has to change");
+                                        : withoutRollout(plan.target().diff()));
         return new Result(
                 "fleet %s %s to %s; %s%s"
                         .formatted(
@@ -62,5 +63,12 @@ record RevertProgress(FleetContext context) {
                                 outcome,
                                 plan.consequences()),
                 rollout.map(Rollout::id));
+    }
+
+    /** A commit or an unpin can end the pin before the leader has started the revert. */
+    private static String withoutRollout(FleetDiff diff) {
+        return diff.complete() && diff.changed() == 0
+                ? "no agent has to change"
+                : "the revert started no rollout, but another one may change the agents, so check the fleet's status";
     }
 }
