@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -90,13 +91,29 @@ final class PlanInvariant implements Invariant {
                                 || catchingUp.contains(host)
                                 || listed.stream()
                                         .anyMatch(commit ->
-                                                world.git.changes(commit, host.fleet, key)),
+                                                world.git.changes(commit, host.fleet, key)
+                                                        || editsInherited(commit, host.fleet, key)),
                         "plan hides a commit",
                         request,
                         "%s goes from %s to %s"
                                 .formatted(host.name(), host.runs(), target.on(host)));
             }
         }
+    }
+
+    /**
+     * Whether the commit edits the key in a file that the fleet inherits. The fleet may have
+     * overridden the key at that time.
+     */
+    private boolean editsInherited(GitBranch.Entry commit, FleetId fleet, String key) {
+        if (commit.index() == 0) {
+            return false;
+        }
+        Tree before = world.git.parent(commit).tree();
+        return Stream.of("all", fleet.team)
+                .anyMatch(file ->
+                        !Objects.equals(
+                                before.values(file).get(key), commit.tree().values(file).get(key)));
     }
 
     private void checkUndo(Request request, GitBranch.Entry commit, Settings target) {

@@ -59,8 +59,8 @@ public record FleetCommits(
         Set<FleetCommit> running = new HashSet<>();
         for (String each : current) {
             List<FleetCommit> own = of(each);
-            loses.addAll(withoutReverted(minus(own, target)));
-            gains.addAll(withoutReverted(minus(target, own)));
+            loses.addAll(withoutReverted(withOverridden(minus(own, target), each)));
+            gains.addAll(withoutReverted(withOverridden(minus(target, own), revision)));
             seen.addAll(own);
             // A revert counts from the start of its rollout, although some agents still lack it.
             own.forEach(running::remove);
@@ -82,6 +82,34 @@ public record FleetCommits(
     private static List<FleetCommit> minus(List<FleetCommit> all, Collection<FleetCommit> others) {
         Set<FleetCommit> excluded = Set.copyOf(others);
         return all.stream().filter(each -> !excluded.contains(each)).toList();
+    }
+
+    /**
+     * Adds the edits without effect that lie between one of these commits and its revert. The
+     * commit may have overridden them, and then the revert puts them into effect.
+     */
+    private List<FleetCommit> withOverridden(List<FleetCommit> commits, String revision) {
+        List<FleetCommit> edits = log.editsOf(fleet, parts, revision).orElse(List.of());
+        Set<FleetCommit> listed = new HashSet<>();
+        for (FleetCommit revert : commits) {
+            String exact = log.revertedBy(revert).orElse("");
+            int end = edits.indexOf(revert);
+            commits.stream()
+                    .filter(each ->
+                            each.sha().equals(exact) || CommitDelta.isNamedRevert(revert, each))
+                    .map(edits::indexOf)
+                    .filter(start -> start >= 0 && start < end)
+                    .forEach(start -> listed.addAll(edits.subList(start, end)));
+        }
+        of(revision).forEach(listed::remove);
+        if (listed.isEmpty()) {
+            return commits;
+        }
+        listed.addAll(commits);
+        // The commits of a planned hotfix are not in the revision yet.
+        return Stream.concat(edits.stream().filter(listed::contains), commits.stream())
+                .distinct()
+                .toList();
     }
 
     /** Goes from the latest commit back, so that the revert of a revert leaves the original. */

@@ -30,6 +30,15 @@ public record CommitChange(
         return !author.isEmpty() || !subject.isEmpty();
     }
 
+    /** Whether it can affect the fleet, and edits a blueprint or an inventory. */
+    boolean mayEditSourcesOf(String fleet) {
+        String blueprint = ObjectMeta.key(ObjectKind.BLUEPRINT, "");
+        String inventory = ObjectMeta.key(ObjectKind.INVENTORY, "");
+        return objects.contains(ObjectMeta.key(ObjectKind.FLEET, fleet))
+                && objects.stream()
+                        .anyMatch(key -> key.startsWith(blueprint) || key.startsWith(inventory));
+    }
+
     public CommitChange with(FleetEffects other) {
         return new CommitChange(sha, subject, author, objects, other, diff, overwrittenIn);
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -98,6 +99,27 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
      * @return empty if the log lacks the revision
      */
     public Optional<List<FleetCommit>> commitsOf(String fleet, Set<Part> parts, String revision) {
+        return select(fleet, revision, (change, name) -> change.effects().changes(name, parts));
+    }
+
+    /**
+     * Like {@link #commitsOf}, plus the edits of the fleet's blueprints and inventories that did
+     * not change its configuration at the time, for example because it overrode the setting.
+     */
+    public Optional<List<FleetCommit>> editsOf(String fleet, Set<Part> parts, String revision) {
+        return select(
+                fleet,
+                revision,
+                (change, name) ->
+                        change.effects().changes(name, parts)
+                                || (parts.contains(Part.CONFIG) && change.mayEditSourcesOf(name)));
+    }
+
+    /**
+     * @param isWanted gets each commit with the name that the fleet had then
+     */
+    private Optional<List<FleetCommit>> select(
+            String fleet, String revision, BiPredicate<CommitChange, String> isWanted) {
         return contents(revision, syncs.size() - 1)
                 .map(this::syncsOf)
                 .map(contained -> {
@@ -105,8 +127,7 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
                     String name = fleet;
                     for (int index = syncs.size() - 1; index >= 0; index--) {
                         for (CommitChange change : syncs.get(index).commits().reversed()) {
-                            if (contained.contains(index)
-                                    && change.effects().changes(name, parts)) {
+                            if (contained.contains(index) && isWanted.test(change, name)) {
                                 commits.add(change.in(syncs.get(index).revision()));
                             }
                             name = change.effects().formerNames().getOrDefault(name, name);
