@@ -70,6 +70,21 @@ public final class HotfixCheck {
                 HotfixRules.plus(promotion, index, PromotionChoice.PREVIEW, Instant.EPOCH));
     }
 
+    /** A reverted hotfix blocks later revisions, until an operator asks for it again. */
+    private static boolean releasesOthers(Promotion promotion, int index) {
+        if (promotion.hotfixes().reverted().stream()
+                .noneMatch(fix -> HotfixRules.indexOf(promotion, fix) == index)) {
+            return false;
+        }
+        Promotion asked =
+                HotfixRules.plus(promotion, index, PromotionChoice.PREVIEW, Instant.EPOCH);
+        Promotion next = PromotionRules.advance(asked, Optional.empty(), promotion.observedAt());
+        return asked.steps().stream()
+                .limit(asked.indexOf(next.base().revision()) + 1L)
+                .skip(asked.promotedIndex() + 1L)
+                .anyMatch(step -> PromotionChoice.isWaiting(asked, step));
+    }
+
     private static Optional<String> refusal(Promotion promotion, int index) {
         List<Step> steps = promotion.steps();
         Step step = steps.get(index);
@@ -89,6 +104,10 @@ public final class HotfixCheck {
         if (index == steps.size() - 1 && promotion.pending().size() >= CommitRules.MAX_PENDING) {
             return Optional.of(
                     "so many revisions wait that the latest ones count as one; promote it with the revisions before it");
+        }
+        if (releasesOthers(promotion, index)) {
+            return Optional.of(
+                    "it is a reverted hotfix, and other revisions that wait only for it would follow at once; promote it with them");
         }
         return steps.subList(index + 1, steps.size()).stream()
                 .filter(later ->

@@ -129,7 +129,7 @@ public record PromotionChoice(
                 .collect(Collectors.toSet());
     }
 
-    private static boolean isWaiting(Promotion promotion, Step step) {
+    static boolean isWaiting(Promotion promotion, Step step) {
         return !step.own().isEmpty() && HotfixRules.of(promotion, step).isEmpty();
     }
 
