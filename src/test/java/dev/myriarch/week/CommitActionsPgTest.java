@@ -543,15 +543,7 @@ final class CommitActionsPgTest {
                 .contains("the masking of attributes/redact")
                 .doesNotContain("--allow-unmasked");
 
-        push(files -> {
-            files.put(
-                    "team/pay-production",
-                    Objects.requireNonNull(files.remove("pay-production"))
-                            .replace("pay-production-policy", "default"));
-            files.put(
-                    "boundary",
-                    "{apiVersion: myriarch.dev/v1alpha1, kind: Boundary, metadata: {name: team}, spec: {directory: team, agents: {}, requiredProcessors: [{id: attributes/redact, blueprint: pay}]}}");
-        });
+        requireRedaction();
 
         assertThat(myrctl(1, "%s --reason test", undo))
                 .contains("commit a fix that keeps it", "--allow-unmasked")
@@ -563,6 +555,29 @@ final class CommitActionsPgTest {
         run("wait 15");
         assertThat(myrctl(0, "status pay-production"))
                 .containsPattern("Git: .*may be exported without the required attributes/redact");
+    }
+
+    @Test
+    void aFleetWarnsOfARequiredMaskThatIsNotPromoted() {
+        String mask = run("push pay.redact=v1; wait 2");
+        myrctl(0, "commit undo %s --reason test", mask);
+        requireRedaction();
+
+        assertThat(myrctl(0, "status pay-production"))
+                .containsPattern(
+                        "pay-staging.*; data may be exported without the required attributes/redact");
+    }
+
+    private void requireRedaction() {
+        push(files -> {
+            files.put(
+                    "team/pay-production",
+                    Objects.requireNonNull(files.remove("pay-production"))
+                            .replace("pay-production-policy", "default"));
+            files.put(
+                    "boundary",
+                    "{apiVersion: myriarch.dev/v1alpha1, kind: Boundary, metadata: {name: team}, spec: {directory: team, agents: {}, requiredProcessors: [{id: attributes/redact, blueprint: pay}]}}");
+        });
     }
 
     /** Returns the short hash of the latest commit. */

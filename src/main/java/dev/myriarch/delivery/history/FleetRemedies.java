@@ -33,6 +33,10 @@ final class FleetRemedies implements FleetFacts.Remedies {
 
     private final FleetHistory history;
     private final AssignmentHistory assignments;
+
+    /** Unlike {@link #assignments}, it knows which revision is promoted. */
+    private final AssignmentHistory withPromotions;
+
     private final Function<String, CommitLog> logSince;
     private final Predicate<String> isAcceptedAsHotfix;
     private final Predicate<String> carriesOtherFailure;
@@ -41,11 +45,13 @@ final class FleetRemedies implements FleetFacts.Remedies {
     FleetRemedies(
             FleetHistory history,
             AssignmentHistory assignments,
+            AssignmentHistory withPromotions,
             Function<String, CommitLog> logSince,
             Predicate<String> isAcceptedAsHotfix,
             Predicate<String> carriesOtherFailure) {
         this.history = history;
         this.assignments = assignments;
+        this.withPromotions = withPromotions;
         this.logSince = logSince;
         this.isAcceptedAsHotfix = isAcceptedAsHotfix;
         this.carriesOtherFailure = carriesOtherFailure;
@@ -187,7 +193,7 @@ final class FleetRemedies implements FleetFacts.Remedies {
         return active.fleet(history.fleet())
                 .filter(fleet -> !active.requiredProcessors(fleet).isEmpty())
                 .flatMap(fleet ->
-                        assignments.assigned(fleet).map(each -> each.unenforced(active, fleet)))
+                        withPromotions.assigned(fleet).map(each -> each.unenforced(active, fleet)))
                 .orElse(List.of());
     }
 

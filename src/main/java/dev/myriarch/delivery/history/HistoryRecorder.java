@@ -119,6 +119,7 @@ public final class HistoryRecorder {
         private final Map<String, CommitLog> logs = new HashMap<>();
         private final Snapshot active;
         private final AssignmentHistory assignments;
+        private final AssignmentHistory withPromotions;
         private final RevisionStore.State revisions;
         private final Map<String, Promotion> promotions;
         private final Optional<RejectedRevision> rejected;
@@ -127,6 +128,7 @@ public final class HistoryRecorder {
         Pass(Snapshot active) {
             this.active = active;
             this.assignments = sources.revisions().before(active.declared());
+            this.withPromotions = sources.revisions().before(active);
             this.revisions = assignments.state().get();
             this.promotions = active.hasUpstreams() ? sources.promotions().all() : Map.of();
             this.rejected = sources.commits().rejected(active);
@@ -280,6 +282,7 @@ public final class HistoryRecorder {
                             new FleetRemedies(
                                     history,
                                     assignments,
+                                    withPromotions,
                                     this::logSince,
                                     revision ->
                                             promotion
