@@ -45,7 +45,10 @@ public final class ExpectationRules {
         List<Declaration> added = Declaration.without(declared, ran);
         List<Declaration> own =
                 isRevert ? List.of() : Declaration.without(added, declarations(restored.stream()));
-        List<Declaration> required = netEffects(change, touched(change, own));
+        List<Declaration> required =
+                netEffects(change, touched(change, own)).stream()
+                        .filter(each -> !isAddedAgain(each, change, newer))
+                        .toList();
         List<Declaration> possible =
                 Declaration.without(
                         Stream.concat(added.stream(), declarations(missed.stream()).stream())
@@ -151,6 +154,20 @@ public final class ExpectationRules {
     /** Of a measured effect after {@link #touched}. */
     private static ComponentSignal key(DeclaredEffect effect) {
         return new ComponentSignal(effect.component(), effect.signal().orElseThrow());
+    }
+
+    /**
+     * A processor needs no declaration to return, so only the revision between shows its removal.
+     */
+    private static boolean isAddedAgain(
+            Declaration declared, ConfigChange change, List<RenderedRevision> newer) {
+        DeclaredEffect effect = declared.effect();
+        return effect.type() == DeclaredEffect.Type.REMOVED
+                && effect.component().kind() == FlowComponentKind.PROCESSOR
+                && change.after().has(key(effect))
+                && newer.stream()
+                        .anyMatch(
+                                each -> !each.hash().isEmpty() && !each.config().has(key(effect)));
     }
 
     /** One rollout can carry the changes that add, alter and remove a component. */
