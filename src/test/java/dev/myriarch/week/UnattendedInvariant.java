@@ -2,8 +2,10 @@ package dev.myriarch.week;
 
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,8 +22,12 @@ final class UnattendedInvariant implements Invariant {
     /** Until then, the server may ask whether the backend is down. */
     private static final int TICKS_TO_RECOGNIZE = 3;
 
+    /** The noise of a series is that of its last 40 reports. */
+    private static final int BASELINE_TICKS = 40;
+
     private final World world;
     private final Set<String> attendedTeams = new HashSet<>();
+    private final Map<FleetId, Integer> lastOutageTick = new EnumMap<>(FleetId.class);
     private int seenCommits = 1;
     private int outageTicks;
 
@@ -57,7 +63,10 @@ final class UnattendedInvariant implements Invariant {
             for (FleetId fleet : FleetId.values()) {
                 exemptIf(!commit.tree().settings(fleet).faulty().isEmpty(), fleet, "a fault");
                 exemptIf(!isDeclared(commit, fleet), fleet, "an undeclared effect");
-                exemptIf(mayLackBaseline(commit, fleet), fleet, "a factor declared in an outage");
+                exemptIf(
+                        mayLackBaseline(commit, fleet),
+                        fleet,
+                        "a factor with an outage in its baseline");
                 exemptIf(endsAnalysis(commit, fleet), fleet, "a rename of staging");
                 exemptIf(
                         fleet.isProduction() && cannotSoak(commit.tree(), fleet),
@@ -79,13 +88,25 @@ final class UnattendedInvariant implements Invariant {
                 && !commit.tree().name(fleet).equals(world.git.parent(commit).tree().name(fleet));
     }
 
-    /** Without exports from before the change, the soak cannot confirm a declared factor. */
+    /** Without steady exports from before the change, the soak cannot confirm a declared factor. */
     private boolean mayLackBaseline(GitBranch.Entry commit, FleetId fleet) {
-        return outageTicks > 0
+        return (outageTicks > 0 || hasOutageInBaseline(fleet))
                 && !fleet.isProduction()
                 && fleet.hasSelfTelemetry()
                 && commit.tree().settings(fleet).intendedShare()
                         != world.git.parent(commit).tree().settings(fleet).intendedShare();
+    }
+
+    /** A baseline starts with the configuration that the fleet ran before this tick. */
+    private boolean hasOutageInBaseline(FleetId fleet) {
+        Integer outage = lastOutageTick.get(fleet);
+        return outage != null
+                && world.ticks() - outage <= BASELINE_TICKS
+                && world.deliveries(0).stream()
+                        .noneMatch(each ->
+                                each.host().fleet == fleet
+                                        && each.tick() > outage
+                                        && each.tick() < world.ticks());
     }
 
     /** The exact inverse of a revision needs no declaration. */
@@ -160,6 +181,7 @@ final class UnattendedInvariant implements Invariant {
                         .filter(host -> host.fleet.hasSelfTelemetry() && world.hasOutage(host))
                         .toList();
         outageTicks = failing.isEmpty() ? 0 : outageTicks + 1;
+        failing.forEach(host -> lastOutageTick.put(host.fleet, world.ticks()));
         failing.forEach(host ->
                 exemptIf(!isRecognizable(failing), host.fleet, "an outage without evidence"));
     }
