@@ -167,7 +167,11 @@ final class PromotionQuestions {
         boolean canRecover =
                 reason.outlook() == HistoryReason.Outlook.HELD || !at.scope().sees(upstream);
         if (undo.isEmpty() && canRecover) {
-            return NextStep.only(wait);
+            return at.scope().sees(upstream)
+                            && reason.cause().detailCode().equals("failing")
+                            && rollingOutUpstream(at).findAny().isEmpty()
+                    ? ofUnexplainedFailure(at, wait)
+                    : NextStep.only(wait);
         }
         List<OwnCommit> suspects =
                 at.commits()
@@ -203,6 +207,16 @@ final class PromotionQuestions {
                         : ", or another waiting commit (%s)".formatted(Situation.names(others));
         return NextStep.ask(
                 "is %s bad%s?".formatted(Situation.names(suspects), alternative), answers);
+    }
+
+    /** No check blames a commit if the hosts failed before it, but it can keep them failing. */
+    private static NextStep ofUnexplainedFailure(Situation at, NextAnswer wait) {
+        String fix = "commit a fix, or undo the bad commit in Git" + HistoryAction.KEEP_MASKING;
+        return NextStep.ask(
+                "why is fleet %s failing?".formatted(at.reason().cause().fleet()),
+                List.of(
+                        wait.onlyIf("the cause is an outage or a host"),
+                        at.plain(Kind.FIX, fix).onlyIf("the cause is its configuration")));
     }
 
     /**
