@@ -273,7 +273,13 @@ final class HistoryRules {
 
     private Status status(
             int index, State state, HistoryReason reason, boolean ran, List<RolloutId> rollouts) {
-        Map.Entry<Integer, Stage> next = stages.higherEntry(promoted);
+        // After a withdrawal, the reverted commits await their promotion too, but are no fix.
+        int reverted =
+                facts.pin()
+                        .filter(_ -> state == State.STOPPED)
+                        .map(pin -> indexOf(pin.reverted().revision()))
+                        .orElse(promoted);
+        Map.Entry<Integer, Stage> next = stages.higherEntry(Math.max(promoted, reverted));
         HistoryReason whole =
                 state == State.STOPPED && next != null
                         ? FleetReasons.withLaterCommit(
