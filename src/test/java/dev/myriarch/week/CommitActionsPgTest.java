@@ -105,12 +105,37 @@ final class CommitActionsPgTest {
                 .doesNotContain("promote");
 
         run("wait 3; git-revert v1; wait 1");
-        assertThat(
-                        Json.write(
-                                new ApiClient(world.leader().url(), viewer)
-                                        .get("/fleets/pay-production/history")))
+        assertThat(history(viewer))
                 .contains("was reverted")
                 .doesNotContain("the revert does not wait", "before the end of");
+    }
+
+    @Test
+    void aKeyThatStagingLostHoldsAnotherValueWithoutCallingItReverted() {
+        String viewer = token("--role viewer");
+        run(
+                "push pay-staging.retry=v1; wait 2; undo v1; wait 2; push pay-production.retry=v2; wait 1");
+        assertThat(history(viewer)).contains("its own value").doesNotContain("change was reverted");
+
+        run("git-revert v1; wait 1");
+        assertThat(history(viewer))
+                .contains("its own value", "has soaked the key again")
+                .doesNotContain("change was reverted");
+        run("push pay-staging.retry=v3; until pay-production.retry=v2");
+    }
+
+    @Test
+    void aWithdrawnCommitIsNotCalledALaterCommitOfThePinnedFleet() {
+        String viewer = token("--role viewer");
+        run(
+                "push pay.batch=v1; until pay-production.batch=v1; wait 3; revert pay-production; wait 3");
+        run("push pay.batch=v2; until pay-production.batch=v2; wait 3; undo v2; wait 4");
+        assertThat(history(viewer))
+                .contains("an operator reverted the fleet")
+                .doesNotContain("a later commit awaits", "the later commit waits");
+
+        run("push pay.batch=v3; wait 1");
+        assertThat(history(viewer)).contains("while a later commit awaits its promotion");
     }
 
     /** A later commit to the same file may conflict with the {@code git revert}. */
@@ -596,6 +621,12 @@ final class CommitActionsPgTest {
         world.tick();
         world.tick();
         return world.git.head().shortSha();
+    }
+
+    /** Of pay-production, as JSON. */
+    private String history(String token) {
+        return Json.write(
+                new ApiClient(world.leader().url(), token).get("/fleets/pay-production/history"));
     }
 
     /** Of this commit in pay-production, as JSON. */

@@ -117,6 +117,13 @@ public record Stage(
                 Comparator.comparing(Wait::reason)
                         .thenComparing(each -> each.until().orElse(Instant.MAX));
 
+        /**
+         * Begins the detail if the reverted values differ from the fleet's own. It is no {@link
+         * Reason}, because older replicas read the stored reasons.
+         */
+        static final String OTHER_VALUE =
+                "the values differ between the fleets, but may have the same fault";
+
         public Wait {
             hosts = List.copyOf(hosts);
             commands = List.copyOf(commands);
@@ -139,6 +146,24 @@ public record Stage(
         /** Whether no further data can end it. */
         public boolean isUnconfirmable() {
             return reason == Reason.IDLE && detail.startsWith(Proof.UNCONFIRMABLE);
+        }
+
+        private boolean isForOtherValue() {
+            return reason == Reason.REVERTED && detail.startsWith(OTHER_VALUE);
+        }
+
+        private String ofItself() {
+            return isForOtherValue()
+                    ? "the change affects a setting for which fleet %s has undone or replaced its own value"
+                            .formatted(upstream)
+                    : reason.ofItself.formatted(upstream);
+        }
+
+        private String ofAnother() {
+            return isForOtherValue()
+                    ? "which affects a setting for which fleet %s has undone or replaced its own value"
+                            .formatted(upstream)
+                    : reason.ofAnother.formatted(upstream);
         }
     }
 
@@ -226,12 +251,12 @@ public record Stage(
      */
     public String sentence(Wait wait, String commit) {
         return wait.revision().equals(revision)
-                ? wait.reason().ofItself.formatted(wait.upstream())
+                ? wait.ofItself()
                 : "blocked by revision %s, %s"
                         .formatted(
                                 ShortRevision.withLabel(
                                         wait.revision(), ShortRevision.compact(commit)),
-                                wait.reason().ofAnother.formatted(wait.upstream()));
+                                wait.ofAnother());
     }
 
     /** What {@link #sentence()} leaves out. */

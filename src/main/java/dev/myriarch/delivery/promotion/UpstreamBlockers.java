@@ -3,17 +3,22 @@ package dev.myriarch.delivery.promotion;
 import dev.myriarch.delivery.promotion.Requirement.Kind;
 import dev.myriarch.delivery.promotion.Stage.Reason;
 import dev.myriarch.delivery.promotion.Stage.Wait;
+import dev.myriarch.fleet.assignment.FleetChange;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 
 /**
  * The unmet requirements of one upstream fleet, while a pass moves over the pending steps. Confined
  * to that pass.
  */
 final class UpstreamBlockers {
+    private static final String END_OF_HOLD =
+            "the hold ends when a commit undoes the change or an operator skips the wait, and a hold for a new key also when that fleet has soaked the key again";
+
     private final Promotion promotion;
     private final String upstream;
     private final Upstream.Condition condition;
@@ -97,6 +102,37 @@ final class UpstreamBlockers {
     }
 
     private Wait explain(Requirement worst) {
+        Wait wait = waitFor(worst);
+        if (wait.reason() != Reason.REVERTED
+                || !wait.revision().equals(revision(worst.index()))
+                || !hasOtherValue(worst)) {
+            return wait;
+        }
+        String more = worst.kind() == Kind.DROPPED ? END_OF_HOLD : wait.detail();
+        return untimed(
+                Reason.REVERTED,
+                wait.revision(),
+                Wait.OTHER_VALUE + (more.isEmpty() ? "" : "; " + more));
+    }
+
+    /**
+     * Whether both fleets changed the same setting, but to different values. If separate commits
+     * did so, every path counts, because a new key can contain other keys in each fleet.
+     */
+    private boolean hasOtherValue(Requirement requirement) {
+        FleetChange own = promotion.steps().get(requirement.index()).own();
+        FleetChange theirs = promotion.steps().get(requirement.setAt()).change(upstream);
+        Set<Long> paths = theirs.paths();
+        Set<Long> values = theirs.values();
+        boolean isSeparate = requirement.setAt() < requirement.index();
+        return own.settings().stream().anyMatch(each -> paths.contains(each.path()))
+                && own.settings().stream()
+                        .filter(each ->
+                                each.hasValue() && (isSeparate || paths.contains(each.path())))
+                        .anyMatch(each -> !values.contains(each.to()));
+    }
+
+    private Wait waitFor(Requirement worst) {
         String revision = revision(worst.index());
         return switch (worst.kind()) {
             case DROPPED ->

@@ -56,6 +56,36 @@ final class FailedChangePromotionTest {
     }
 
     @Test
+    void anOverrideSyncedWithARevertedEditIsNotSaidToBeReverted() {
+        run.shared.put("plain", "bad");
+        run.commit(run.production, "plain", "own");
+        run.commit(run.shared, "plain", "first");
+        run.commit(run.production, "other", "later");
+
+        assertThat(run.minutes(LONG)).isZero();
+        String cause =
+                " affects a setting for which fleet staging has undone or replaced its own value";
+        assertThat(run.stage(1).message(FleetScope.EVERYTHING))
+                .startsWith("the change" + cause)
+                .contains("a commit undoes the change or an operator skips the wait");
+        assertThat(run.stage(3).sentence()).isEqualTo("blocked by revision 1, which" + cause);
+        assertThat(run.promoted("3").base().revision()).isEqualTo("3");
+
+        run.production.remove("plain");
+        run.commit();
+        assertThat(run.minutes(LONG)).isEqualTo(4);
+    }
+
+    @Test
+    void aCopyOfARevertedValueIsSaidToBeReverted() {
+        run.commit(run.staging, "plain", "bad");
+        run.commit(run.staging, "plain", "first");
+        run.commit(run.production, "plain", "bad");
+
+        assertThat(run.stage(3).sentence()).isEqualTo("the change was reverted in fleet staging");
+    }
+
+    @Test
     void aSharedFixThatProductionOverridesIsNoFixThere() {
         run.commit(run.production, "other", "own");
         run.commit(run.shared, "plain", "bad");
