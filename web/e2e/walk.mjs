@@ -38,14 +38,16 @@ const shows = (page, status) => page.getByText(status, { exact: true }).first().
 
 /**
  * Terminal and browser side by side.
- * @param {Page} page @param {string} name
+ * @param {Page} page @param {string} name @param {number} firstLine
  */
-async function picture(page, name) {
+async function picture(page, name, firstLine = 0) {
   if (!settings.screenshots) return;
   const screen = (await page.screenshot()).toString('base64');
   const paper = await page.context().newPage();
   await paper.setViewportSize({ width: 1600, height: 640 });
-  const lines = terminal.map((line) => line.replaceAll('&', '&amp;').replaceAll('<', '&lt;'));
+  const lines = terminal
+    .slice(firstLine)
+    .map((line) => line.replaceAll('&', '&amp;').replaceAll('<', '&lt;'));
   await paper.setContent(`<body style="display:flex;gap:16px;margin:16px;background:#dfe5ea">
     <pre style="flex:1;margin:0;padding:16px;border-radius:8px;background:#10181f;color:#d6e2ea;
       font-size:13px;line-height:1.5;white-space:pre-wrap">${lines.join('\n')}</pre>
@@ -97,7 +99,7 @@ commit('gateway.example.net', 'gateway.example.org');
 await openRollout(page);
 assert.equal(await myrctl('rollout', 'approve', fleet, '--reason=again', '--yes'), 0);
 await shows(page, 'Running');
-terminal.length = 0; // the picture has room only for the rollback
+const rollbackLine = terminal.length;
 assert.equal(await myrctl('rollout', 'rollback', fleet, '--reason=wrong-gateway', '--yes'), 0);
 await page
   .getByText(/^Roll(ing|ed) back$/)
@@ -106,7 +108,7 @@ await page
 await examine(page, 'walk-rolling-back');
 assert.equal(await myrctl('wait', 'rollout', fleet, '--for=rolled_back', '--timeout=2m'), 0);
 await shows(page, 'Rolled back');
-await picture(page, 'walk-rollback');
+await picture(page, 'walk-rollback', rollbackLine);
 await page.goto(`${settings.baseUrl}/agents?fleet=${fleet}`);
 await page
   .getByText(/^Runs .*(aborted|rolled back)/)
