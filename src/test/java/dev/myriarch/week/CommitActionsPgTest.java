@@ -214,6 +214,18 @@ final class CommitActionsPgTest {
     }
 
     @Test
+    void unpinTakesNoEditFromBeforeTheUndoForAFix() {
+        String bad = run("push pay-production.queue=v1; wait 2");
+        run("push pay-production.queue=v2; wait 2");
+        myrctl(0, "commit undo %s --reason test", bad);
+        run("wait 2");
+
+        assertThat(myrctl(0, "fleet unpin pay-production --dry-run"))
+                .contains("brings back what was undone: " + bad)
+                .doesNotContain("no setting of");
+    }
+
+    @Test
     void unpinShowsThePromotedRevisionWithTheUndoneCommitWhileItsFixSoaks() {
         String bad = run("push pay.redact=v1; wait 8");
         String fix = run("revert pay-production; wait 2; push pay.redact=v2");

@@ -81,12 +81,17 @@ public record PinPlanner(ActionPlanner planner) {
         FleetCommits commits =
                 planner.commits(fleet.name(), ActionPlanner.CONFIG, to, active.revision());
         CommitDelta delta = commits.from(pin.revision()).to(to);
+        // An edit that the reverted revision already had is no fix: the operator saw the fault with
+        // it.
+        Optional<FleetSource> reverted =
+                stored.source(pin.reverted().revision(), pin.reverted().declaredAs());
         List<FleetCommit> restored =
                 delta.restored().stream()
                         .filter(commit ->
-                                source.filter(next ->
-                                                isFixed(commit, commits, stored, next, isOver))
-                                        .isEmpty())
+                                source.isEmpty()
+                                        || reverted.isEmpty()
+                                        || !isFixed(commit, commits, stored, source.get(), isOver)
+                                        || isFixed(commit, commits, stored, reverted.get(), isOver))
                         .toList();
         List<FleetCommit> waiting = commits.from(to).to(active.revision()).gains();
         List<String> warnings = new ArrayList<>();
