@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
@@ -65,13 +66,22 @@ public record FlowBaseline(
         Instant start = process.getFirst().processStart();
         return Optional.of(
                 new FlowBaseline(
-                        process.size() > ENOUGH ? process.subList(1, process.size()) : process,
+                        process.size() > ENOUGH ? withoutStart(process) : process,
                         FlowHistory.expiry(history).filter(now::isBefore).isPresent(),
                         ProcessRules.isRestarting(history, FlowHistory.interval(history), now),
                         logs.stream()
                                 .filter(each -> each.lastAt().isAfter(start))
                                 .map(FlowBaseline::key)
                                 .collect(Collectors.toSet())));
+    }
+
+    /**
+     * If the second sample drains a backlog of the first, it is left out too. Without the first, it
+     * would seem to export more than it received.
+     */
+    private static List<FlowSample> withoutStart(List<FlowSample> process) {
+        return process.subList(
+                AgentSeries.drainsBacklog(process.get(0), process.get(1)) ? 2 : 1, process.size());
     }
 
     /** Equal for the repeats of a message, also from a renamed component. */

@@ -187,6 +187,20 @@ public final class AgentSeries {
                 && !DroppingRule.isStuck(later);
     }
 
+    /**
+     * Whether an exporter has a backlog at the end of one sample, and none at the end of the next.
+     */
+    public static boolean drainsBacklog(FlowSample earlier, FlowSample later) {
+        return earlier.figures().components().entrySet().stream()
+                .anyMatch(each ->
+                        hasBacklog(each.getValue())
+                                && !hasBacklog(later.figures().of(each.getKey())));
+    }
+
+    private static boolean hasBacklog(ComponentFigures figures) {
+        return backlog(figures) > inFlight(figures);
+    }
+
     /** The size of a queue, unless it only holds a batch that is still filling. */
     public static double backlog(ComponentFigures figures) {
         return figures.isBatching() ? 0 : figures.queueSize();
