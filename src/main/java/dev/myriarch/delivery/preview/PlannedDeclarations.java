@@ -85,6 +85,7 @@ public record PlannedDeclarations(
                                     change,
                                     candidate.declarations(fleet),
                                     history.renderedFor(agent),
+                                    history.upstreamFor(agent),
                                     false),
                             new Lazy<>(() -> history.undo(change, agent)));
                 } else {

@@ -77,7 +77,9 @@ public final class DeclarationHistory {
                                         .map(source ->
                                                 new Earlier(
                                                         source,
-                                                        List.of(),
+                                                        source.revision()
+                                                                .declarations(
+                                                                        source.fleet().name()),
                                                         other.isKnownGood(entry)))))
                 .toList();
     }
@@ -114,10 +116,11 @@ public final class DeclarationHistory {
 
     /** It may render every kept revision, so callers ask only about a change that would pause. */
     public Undo undo(ConfigChange change, Agent agent) {
-        return UndoRule.of(
-                change,
-                renderedFor(agent),
-                upstream.stream().map(each -> rendered(each, agent)).toList());
+        return UndoRule.of(change, renderedFor(agent), upstreamFor(agent));
+    }
+
+    public List<List<Supplier<RenderedRevision>>> upstreamFor(Agent agent) {
+        return upstream.stream().map(each -> rendered(each, agent)).toList();
     }
 
     public List<Supplier<RenderedRevision>> renderedFor(Agent agent) {

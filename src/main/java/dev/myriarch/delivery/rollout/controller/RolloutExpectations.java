@@ -170,6 +170,7 @@ public final class RolloutExpectations implements AnalysisSource.Intents {
                                             change(configs),
                                             basis,
                                             history.renderedFor(agent),
+                                            history.upstreamFor(agent),
                                             isRevert())));
         }
     }

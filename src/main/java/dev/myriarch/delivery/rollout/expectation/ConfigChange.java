@@ -92,6 +92,17 @@ public record ConfigChange(String from, ComponentFacts before, String to, Compon
         return facts;
     }
 
+    /**
+     * Whether the other change alters something, and this one alters all of that in the same way.
+     */
+    boolean includes(ConfigChange other) {
+        Set<List<?>> gained = other.gained();
+        Set<List<?>> lost = other.inverse().gained();
+        return !(gained.isEmpty() && lost.isEmpty())
+                && gained().containsAll(gained)
+                && inverse().gained().containsAll(lost);
+    }
+
     /** The factor of a processor that changes itself is its own, whatever feeds it. */
     private Set<List<?>> facts(ComponentSignal key, ComponentFacts config) {
         return key.component().kind() == FlowComponentKind.PROCESSOR

@@ -43,7 +43,8 @@ public final class DeclarationPlanner {
             add(
                     fleet,
                     change,
-                    ExpectationRules.of(change, after.declarations(), List.of(() -> before), false),
+                    ExpectationRules.of(
+                            change, after.declarations(), List.of(() -> before), List.of(), false),
                     () -> Undo.NONE);
         }
     }

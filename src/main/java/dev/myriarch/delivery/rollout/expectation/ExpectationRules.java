@@ -4,6 +4,7 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.gitops.model.Declaration;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,12 +20,14 @@ public final class ExpectationRules {
     /**
      * @param declared all that the target revision has for the fleet
      * @param history the fleet's earlier revisions, the newest first; read only as far as needed
+     * @param upstream the same for each fleet that it waits for, rendered for the same agent
      * @param isRevert an operator has asked for an earlier revision
      */
     public static Expectations of(
             ConfigChange change,
             List<Declaration> declared,
             List<Supplier<RenderedRevision>> history,
+            List<List<Supplier<RenderedRevision>>> upstream,
             boolean isRevert) {
         if (change.from().isEmpty() || change.from().equals(change.to())) {
             return Expectations.NONE;
@@ -45,9 +48,16 @@ public final class ExpectationRules {
         List<Declaration> added = Declaration.without(declared, ran);
         List<Declaration> own =
                 isRevert ? List.of() : Declaration.without(added, declarations(restored.stream()));
+        List<DeclarationTimeline> timelines =
+                timelines(
+                        new RenderedRevision(change.to(), change.after(), declared, false),
+                        history,
+                        upstream);
+        List<Declaration> addedAgain =
+                own.stream().flatMap(each -> addedAgain(each, change, timelines)).toList();
         List<Declaration> required =
                 netEffects(change, touched(change, own)).stream()
-                        .filter(each -> !isAddedAgain(each, change, newer))
+                        .filter(each -> !addedAgain.contains(each))
                         .toList();
         List<Declaration> possible =
                 Declaration.without(
@@ -66,6 +76,10 @@ public final class ExpectationRules {
                                 Declaration.without(ran, declared).stream()
                                         .filter(each -> isRevert || isUndone(each, change, older))
                                         .toList());
+        List<Declaration> reverted =
+                Declaration.without(Declaration.without(ran, declared), undone).stream()
+                        .filter(each -> isRevertedFactor(each, change, timelines))
+                        .toList();
         return new Expectations(
                 Stream.concat(
                                 required.stream(),
@@ -76,6 +90,7 @@ public final class ExpectationRules {
                 touched(change, undone).stream()
                         .filter(each -> !has(required, each.effect(), DeclaredEffect.Type.FACTOR))
                         .toList(),
+                touched(change, reverted),
                 isLenient || restored.isPresent());
     }
 
@@ -157,17 +172,40 @@ public final class ExpectationRules {
     }
 
     /**
-     * A processor needs no declaration to return, so only the revision between shows its removal.
+     * A processor needs no declaration to return, so only a revision between shows its removal.
+     *
+     * @return the removal for each signal in which the processor is back
      */
-    private static boolean isAddedAgain(
-            Declaration declared, ConfigChange change, List<RenderedRevision> newer) {
+    private static Stream<Declaration> addedAgain(
+            Declaration declared, ConfigChange change, List<DeclarationTimeline> timelines) {
         DeclaredEffect effect = declared.effect();
-        return effect.type() == DeclaredEffect.Type.REMOVED
-                && effect.component().kind() == FlowComponentKind.PROCESSOR
-                && change.after().has(key(effect))
-                && newer.stream()
-                        .anyMatch(
-                                each -> !each.hash().isEmpty() && !each.config().has(key(effect)));
+        if (effect.type() != DeclaredEffect.Type.REMOVED
+                || effect.component().kind() != FlowComponentKind.PROCESSOR) {
+            return Stream.empty();
+        }
+        return change.touched(effect).stream()
+                .filter(change.after()::has)
+                .filter(key ->
+                        timelines.stream().anyMatch(each -> each.showsRemoval(declared, key)))
+                .map(key -> declared.withSignal(key.signal()));
+    }
+
+    private static boolean isRevertedFactor(
+            Declaration deleted, ConfigChange change, List<DeclarationTimeline> timelines) {
+        return deleted.effect().type() == DeclaredEffect.Type.FACTOR
+                && !change.touched(deleted.effect()).isEmpty()
+                && timelines.stream().anyMatch(each -> each.showsRevert(deleted));
+    }
+
+    private static List<DeclarationTimeline> timelines(
+            RenderedRevision target,
+            List<Supplier<RenderedRevision>> history,
+            List<List<Supplier<RenderedRevision>>> upstream) {
+        List<Supplier<RenderedRevision>> own = new ArrayList<>(history);
+        own.addFirst(() -> target);
+        return Stream.concat(Stream.of(own), upstream.stream())
+                .map(DeclarationTimeline::new)
+                .toList();
     }
 
     /** One rollout can carry the changes that add, alter and remove a component. */

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param required the agent must show these effects
  * @param possible it may show them: it is not known whether they belong to this change
  * @param undone it may show their opposite
+ * @param reverted factors that one of several revisions in the change has ended
  * @param isLenient undeclared effects get only the policy's wide limits, because the agent gets
  *     what the fleet has run before, in an undo or a catch-up
  */
@@ -24,6 +25,7 @@ public record Expectations(
         List<Declaration> required,
         List<Declaration> possible,
         List<Declaration> undone,
+        List<Declaration> reverted,
         boolean isLenient) {
     public static final Expectations NONE = of(List.of());
 
@@ -33,6 +35,15 @@ public record Expectations(
         required = List.copyOf(required);
         possible = List.copyOf(possible);
         undone = List.copyOf(undone);
+        reverted = List.copyOf(reverted);
+    }
+
+    public Expectations(
+            List<Declaration> required,
+            List<Declaration> possible,
+            List<Declaration> undone,
+            boolean isLenient) {
+        this(required, possible, undone, List.of(), isLenient);
     }
 
     /** Every factor from {@code low} to {@code high} is right. It includes no tolerance. */
@@ -47,12 +58,23 @@ public record Expectations(
                 false);
     }
 
-    /** The factors of several changes multiply. Empty if none is declared. */
+    /**
+     * The factors of several changes multiply, and a reverted one divides a required one. Empty if
+     * none is declared.
+     */
     public Optional<Range> factor(ComponentSignal key) {
-        Stream<Range> uncertain =
-                Stream.concat(factors(possible, key), factors(undone, key).map(each -> 1 / each))
-                        .map(each -> new Range(Math.min(1, each), Math.max(1, each)));
-        return Stream.concat(factors(required, key).map(each -> new Range(each, each)), uncertain)
+        Stream<Double> certain = factors(required, key);
+        Stream<Double> uncertain =
+                Stream.concat(factors(possible, key), factors(undone, key).map(each -> 1 / each));
+        Stream<Double> ended = factors(reverted, key).map(each -> 1 / each);
+        if (declares(key, DeclaredEffect.Type.FACTOR)) {
+            certain = Stream.concat(certain, ended);
+        } else {
+            uncertain = Stream.concat(uncertain, ended);
+        }
+        return Stream.concat(
+                        certain.map(each -> new Range(each, each)),
+                        uncertain.map(each -> new Range(Math.min(1, each), Math.max(1, each))))
                 .reduce((one, other) -> new Range(one.low * other.low, one.high * other.high));
     }
 
@@ -126,13 +148,18 @@ public record Expectations(
                 effects(declared.subList(0, declared.size() - 1))
                         .mapToDouble(DeclaredEffect::factor)
                         .reduce(1, (one, other) -> one * other);
+        double ended =
+                effects(reverted)
+                        .filter(each -> each.isAbout(measured.component(), measured.signal()))
+                        .mapToDouble(DeclaredEffect::factor)
+                        .reduce(1, (one, other) -> one * other);
         return Optional.of(
                 new Correction(
                         declared.getLast().location(),
                         DeclaredEffect.ofFactor(
                                 measured.component(),
                                 measured.signal(),
-                                measured.factor() / others)));
+                                measured.factor() * ended / others)));
     }
 
     /** The text of a finding without the {@link #matchingDeclaration} at its end. */

@@ -147,9 +147,25 @@ public final class UndoRule {
                 .flatMap(index ->
                         good(history.subList(index, history.size()))
                                 .limit(1)
-                                .map(before ->
-                                        ConfigChange.between(before, history.get(index - 1).get())))
+                                .flatMap(good ->
+                                        changes(
+                                                good,
+                                                history.get(index).get(),
+                                                history.get(index - 1).get())))
                 .filter(each -> !each.from().equals(each.to()) && each.isReadable());
+    }
+
+    /**
+     * A revision that superseded another also counts alone, unless it altered what the other had
+     * changed: then it may be a fix.
+     */
+    private static Stream<ConfigChange> changes(
+            RenderedRevision good, RenderedRevision previous, RenderedRevision revision) {
+        ConfigChange whole = ConfigChange.between(good, revision);
+        ConfigChange alone = ConfigChange.between(previous, revision);
+        return !previous.isGood() && whole.includes(alone)
+                ? Stream.of(whole, alone)
+                : Stream.of(whole);
     }
 
     private static Stream<RenderedRevision> good(List<Supplier<RenderedRevision>> history) {

@@ -29,6 +29,8 @@ final class ExpectationRulesTest {
     /** The newest first. */
     private final List<RenderedRevision> history = new ArrayList<>(List.of(revision("a x", true)));
 
+    private final List<RenderedRevision> upstream = new ArrayList<>();
+
     @Test
     void theAdviceKeepsAnEntryThatIsNoFactor() {
         rollOut("- x");
@@ -115,6 +117,48 @@ final class ExpectationRulesTest {
                                 Optional.empty(),
                                 DeclaredEffect.Type.LEAVES_PATH))
                 .isTrue();
+    }
+
+    @Test
+    void aRevertedFactorDividesTheFactorOfALaterRevision() {
+        rollOut("b x", HALF);
+        history.addFirst(revision("a x", false));
+        Expectations net = change("b x", "c x", false, factor("next", 0.25));
+
+        assertThat(net.factor(FILTER)).contains(new Range(0.5, 0.5));
+        assertThat(net.advice(factor("", 0.2).effect())).endsWith("factor: 0.1}");
+        assertThat(change("b x", "c x", false).factor(FILTER)).contains(new Range(1, 2));
+    }
+
+    @Test
+    void aFactorThatASupersededRevisionOnlyDeletedIsNotReverted() {
+        rollOut("b x", HALF);
+        history.addFirst(revision("b y", false));
+        assertThat(change("b x", "c y", false)).isEqualTo(Expectations.NONE);
+    }
+
+    @Test
+    void aRevertThatDeclaresItsFactorCountsOnce() {
+        Declaration back = factor("back", 2);
+        rollOut("b x", HALF);
+        history.addFirst(revision("a x", false, back));
+        assertThat(change("b x", "c x", false, back).factor(FILTER)).contains(new Range(2, 2));
+    }
+
+    @Test
+    void aRemovalIsRequiredUnlessARevisionWithItsDeclarationShowsIt() {
+        var removal =
+                new Declaration(
+                        "gone",
+                        DeclaredEffect.of(
+                                FILTER.component(), Optional.empty(), DeclaredEffect.Type.REMOVED),
+                        "gone.yaml",
+                        1);
+        upstream.addFirst(revision("- x", true));
+        assertThat(change("a x", "b x", false, removal).required()).hasSize(1);
+
+        upstream.addFirst(revision("- x", true, removal));
+        assertThat(change("a x", "b x", false, removal)).isEqualTo(Expectations.NONE);
     }
 
     @Test
@@ -242,6 +286,10 @@ final class ExpectationRulesTest {
                 ConfigChange.between(revision(from, true), revision(to, false)),
                 List.of(declared),
                 history.stream().<Supplier<RenderedRevision>>map(each -> () -> each).toList(),
+                List.of(
+                        upstream.stream()
+                                .<Supplier<RenderedRevision>>map(each -> () -> each)
+                                .toList()),
                 isRevert);
     }
 

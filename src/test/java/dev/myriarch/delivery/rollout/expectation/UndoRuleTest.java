@@ -24,6 +24,8 @@ final class UndoRuleTest {
         "the last change, a ab, a, a, true",
         "behind a later change, a ab cab, a, ca, true",
         "a failed change behind a later one, a ab! abc!, a, ac, true",
+        "a change that superseded another, a ab! abc, a, ab, true",
+        "the fix of a removal, a abc ac! abc, a, ac, false",
         "a new order, ab ba bac, a, abc, true",
         "a part of a change, a abc, a, ac, false",
         "a part of a promotion, a abc, a ab abc, ac, true",
