@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * Invariant 9: without approvals, declared harmless commits with traffic need no operator, and
  * neither do recognized outages. It applies to a team until something else happens to one of its
- * fleets.
+ * fleets. A promotion that the server must hold exempts only production.
  */
 final class UnattendedInvariant implements Invariant {
     /** A control group must be unchanged for five minutes. */
@@ -22,11 +22,11 @@ final class UnattendedInvariant implements Invariant {
     /** Until then, the server may ask whether the backend is down. */
     private static final int TICKS_TO_RECOGNIZE = 3;
 
-    /** The noise of a series is that of its last 40 reports. */
-    private static final int BASELINE_TICKS = 40;
+    /** After an outage, a queue must drain, and a baseline needs steady reports. */
+    private static final int BASELINE_TICKS = 3;
 
     private final World world;
-    private final Set<String> attendedTeams = new HashSet<>();
+    private final Set<FleetId> attended = new HashSet<>();
     private final Map<FleetId, Integer> lastOutageTick = new EnumMap<>(FleetId.class);
     private int seenCommits = 1;
     private int outageTicks;
@@ -41,12 +41,18 @@ final class UnattendedInvariant implements Invariant {
     }
 
     boolean appliesTo(FleetId fleet) {
-        return !attendedTeams.contains(fleet.team);
+        return !attended.contains(fleet);
     }
 
     private void exemptIf(boolean holds, FleetId fleet, String cause) {
-        if (holds && attendedTeams.add(fleet.team)) {
-            world.log("  team %s may need an operator: %s".formatted(fleet.team, cause));
+        for (FleetId each : FleetId.values()) {
+            exemptFleetIf(holds && each.team.equals(fleet.team), each, cause);
+        }
+    }
+
+    private void exemptFleetIf(boolean holds, FleetId fleet, String cause) {
+        if (holds && attended.add(fleet)) {
+            world.log("  %s may need an operator: %s".formatted(fleet, cause));
         }
     }
 
@@ -63,16 +69,16 @@ final class UnattendedInvariant implements Invariant {
             for (FleetId fleet : FleetId.values()) {
                 exemptIf(!commit.tree().settings(fleet).faulty().isEmpty(), fleet, "a fault");
                 exemptIf(!isDeclared(commit, fleet), fleet, "an undeclared effect");
-                exemptIf(
-                        mayLackBaseline(commit, fleet),
+                exemptFleetIf(
+                        fleet.isProduction() && mayLackBaseline(commit, fleet.staging()),
                         fleet,
-                        "a factor with an outage in its baseline");
+                        "a factor declared in or just after an outage");
                 exemptIf(endsAnalysis(commit, fleet), fleet, "a rename of staging");
-                exemptIf(
+                exemptFleetIf(
                         fleet.isProduction() && cannotSoak(commit.tree(), fleet),
                         fleet,
                         "a value that staging has dropped");
-                exemptIf(
+                exemptFleetIf(
                         fleet.isProduction() && addsDroppedKey(commit, fleet),
                         fleet,
                         "a key that staging has dropped");
@@ -90,23 +96,11 @@ final class UnattendedInvariant implements Invariant {
 
     /** Without steady exports from before the change, the soak cannot confirm a declared factor. */
     private boolean mayLackBaseline(GitBranch.Entry commit, FleetId fleet) {
-        return (outageTicks > 0 || hasOutageInBaseline(fleet))
-                && !fleet.isProduction()
-                && fleet.hasSelfTelemetry()
-                && commit.tree().settings(fleet).intendedShare()
-                        != world.git.parent(commit).tree().settings(fleet).intendedShare();
-    }
-
-    /** A baseline starts with the configuration that the fleet ran before this tick. */
-    private boolean hasOutageInBaseline(FleetId fleet) {
         Integer outage = lastOutageTick.get(fleet);
         return outage != null
                 && world.ticks() - outage <= BASELINE_TICKS
-                && world.deliveries(0).stream()
-                        .noneMatch(each ->
-                                each.host().fleet == fleet
-                                        && each.tick() > outage
-                                        && each.tick() < world.ticks());
+                && commit.tree().settings(fleet).intendedShare()
+                        != world.git.parent(commit).tree().settings(fleet).intendedShare();
     }
 
     /** The exact inverse of a revision needs no declaration. */
@@ -140,7 +134,7 @@ final class UnattendedInvariant implements Invariant {
                         .filter(each -> each.tree().settings(production).has(value))
                         .findFirst()
                         .filter(each -> each.index() > 0);
-        if (sync.isEmpty()) {
+        if (sync.isEmpty() || !tree.hasUpstream(production)) {
             return false;
         }
         Tree before = world.git.appliedBefore(sync.get()).tree();
@@ -151,7 +145,19 @@ final class UnattendedInvariant implements Invariant {
                         .anyMatch(file -> !before.values(file).equals(after.values(file)))
                 && after.settings(staging).keysThatDifferFrom(before.settings(staging)).stream()
                         .filter(changedSince::contains)
+                        .filter(key ->
+                                hadBefore(
+                                        sync.get(), staging, key, tree.settings(staging).get(key)))
                         .anyMatch(key -> after.settings(production).get(key).equals(value));
+    }
+
+    /** A new value is a fix forward, which takes nothing back. */
+    private boolean hadBefore(GitBranch.Entry sync, FleetId fleet, String key, String value) {
+        return value.isEmpty()
+                || world.git.commits().stream()
+                        .anyMatch(each ->
+                                each.index() < sync.index()
+                                        && each.tree().settings(fleet).get(key).equals(value));
     }
 
     /** The server cannot tell whether staging dropped a setting because of its key or its value. */
