@@ -3,6 +3,7 @@ package dev.myriarch.week;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,13 @@ final class UnattendedInvariant implements Invariant {
     private final World world;
     private final Set<FleetId> attended = new HashSet<>();
     private final Map<FleetId, Integer> lastOutageTick = new EnumMap<>(FleetId.class);
+
+    /** What each fleet last ran without an unfinished rollout. */
+    private final Map<FleetId, Settings> completed = new EnumMap<>(FleetId.class);
+
+    /** The same at the time of each commit, by its index. */
+    private final Map<Integer, Map<FleetId, Settings>> completedAt = new HashMap<>();
+
     private int seenCommits = 1;
     private int outageTicks;
 
@@ -66,6 +74,7 @@ final class UnattendedInvariant implements Invariant {
         world.hosts().forEach(host -> exemptIf(!host.isOnline(), host.fleet, "a dead host"));
         List<GitBranch.Entry> commits = world.git.commits();
         for (GitBranch.Entry commit : commits.subList(seenCommits, commits.size())) {
+            completedAt.put(commit.index(), Map.copyOf(completed));
             for (FleetId fleet : FleetId.values()) {
                 exemptIf(!commit.tree().settings(fleet).faulty().isEmpty(), fleet, "a fault");
                 exemptIf(!isDeclared(commit, fleet), fleet, "an undeclared effect");
@@ -73,6 +82,11 @@ final class UnattendedInvariant implements Invariant {
                         fleet.isProduction() && mayLackBaseline(commit, fleet.staging()),
                         fleet,
                         "a factor declared in or just after an outage");
+                exemptFleetIf(
+                        repeatsUnfinishedRemoval(commit, fleet)
+                                || repeatsUnfinishedRemoval(commit, fleet.staging()),
+                        fleet,
+                        "a revert to a removal that never completed");
                 exemptIf(endsAnalysis(commit, fleet), fleet, "a rename of staging");
                 exemptFleetIf(
                         fleet.isProduction() && cannotSoak(commit.tree(), fleet),
@@ -108,6 +122,28 @@ final class UnattendedInvariant implements Invariant {
         return Declarations.cover(commit.tree(), world.git.parent(commit), fleet)
                 || (isSyncedAlone(commit)
                         && world.git.revertedBy(commit).filter(this::isSyncedAlone).isPresent());
+    }
+
+    /**
+     * A processor that returns before its removal has completed may be a fix, whose revert is no
+     * undo.
+     */
+    private boolean repeatsUnfinishedRemoval(GitBranch.Entry commit, FleetId fleet) {
+        return fleet.hasSelfTelemetry()
+                && world.git
+                        .revertedBy(commit)
+                        .map(reverted -> completedAt.get(reverted.index()))
+                        .map(fleets -> fleets.get(fleet))
+                        .filter(ran ->
+                                Settings.PROCESSORS.stream()
+                                        .anyMatch(key ->
+                                                !ran.get(key).isEmpty()
+                                                        && sets(
+                                                                world.git.parent(commit),
+                                                                fleet,
+                                                                key)
+                                                        && !sets(commit, fleet, key)))
+                        .isPresent();
     }
 
     private boolean isSyncedAlone(GitBranch.Entry commit) {
@@ -218,6 +254,9 @@ final class UnattendedInvariant implements Invariant {
     @Override
     public void check(Views views) {
         for (FleetId fleet : FleetId.values()) {
+            if (!text(views.revisionStatus(fleet), "text").contains("the rollout")) {
+                world.online(fleet).forEach(host -> completed.put(fleet, host.runs()));
+            }
             NextStep next = views.next(fleet);
             boolean blamesCommit = next.offers("undo") && outageTicks >= TICKS_TO_RECOGNIZE;
             if (appliesTo(fleet)
