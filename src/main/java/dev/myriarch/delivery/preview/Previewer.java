@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -93,23 +94,30 @@ public final class Previewer {
             Snapshot candidate, Function<Fleet, Optional<BuildComponentCheck.Build>> builds) {
         Optional<Snapshot> now = active.get();
         if (now.isEmpty() || !candidate.hasUpstreams()) {
-            return of(candidate, builds, Map.of());
+            return of(candidate, builds, Map.of(), (_, _) -> false);
         }
         Map<String, PromotedRevision> shown = new HashMap<>();
         Map<String, PromotionOrder.Wait> waits = new HashMap<>();
-        promotions
-                .of(now.get(), candidate, dryRun.earlierNames(now.get(), candidate))
-                .forEach((fleet, outcome) -> {
-                    shown.put(fleet, outcome.shown());
-                    waits.put(fleet, outcome.waits());
-                });
-        return of(candidate.withPromoted(shown), builds, waits);
+        Map<String, PromotionForecast.Outcome> outcomes =
+                promotions.of(now.get(), candidate, dryRun.earlierNames(now.get(), candidate));
+        outcomes.forEach((fleet, outcome) -> {
+            shown.put(fleet, outcome.shown());
+            waits.put(fleet, outcome.waits());
+        });
+        return of(
+                candidate.withPromoted(shown),
+                builds,
+                waits,
+                (fleet, revision) ->
+                        outcomes.containsKey(fleet)
+                                && outcomes.get(fleet).isWithdrawn().test(revision));
     }
 
     private Preview of(
             Snapshot candidate,
             Function<Fleet, Optional<BuildComponentCheck.Build>> builds,
-            Map<String, PromotionOrder.Wait> waits) {
+            Map<String, PromotionOrder.Wait> waits,
+            BiPredicate<String, String> isWithdrawn) {
         Snapshot declared = candidate.declared();
         BuildComponentCheck components = new BuildComponentCheck(declared, builds);
         Set<Group> checked = new HashSet<>();
@@ -124,6 +132,7 @@ public final class Previewer {
         List<AssignmentDryRun.PinOutcome> pins =
                 dryRun.run(
                         candidate,
+                        isWithdrawn,
                         (agent, decision) -> {
                             results.onDecision(agent, decision);
                             InventoryScan.add(inventory, agent);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -84,6 +85,16 @@ public record Promotion(
 
     public List<Step> pending() {
         return steps.subList(promotedIndex() + 1, steps.size());
+    }
+
+    /**
+     * Whether the revision is pending again, with a change that Git has not reverted entirely.
+     *
+     * @param revision one that was promoted to the fleet; a hotfix stands for its base
+     */
+    public boolean isWithdrawn(String revision) {
+        return IntStream.rangeClosed(promotedIndex() + 1, indexOf(revision))
+                .anyMatch(index -> !steps.get(index).isReverted());
     }
 
     /** The promoted revision and the earlier ones that differed for the fleet, the latest first. */

@@ -101,13 +101,10 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
                 .collect(Collectors.joining());
     }
 
-    /** A reverted step has lost its waits; one that only contains a reverted change has not. */
     private static boolean isPromoted(Step step, Promotion after) {
         return after.steps().stream()
                 .anyMatch(each ->
-                        each.number() == step.number()
-                                && !each.isPending()
-                                && (!each.progress().isReplaced() || !each.waitsFor().isEmpty()));
+                        each.number() == step.number() && !each.isPending() && !each.isReverted());
     }
 
     private static Optional<Stage> held(Promotion promotion) {

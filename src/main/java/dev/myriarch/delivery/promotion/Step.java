@@ -88,6 +88,11 @@ public record Step(
         return progress.status() == Status.PENDING;
     }
 
+    /** A step that Git has reverted has lost its waits; one that is only partly undone has not. */
+    boolean isReverted() {
+        return progress.isReplaced() && waitsFor.isEmpty();
+    }
+
     /** Whether a return to its settings is a revert. */
     boolean isKnownGood() {
         return !progress.isReplaced() && progress.status().compareTo(Status.ELIGIBLE) >= 0;

@@ -154,7 +154,12 @@ public final class RevisionReconciler {
     private FleetRevisions merged(Snapshot active, List<FleetRevisions> heirs) {
         Predicate<FleetRevisions> stays =
                 each ->
-                        context.renderer().judge(each.pin().orElseThrow(), active, each.fleet())
+                        context.renderer()
+                                        .judge(
+                                                each.pin().orElseThrow(),
+                                                active,
+                                                each.fleet(),
+                                                isWithdrawn)
                                 instanceof Verdict.Stays;
         FleetRevisions next =
                 heirs.stream()
@@ -323,9 +328,9 @@ public final class RevisionReconciler {
     }
 
     /**
-     * A revert in an upstream fleet can withdraw the promotion, which ends a new pin at its first
-     * check. The operator's revert must start before that, or the hosts would return as slowly as
-     * for a commit.
+     * A revert in an upstream fleet can withdraw the promotion. That ends a new pin at its first
+     * check if the pinned and the promoted revision have the same settings. The operator's revert
+     * must start before that, or the hosts would return as slowly as for a commit.
      */
     private static boolean hasPromotionMovedBeforeStart(Snapshot active, Pin pin) {
         Pin.Reverted change = pin.reverted();
@@ -370,19 +375,8 @@ public final class RevisionReconciler {
                 : !checked.equals(pin) && context.update(pin, checked, List.of());
     }
 
-    /**
-     * A withdrawn promotion is no fix: the earlier revision can have other values that the operator
-     * has reverted too. It ends the pin only if that changes no agent.
-     */
     private Verdict judge(Snapshot active, Pin pin) {
-        Verdict verdict = context.renderer().judge(pin, active, pin.fleet());
-        return verdict instanceof Verdict.Ends
-                        && pin.holds()
-                        && isWithdrawn.test(pin.fleet(), pin.reverted().revision())
-                ? active.fleet(pin.fleet())
-                        .map(fleet -> context.renderer().judgeAnyChange(pin, active, fleet))
-                        .orElse(verdict)
-                : verdict;
+        return context.renderer().judge(pin, active, pin.fleet(), isWithdrawn);
     }
 
     private static Pin released(Snapshot active, Pin pin) {

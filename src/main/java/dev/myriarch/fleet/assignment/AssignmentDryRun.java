@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
@@ -65,8 +66,13 @@ public final class AssignmentDryRun {
                 .isPresent();
     }
 
-    /** Returns the outcome for each fleet that is pinned or would be again, by name. */
-    public List<PinOutcome> run(Snapshot candidate, Listener listener) {
+    /**
+     * Returns the outcome for each fleet that is pinned or would be again, by name.
+     *
+     * @param isWithdrawn whether a fleet's promotion of a revision would be withdrawn
+     */
+    public List<PinOutcome> run(
+            Snapshot candidate, BiPredicate<String, String> isWithdrawn, Listener listener) {
         Map<String, Pin> then = new TreeMap<>(revisions.reloadPins());
         Map<String, PinOutcome> pins = new TreeMap<>();
         for (Pin pin : then.values().stream().filter(Pin::stands).toList()) {
@@ -77,7 +83,8 @@ public final class AssignmentDryRun {
                 next.addFirst(pin);
             }
             for (Pin each : next) {
-                FleetRenderer.Verdict verdict = renderer.judge(each, candidate, pin.fleet());
+                FleetRenderer.Verdict verdict =
+                        renderer.judge(each, candidate, pin.fleet(), isWithdrawn);
                 boolean stays = verdict instanceof FleetRenderer.Verdict.Stays;
                 PinOutcome merged = pins.get(each.fleet());
                 if (!stays

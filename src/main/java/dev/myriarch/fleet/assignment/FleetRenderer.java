@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -233,10 +234,15 @@ public final class FleetRenderer {
      * fix that was rolled back is withheld only while it is unchanged, because the next one usually
      * keeps a part of it.
      *
+     * <p>A withdrawn promotion is no fix: the earlier revision can have other values that the
+     * operator has reverted too. During a withdrawal, the pin ends only if that changes no setting.
+     *
      * @param membersOf the fleet that the pin's agents are stored in, which in the preview of a
      *     rename is not the pin's
+     * @param isWithdrawn whether a fleet's promotion of a revision is withdrawn
      */
-    public Verdict judge(Pin pin, Snapshot commit, String membersOf) {
+    public Verdict judge(
+            Pin pin, Snapshot commit, String membersOf, BiPredicate<String, String> isWithdrawn) {
         AssignmentHistory history = revisions.before(commit);
         Optional<Fleet> declared = commit.fleet(pin.fleet());
         if (declared.isEmpty()) {
@@ -273,19 +279,14 @@ public final class FleetRenderer {
                                                 members(membersOf))))
                 .filter(Verdict.Stays.class::isInstance)
                 .findFirst()
-                .orElseGet(Verdict.Ends::new);
+                .orElseGet(() ->
+                        pin.holds() && isWithdrawn.test(pin.fleet(), pin.reverted().revision())
+                                ? compareAll(good.get(), next.get(), membersOf)
+                                : new Verdict.Ends());
     }
 
-    /** Stricter than {@link #judge}: the pin stays if its end would change any setting. */
-    public Verdict judgeAnyChange(Pin pin, Snapshot commit, Fleet fleet) {
-        AssignmentHistory history = revisions.before(commit);
-        Optional<FleetSource> good = history.pinned(pin);
-        Optional<FleetSource> followed = history.followed(fleet);
-        if (good.isEmpty() || followed.isEmpty()) {
-            return new Verdict.Stays(List.of());
-        }
-        FleetSource next = followed.get();
-        return compare(good.get(), next, next, next.fleet().name(), members(fleet.name()));
+    private Verdict compareAll(FleetSource good, FleetSource next, String membersOf) {
+        return compare(good, next, next, next.fleet().name(), members(membersOf));
     }
 
     public boolean isRolledBack(FleetRevisions.Entry fix) {

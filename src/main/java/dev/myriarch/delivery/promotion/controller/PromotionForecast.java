@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -49,8 +50,11 @@ public final class PromotionForecast {
 
     /**
      * @param shown the revision whose changes belong to the plan
+     * @param isWithdrawn whether a revision's promotion is withdrawn while the fleet follows {@code
+     *     shown}
      */
-    public record Outcome(PromotedRevision shown, PromotionOrder.Wait waits) {}
+    public record Outcome(
+            PromotedRevision shown, Predicate<String> isWithdrawn, PromotionOrder.Wait waits) {}
 
     PromotionForecast(
             RevisionCache revisions,
@@ -96,7 +100,10 @@ public final class PromotionForecast {
             Promotion known = stored.get(fleet.name());
             if (known != null
                     && !affected.contains(ObjectMeta.key(ObjectKind.FLEET, fleet.name()))) {
-                outcomes.put(fleet.name(), new Outcome(known.promoted(), PromotionOrder.Wait.NONE));
+                outcomes.put(
+                        fleet.name(),
+                        new Outcome(
+                                known.promoted(), known::isWithdrawn, PromotionOrder.Wait.NONE));
             } else {
                 Promotion taken =
                         hotfixes.dropReverted(intake.of(fleet), history.of(fleet.name()), true);
@@ -161,6 +168,7 @@ public final class PromotionForecast {
                     step.own().isEmpty() ? promotion.promoted() : step.source();
             return new Outcome(
                     HotfixRules.ahead(promotion).isEmpty() ? promotion.base() : withHotfixes,
+                    promotion::isWithdrawn,
                     PromotionOrder.Wait.NONE);
         }
         PromotionPass pass = new PromotionPass(promotion);
@@ -178,6 +186,7 @@ public final class PromotionForecast {
                                         .filter(each -> !each.equals(step.revision())));
         return new Outcome(
                 step.source(),
+                _ -> false,
                 new PromotionOrder.Wait(
                         promotion.after().fleets().stream()
                                 .filter(upstream ->

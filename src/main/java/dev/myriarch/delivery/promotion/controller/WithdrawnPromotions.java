@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.promotion.controller;
 
+import dev.myriarch.delivery.promotion.Promotion;
 import dev.myriarch.delivery.promotion.PromotionStore;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import java.util.Set;
@@ -17,16 +18,8 @@ public record WithdrawnPromotions(PromotionStore store) implements RolloutRunner
                         step -> started.contains(step.revision()) && !step.progress().isReplaced());
     }
 
-    /**
-     * @param revision one that was promoted to the fleet; a hotfix stands for its base
-     */
+    /** See {@link Promotion#isWithdrawn}. */
     public boolean include(String fleet, String revision) {
-        return store.find(fleet)
-                .filter(promotion -> {
-                    int index = promotion.indexOf(revision);
-                    return index > promotion.promotedIndex()
-                            && !promotion.steps().get(index).progress().isReplaced();
-                })
-                .isPresent();
+        return store.find(fleet).filter(each -> each.isWithdrawn(revision)).isPresent();
     }
 }

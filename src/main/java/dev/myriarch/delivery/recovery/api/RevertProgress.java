@@ -41,7 +41,8 @@ record RevertProgress(FleetContext context) {
     }
 
     Result of(Snapshot active, Pin pin, ActionPlan plan) {
-        // The revert of an upstream fleet can withdraw the promotion, which ends this pin at once.
+        // The revert of an upstream fleet can withdraw the promotion. That ends this pin at once if
+        // the pinned and the promoted revision have the same settings.
         boolean mayLosePin =
                 active.fleet(pin.fleet()).stream()
                         .flatMap(each -> each.upstreams().stream())

@@ -1,11 +1,13 @@
 package dev.myriarch.delivery.recovery.plan;
 
 import dev.myriarch.delivery.promotion.HotfixCheck;
+import dev.myriarch.delivery.promotion.Promotion;
 import dev.myriarch.delivery.promotion.PromotionChoice;
 import dev.myriarch.delivery.recovery.FleetDiff;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.FleetEffects;
@@ -123,14 +125,26 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
                 stored.replaced());
     }
 
+    private static String warning(Pin pin, PromotionChoice choice) {
+        Promotion promotion = choice.promotion();
+        String reverted = pin.reverted().revision();
+        boolean staysWithdrawn =
+                promotion.isWithdrawn(reverted)
+                        && promotion.indexOf(choice.target().orElseThrow().revision())
+                                < promotion.indexOf(reverted);
+        return "the fleet is pinned to %s, and keeps that configuration %s"
+                .formatted(
+                        ShortRevision.of(pin.revision()),
+                        staysWithdrawn
+                                ? "while the promotion of %s is withdrawn; its agents get this change only if you also unpin the fleet, so check the diff for reverted settings"
+                                        .formatted(ShortRevision.of(reverted))
+                                : "if the promoted revision still has the reverted change");
+    }
+
     /** What the fleet's own state means for the promotion. */
     private static List<String> warnings(FleetRevisions own, PromotionChoice choice) {
         List<String> warnings = new ArrayList<>();
-        own.pin()
-                .ifPresent(pin ->
-                        warnings.add(
-                                "the fleet is pinned to %s, and keeps that configuration if the promoted revision still has the reverted change"
-                                        .formatted(ShortRevision.of(pin.revision()))));
+        own.pin().ifPresent(pin -> warnings.add(warning(pin, choice)));
         String followed = choice.promotion().promoted().revision();
         own.marksOn(followed).stream()
                 .findFirst()
