@@ -92,7 +92,8 @@ final class PlanInvariant implements Invariant {
                                 || listed.stream()
                                         .anyMatch(commit ->
                                                 world.git.changes(commit, host.fleet, key)
-                                                        || editsInherited(commit, host.fleet, key)),
+                                                        || editsInherited(
+                                                                commit, host, key, target)),
                         "plan hides a commit",
                         request,
                         "%s goes from %s to %s"
@@ -102,18 +103,21 @@ final class PlanInvariant implements Invariant {
     }
 
     /**
-     * Whether the commit edits the key in a file that the fleet inherits. The fleet may have
-     * overridden the key at that time.
+     * Whether the commit gives the key the host's old or target value, in a file that its fleet
+     * inherits. The fleet may have overridden the key at that time.
      */
-    private boolean editsInherited(GitBranch.Entry commit, FleetId fleet, String key) {
+    private boolean editsInherited(GitBranch.Entry commit, Host host, String key, Settings target) {
         if (commit.index() == 0) {
             return false;
         }
         Tree before = world.git.parent(commit).tree();
-        return Stream.of("all", fleet.team)
-                .anyMatch(file ->
-                        !Objects.equals(
-                                before.values(file).get(key), commit.tree().values(file).get(key)));
+        Tree after = commit.tree();
+        String shared = after.values("all").getOrDefault(key, "");
+        return Stream.of("all", host.fleet.team)
+                .filter(file ->
+                        !Objects.equals(before.values(file).get(key), after.values(file).get(key)))
+                .map(file -> after.values(file).getOrDefault(key, shared))
+                .anyMatch(List.of(host.runs().get(key), target.on(host).get(key))::contains);
     }
 
     private void checkUndo(Request request, GitBranch.Entry commit, Settings target) {
