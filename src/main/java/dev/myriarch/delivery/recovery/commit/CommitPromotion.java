@@ -54,7 +54,7 @@ public record CommitPromotion(SoakSkips skips, PromotionPlanner planner) {
             PromotionChoice hotfix =
                     skips.preview(fleet, new PromotionChoice.Request(revision, true));
             Optional<String> refusal = refusals.apply(hotfix);
-            refusal.filter(_ -> !planner.changesOnly(whole.get(), commit.commit()))
+            refusal.filter(_ -> !planner.changesOnly(active, whole.get(), commit.commit()))
                     .ifPresent(why -> notes.add("other commits are promoted too, because " + why));
             choice = refusal.isEmpty() ? hotfix : choice;
         }

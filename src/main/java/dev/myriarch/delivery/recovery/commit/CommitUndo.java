@@ -51,7 +51,8 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                             ? "selectors, names and policies always follow Git"
                             : "versions always follow Git");
         }
-        FleetCommits commits = planner.commits(fleet, ActionPlanner.CONFIG, commit.revision());
+        FleetCommits commits =
+                planner.commits(active, fleet, ActionPlanner.CONFIG, commit.revision());
         if (commits.log().isOverwritten(commit.commit(), fleet)) {
             return notRunning(fleet);
         }

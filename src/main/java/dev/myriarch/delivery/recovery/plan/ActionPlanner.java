@@ -13,6 +13,7 @@ import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -156,7 +158,8 @@ public record ActionPlanner(
     /**
      * @param revisions those that the caller will ask about, besides the fleet's own
      */
-    public FleetCommits commits(String fleet, Set<Part> parts, String... revisions) {
+    public FleetCommits commits(
+            Snapshot active, String fleet, Set<Part> parts, String... revisions) {
         FleetRevisions own = context.revisions().store().read().of(fleet);
         // The pin covers a rollout that the revert has replaced before it completed.
         List<String> undone =
@@ -177,7 +180,15 @@ public record ActionPlanner(
                                         Stream.of(revisions))
                                 .flatMap(each -> each)
                                 .toList());
-        return new FleetCommits(log, fleet, parts, current(own), undone);
+        Set<String> blueprints =
+                active
+                        .fleet(fleet)
+                        .flatMap(each -> active.blueprints().chain(each.blueprint()))
+                        .stream()
+                        .flatMap(chain -> chain.layers().stream())
+                        .map(Blueprint::name)
+                        .collect(Collectors.toSet());
+        return new FleetCommits(log, fleet, blueprints, parts, current(own), undone);
     }
 
     /** The last revision whose rollout has completed, and those that have started since. */

@@ -15,13 +15,19 @@ import java.util.stream.Stream;
 /**
  * Compares revisions by the commits of one fleet. Pure.
  *
+ * @param blueprints the fleet's blueprint and those that it extends
  * @param parts only commits that change one of these count
  * @param current the revisions that its agents may run, the oldest first; several until a rollout
  *     has completed
  * @param undone the revisions that were reverted or stopped in the fleet
  */
 public record FleetCommits(
-        CommitLog log, String fleet, Set<Part> parts, List<String> current, List<String> undone) {
+        CommitLog log,
+        String fleet,
+        Set<String> blueprints,
+        Set<Part> parts,
+        List<String> current,
+        List<String> undone) {
     /** Whether agents may run the commit, without a later one that reverts it. */
     public boolean runs(FleetCommit commit) {
         return current.stream()
@@ -76,7 +82,7 @@ public record FleetCommits(
 
     /** The same for agents that run this revision. */
     public FleetCommits from(String revision) {
-        return new FleetCommits(log, fleet, parts, List.of(revision), undone);
+        return new FleetCommits(log, fleet, blueprints, parts, List.of(revision), undone);
     }
 
     private static List<FleetCommit> minus(List<FleetCommit> all, Collection<FleetCommit> others) {
@@ -89,7 +95,7 @@ public record FleetCommits(
      * commit may have overridden them, and then the revert puts them into effect.
      */
     private List<FleetCommit> withOverridden(List<FleetCommit> commits, String revision) {
-        List<FleetCommit> edits = log.editsOf(fleet, parts, revision).orElse(List.of());
+        List<FleetCommit> edits = log.editsOf(fleet, blueprints, parts, revision).orElse(List.of());
         Set<FleetCommit> listed = new HashSet<>();
         for (FleetCommit revert : commits) {
             String exact = log.revertedBy(revert).orElse("");

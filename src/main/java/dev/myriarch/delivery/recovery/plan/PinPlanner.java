@@ -57,7 +57,7 @@ public record PinPlanner(ActionPlanner planner) {
                 new ActionTarget(
                         fleet,
                         revert.to(),
-                        planner.commits(fleet, ActionPlanner.CONFIG, to).to(to),
+                        planner.commits(active, fleet, ActionPlanner.CONFIG, to).to(to),
                         revert.diff(),
                         revert.unenforced(),
                         ActionDelays.ofPolicy(
@@ -79,7 +79,7 @@ public record PinPlanner(ActionPlanner planner) {
                                 active, Map.of(), stored.state(), stored.kept(), stored.replaced())
                         .assigned(fleet);
         FleetCommits commits =
-                planner.commits(fleet.name(), ActionPlanner.CONFIG, to, active.revision());
+                planner.commits(active, fleet.name(), ActionPlanner.CONFIG, to, active.revision());
         CommitDelta delta = commits.from(pin.revision()).to(to);
         // An edit that the reverted revision already had is no fix: the operator saw the fault with
         // it.

@@ -54,7 +54,7 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
         if (!versions.isEmpty()) {
             delays.add("its policy for versions");
         }
-        CommitDelta commits = commits(choice, promoted.revision());
+        CommitDelta commits = commits(active, choice, promoted.revision());
         if (own.pin().isPresent()) {
             // The pin holds for as long as the revision would bring the reverted change back.
             delays.addFirst("the end of its pin");
@@ -85,18 +85,18 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
     }
 
     /** Whether all other commits of the choice cancel each other, as a commit and its revert do. */
-    public boolean changesOnly(PromotionChoice choice, FleetCommit commit) {
+    public boolean changesOnly(Snapshot active, PromotionChoice choice, FleetCommit commit) {
         return choice.target()
-                .map(target -> commits(choice, target.revision()))
+                .map(target -> commits(active, choice, target.revision()))
                 .filter(delta -> delta.isKnown() && delta.gains().equals(List.of(commit)))
                 .isPresent();
     }
 
     /** The log has no revision for a hotfix until the leader has composed it. */
-    private CommitDelta commits(PromotionChoice choice, String target) {
+    private CommitDelta commits(Snapshot active, PromotionChoice choice, String target) {
         String fleet = choice.promotion().fleet();
         String base = choice.isHotfix() ? choice.promotion().promoted().revision() : target;
-        FleetCommits commits = planner.commits(fleet, FleetEffects.CONTENT, base);
+        FleetCommits commits = planner.commits(active, fleet, FleetEffects.CONTENT, base);
         return commits.to(
                 base,
                 choice.isHotfix()

@@ -75,7 +75,7 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                 fleet,
                 to,
                 to.map(each ->
-                                planner.commits(fleet, ActionPlanner.CONFIG, from, each)
+                                planner.commits(active, fleet, ActionPlanner.CONFIG, from, each)
                                         .from(from)
                                         .to(each))
                         .orElse(CommitDelta.UNKNOWN),

@@ -30,13 +30,12 @@ public record CommitChange(
         return !author.isEmpty() || !subject.isEmpty();
     }
 
-    /** Whether it can affect the fleet, and edits a blueprint or an inventory. */
-    boolean mayEditSourcesOf(String fleet) {
-        String blueprint = ObjectMeta.key(ObjectKind.BLUEPRINT, "");
-        String inventory = ObjectMeta.key(ObjectKind.INVENTORY, "");
+    /** Whether it can affect the fleet, and edits one of these blueprints. */
+    boolean editsBlueprintOf(String fleet, Set<String> blueprints) {
         return objects.contains(ObjectMeta.key(ObjectKind.FLEET, fleet))
-                && objects.stream()
-                        .anyMatch(key -> key.startsWith(blueprint) || key.startsWith(inventory));
+                && blueprints.stream()
+                        .map(name -> ObjectMeta.key(ObjectKind.BLUEPRINT, name))
+                        .anyMatch(objects::contains);
     }
 
     public CommitChange with(FleetEffects other) {

@@ -103,16 +103,18 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
     }
 
     /**
-     * Like {@link #commitsOf}, plus the edits of the fleet's blueprints and inventories that did
-     * not change its configuration at the time, for example because it overrode the setting.
+     * Like {@link #commitsOf}, plus the edits of the fleet's blueprints that did not change its
+     * configuration at the time, for example because it overrode the setting.
      */
-    public Optional<List<FleetCommit>> editsOf(String fleet, Set<Part> parts, String revision) {
+    public Optional<List<FleetCommit>> editsOf(
+            String fleet, Set<String> blueprints, Set<Part> parts, String revision) {
         return select(
                 fleet,
                 revision,
                 (change, name) ->
                         change.effects().changes(name, parts)
-                                || (parts.contains(Part.CONFIG) && change.mayEditSourcesOf(name)));
+                                || (parts.contains(Part.CONFIG)
+                                        && change.editsBlueprintOf(name, blueprints)));
     }
 
     /**

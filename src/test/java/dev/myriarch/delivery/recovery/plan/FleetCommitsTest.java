@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 final class FleetCommitsTest {
     private final List<CommitLog.Sync> syncs = new ArrayList<>();
 
-    private void sync(String sha, String fleet, String before, String after) {
+    private void sync(String sha, String fleet, String before, String after, String... objects) {
         var change =
                 new CommitChange(
                         sha,
                         sha,
                         "author",
-                        Set.of(),
+                        Set.of(objects),
                         new FleetEffects(Map.of(fleet, ActionPlanner.CONFIG), Map.of()),
                         Optional.of(new CommitChange.Diff(0, Set.of(), false, before, after)),
                         Set.of());
@@ -41,6 +41,7 @@ final class FleetCommitsTest {
         return new FleetCommits(
                         new CommitLog(syncs, List.of(), Optional.empty()),
                         "f",
+                        Set.of("shared"),
                         ActionPlanner.CONFIG,
                         current,
                         List.of())
@@ -104,6 +105,20 @@ final class FleetCommitsTest {
                 .extracting(FleetCommit::sha)
                 .containsExactly("bad");
         assertThat(delta(List.of("bad", "revert", "again"), "bad").restored()).isEmpty();
+    }
+
+    @Test
+    void aRevertedOverrideListsOnlyEditsOfTheFleetsOwnBlueprints() {
+        sync("first", "f", "", "0");
+        sync("override", "f", "0", "1");
+        sync("inherited", "other", "a", "b", "Fleet/f", "Blueprint/shared");
+        sync("blueprint", "other", "c", "d", "Fleet/f", "Blueprint/other");
+        sync("inventory", "other", "e", "f", "Fleet/f", "Inventory/other");
+        sync("revert", "f", "1", "0");
+
+        assertThat(delta("first", "revert").gains())
+                .extracting(FleetCommit::sha)
+                .containsExactly("inherited");
     }
 
     @Test
