@@ -275,6 +275,8 @@ final class PromotionQuestions {
 
                 // The fleet may already have the commit as a hotfix.
                 .filter(entry -> entry.status().reason().code() == Code.PROMOTION)
-                .map(entry -> at.onCommit(Kind.PROMOTE, CommitStates.of(entry).getFirst()));
+                // A shared edit that the fleet overrides can wait too, but is no commit of it.
+                .flatMap(entry -> entry.commits().stream().findFirst())
+                .map(commit -> at.onCommit(Kind.PROMOTE, commit));
     }
 }
