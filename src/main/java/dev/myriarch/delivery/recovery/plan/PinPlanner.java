@@ -81,8 +81,7 @@ public record PinPlanner(ActionPlanner planner) {
         FleetCommits commits =
                 planner.commits(active, fleet.name(), ActionPlanner.CONFIG, to, active.revision());
         CommitDelta delta = commits.from(pin.revision()).to(to);
-        // An edit that the reverted revision already had is no fix: the operator saw the fault with
-        // it.
+        // An edit that the reverted revision already had is no fix: the fault was seen with it.
         Optional<FleetSource> reverted =
                 stored.source(pin.reverted().revision(), pin.reverted().declaredAs());
         List<FleetCommit> restored =
@@ -90,8 +89,9 @@ public record PinPlanner(ActionPlanner planner) {
                         .filter(commit ->
                                 source.isEmpty()
                                         || reverted.isEmpty()
-                                        || !isFixed(commit, commits, stored, source.get(), isOver)
-                                        || isFixed(commit, commits, stored, reverted.get(), isOver))
+                                        || isFixed(commit, commits, stored, reverted.get(), isOver)
+                                        // Last, so that a timeout counts as not fixed.
+                                        || !isFixed(commit, commits, stored, source.get(), isOver))
                         .toList();
         List<FleetCommit> waiting = commits.from(to).to(active.revision()).gains();
         List<String> warnings = new ArrayList<>();
