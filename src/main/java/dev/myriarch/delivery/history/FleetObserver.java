@@ -77,7 +77,13 @@ public record FleetObserver(
                         .filter(each ->
                                 each.change().kind() == RolloutKind.CONFIG && !each.isRestart())
                         .toList();
-        if (changes.stream().limit(1).noneMatch(FleetFacts::hasReturnedItsHosts)) {
+        // A commit that restores the rolled back configuration supersedes without a new rollout.
+        if (changes.stream()
+                .dropWhile(each ->
+                        each.state().status() == RolloutStatus.SUPERSEDED
+                                && !FleetFacts.hasReturnedItsHosts(each))
+                .limit(1)
+                .noneMatch(FleetFacts::hasReturnedItsHosts)) {
             return Optional.empty();
         }
         List<Rollout> earlier =
