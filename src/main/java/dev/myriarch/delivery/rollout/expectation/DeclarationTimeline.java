@@ -25,6 +25,10 @@ record DeclarationTimeline(List<Supplier<RenderedRevision>> history) {
             return new Step(after, before);
         }
 
+        boolean hasSameChange(Step other) {
+            return change().includes(other.change()) && other.change().includes(change());
+        }
+
         boolean adds(Declaration declared) {
             return has(after, declared) && !has(before, declared);
         }
@@ -41,8 +45,8 @@ record DeclarationTimeline(List<Supplier<RenderedRevision>> history) {
     }
 
     /**
-     * Whether the revision that deleted a factor took back all that the declaring one changed. If
-     * it declares a factor itself, that one describes its effect.
+     * Whether the revision that deleted a factor took back exactly what the declaring one changed.
+     * If it declares a factor itself, that one describes its effect.
      */
     boolean showsRevert(Declaration factor) {
         Optional<Step> deleting = steps().filter(each -> each.inverse().adds(factor)).findFirst();
@@ -50,8 +54,7 @@ record DeclarationTimeline(List<Supplier<RenderedRevision>> history) {
                 && !deleting.get().declaresFactor()
                 && steps().filter(each -> each.adds(factor))
                         .limit(1)
-                        .anyMatch(
-                                each -> deleting.get().inverse().change().includes(each.change()));
+                        .anyMatch(deleting.get().inverse()::hasSameChange);
     }
 
     private Stream<Step> steps() {

@@ -66,11 +66,9 @@ public record Expectations(
         Stream<Double> certain = factors(required, key);
         Stream<Double> uncertain =
                 Stream.concat(factors(possible, key), factors(undone, key).map(each -> 1 / each));
-        Stream<Double> ended = factors(reverted, key).map(each -> 1 / each);
+        // On its own, a reverted factor would give an undeclared filter a range to hide in.
         if (declares(key, DeclaredEffect.Type.FACTOR)) {
-            certain = Stream.concat(certain, ended);
-        } else {
-            uncertain = Stream.concat(uncertain, ended);
+            certain = Stream.concat(certain, factors(reverted, key).map(each -> 1 / each));
         }
         return Stream.concat(
                         certain.map(each -> new Range(each, each)),
@@ -113,7 +111,7 @@ public record Expectations(
                         .map(each ->
                                 "at %s would be %s"
                                         .formatted(each.location(), each.effect().yaml()))
-                        .orElseGet(() -> "is " + measured.yaml());
+                        .orElseGet(() -> "is " + withoutReverted(measured).yaml());
     }
 
     /** For the plan of a branch, which has no next step. */
@@ -122,7 +120,21 @@ public record Expectations(
                 + correction(derived)
                         .map(each ->
                                 "change %s to %s".formatted(each.location(), each.effect().yaml()))
-                        .orElseGet(() -> "commit a Change that expects " + derived.yaml());
+                        .orElseGet(() ->
+                                "commit a Change that expects " + withoutReverted(derived).yaml());
+    }
+
+    /** A measured factor includes the end of the reverted ones, and a declared factor does not. */
+    private DeclaredEffect withoutReverted(DeclaredEffect measured) {
+        double ended =
+                effects(reverted)
+                        .filter(each -> each.isAbout(measured.component(), measured.signal()))
+                        .mapToDouble(DeclaredEffect::factor)
+                        .reduce(1, (one, other) -> one * other);
+        return measured.type() != DeclaredEffect.Type.FACTOR || ended == 1
+                ? measured
+                : DeclaredEffect.ofFactor(
+                        measured.component(), measured.signal(), measured.factor() * ended);
     }
 
     private record Correction(String location, DeclaredEffect effect) {}
@@ -148,18 +160,13 @@ public record Expectations(
                 effects(declared.subList(0, declared.size() - 1))
                         .mapToDouble(DeclaredEffect::factor)
                         .reduce(1, (one, other) -> one * other);
-        double ended =
-                effects(reverted)
-                        .filter(each -> each.isAbout(measured.component(), measured.signal()))
-                        .mapToDouble(DeclaredEffect::factor)
-                        .reduce(1, (one, other) -> one * other);
         return Optional.of(
                 new Correction(
                         declared.getLast().location(),
                         DeclaredEffect.ofFactor(
                                 measured.component(),
                                 measured.signal(),
-                                measured.factor() * ended / others)));
+                                withoutReverted(measured).factor() / others)));
     }
 
     /** The text of a finding without the {@link #matchingDeclaration} at its end. */

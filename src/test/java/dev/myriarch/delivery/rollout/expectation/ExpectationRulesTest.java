@@ -127,7 +127,19 @@ final class ExpectationRulesTest {
 
         assertThat(net.factor(FILTER)).contains(new Range(0.5, 0.5));
         assertThat(net.advice(factor("", 0.2).effect())).endsWith("factor: 0.1}");
-        assertThat(change("b x", "c x", false).factor(FILTER)).contains(new Range(1, 2));
+
+        Expectations undeclared = change("b x", "c x", false);
+        assertThat(undeclared.factor(FILTER)).isEmpty();
+        assertThat(undeclared.matchingDeclaration(factor("", 0.2).effect()))
+                .endsWith("factor: 0.1}");
+    }
+
+    @Test
+    void aRevisionThatAlsoEditsAnotherComponentRevertsNoFactor() {
+        rollOut("b x", HALF);
+        history.addFirst(revision("a y", false));
+        assertThat(change("b x", "c y", false, factor("next", 0.25)).factor(FILTER))
+                .contains(new Range(0.25, 0.25));
     }
 
     @Test
