@@ -101,6 +101,8 @@ final class IncidentPagePgTest {
 
     private void waitForBackend() {
         run("push web.batch=v11; wait 4; log-outages; outage; wait 6");
+        // The week sums a fleet's rates only every sixth tick, so they can predate the outage.
+        world.leader().run("data-flow-sums");
         assertThat(world.leader().get("/flow").at("outages").elementsOrEmpty()).hasSize(1);
         page.nameHead(WANTED);
         page.runNextBlock();
