@@ -97,11 +97,10 @@ public final class AlertEvaluator {
         }
         List<DroppingFleet> fleets = dropping.count(now);
         fleets.forEach(fleet -> evaluate(fleet, now));
+        List<NotifiedOutagesPg.Notified> known = notified.list();
         // The message about the end of an outage replaces those of its fleets.
         Set<String> inOutage =
-                notified.list().stream()
-                        .flatMap(each -> each.fleets().stream())
-                        .collect(Collectors.toSet());
+                known.stream().flatMap(each -> each.fleets().stream()).collect(Collectors.toSet());
         Map<String, Instant> failing = notified.failingFleets();
         failing.keySet().stream().filter(inOutage::contains).forEach(notified::removeFleet);
         List<DroppingFleet> others =
@@ -114,7 +113,7 @@ public final class AlertEvaluator {
                 now);
         if (!server.isRecovering(now)) {
             notifyRecovered(others, failing, now);
-            notifyEnded(outages, fleets, now);
+            notifyEnded(known, outages, fleets, now);
         }
         rollouts.live().stream()
                 .filter(rollout -> isStuck(rollout, server, now))
@@ -161,8 +160,12 @@ public final class AlertEvaluator {
     }
 
     /** An outage is also no longer listed when only one fleet still fails, which is no recovery. */
-    private void notifyEnded(List<Outage> ongoing, List<DroppingFleet> fleets, Instant now) {
-        for (NotifiedOutagesPg.Notified outage : notified.list()) {
+    private void notifyEnded(
+            List<NotifiedOutagesPg.Notified> known,
+            List<Outage> ongoing,
+            List<DroppingFleet> fleets,
+            Instant now) {
+        for (NotifiedOutagesPg.Notified outage : known) {
             if (ongoing.stream().noneMatch(each -> each.destination().equals(outage.destination()))
                     && fleets.stream()
                             .filter(each -> outage.fleets().contains(each.name()))
