@@ -25,7 +25,7 @@ final class Layers {
                     parts("http", "net protocol tls transport client server filter rest assets"),
                     parts("db", ". embedded"),
                     parts("auth", "oidc token . pg api"),
-                    parts("blueprint", ". collector render"),
+                    parts("blueprint", ". collector entry render"),
                     parts("gitops", "model schema parse validate sync io git pg api"),
                     parts(
                             "rollout",

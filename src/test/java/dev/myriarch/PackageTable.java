@@ -403,14 +403,14 @@ final class PackageTable {
                         "agent, agent.api, blueprint.collector: the releases that affect one collector"),
                 core(
                                 "catalogue",
-                                "blueprint, blueprint.collector, blueprint.render: fits an entry to a blueprint",
+                                "blueprint, blueprint.collector, blueprint.entry, blueprint.render: fits an entry to a blueprint",
                                 "gitops.model, gitops.parse: parses the fragments that it writes",
                                 "gen: the API and myrctl show the same entries")
                         .with("com.google.re2j"),
                 api(
                         "catalogue.api",
                         "catalogue",
-                        "blueprint, blueprint.render: renders with and without an entry",
+                        "blueprint, blueprint.entry, blueprint.render: renders with and without an entry",
                         "gitops.model, gitops.api: the fleet of the preview",
                         "preview: limits concurrent rendering",
                         "redaction: no secrets in comparisons of configurations"),
@@ -591,7 +591,7 @@ final class PackageTable {
                                 "myrctl",
                                 "audit: follows the chain through an export",
                                 "evidence: opens signed statements",
-                                "catalogue: the entries that add writes",
+                                "blueprint.entry, catalogue: the entries that add writes",
                                 "base: values",
                                 "domain: attribute views, and why a Bridge is locked",
                                 "template: texts of others that are no templates",

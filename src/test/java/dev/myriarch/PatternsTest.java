@@ -35,7 +35,7 @@ class PatternsTest {
                     "dev.myriarch.lib.base.VersionRange", "reads 500 characters at most",
                     "dev.myriarch.fleet.gitops.schema.ObjectSchema",
                             "is for editors, nothing here matches it",
-                    "dev.myriarch.delivery.catalogue.MaskPatterns", "is for the collector's RE2",
+                    "dev.myriarch.fleet.blueprint.entry.MaskPatterns", "is for the collector's RE2",
                     "dev.myriarch.lib.metrics.MetricRegistry", "reads names in our code");
 
     @Test

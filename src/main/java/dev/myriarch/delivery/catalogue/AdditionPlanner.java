@@ -8,6 +8,13 @@ import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.ChartMode;
+import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
+import dev.myriarch.fleet.blueprint.entry.Condition;
+import dev.myriarch.fleet.blueprint.entry.MaskTemplate;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.SharedConfig;
 import dev.myriarch.fleet.blueprint.render.ParameterCheck;
 import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
@@ -154,7 +161,7 @@ public final class AdditionPlanner {
     }
 
     private void noteOtherWorkloads(ChartNeeds.Preset preset) {
-        for (ChartMode mode : ChartMode.of(snapshot, request.blueprint())) {
+        for (ChartMode mode : FleetWorkloads.of(snapshot, request.blueprint())) {
             if (!preset.modes().contains(mode)) {
                 notes.add(
                         "the entry belongs in the chart's %s workload, but a fleet of this blueprint selects %s pods, which lack what it needs"

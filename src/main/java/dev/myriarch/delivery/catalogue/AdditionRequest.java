@@ -1,5 +1,8 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.output.ShellWords;
 import java.util.ArrayList;
@@ -29,7 +32,7 @@ public record AdditionRequest(
      */
     public AdditionRequest fittedTo(Snapshot snapshot) {
         Map<String, String> fitted = new TreeMap<>(values);
-        if (ChartMode.runsOnlyInPods(snapshot, blueprint)) {
+        if (FleetWorkloads.runsOnlyInPods(snapshot, blueprint)) {
             entry.configuration()
                     .chart()
                     .preset()

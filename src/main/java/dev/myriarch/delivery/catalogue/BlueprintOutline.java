@@ -10,6 +10,8 @@ import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.ListEdit;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.blueprint.entry.Condition;
+import dev.myriarch.fleet.blueprint.entry.SharedConfig;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;

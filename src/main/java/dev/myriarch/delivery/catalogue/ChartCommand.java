@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.fleet.blueprint.entry.ChartMode;
+import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
 import dev.myriarch.lib.base.output.ShellWords;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,11 @@
 package dev.myriarch.delivery.catalogue;
 
-import dev.myriarch.delivery.catalogue.ChartNeeds.Preset;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.ChartMode;
+import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
+import dev.myriarch.fleet.blueprint.entry.ChartNeeds.Preset;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
 import java.util.EnumMap;
@@ -35,7 +40,7 @@ public final class ChartValues {
      * is made for Kubernetes has values.
      */
     public static Optional<String> of(Snapshot snapshot, AdditionRequest request) {
-        List<ChartMode> modes = ChartMode.of(snapshot, request.blueprint());
+        List<ChartMode> modes = FleetWorkloads.of(snapshot, request.blueprint());
         if (modes.isEmpty()) {
             return request.entry()
                     .configuration()

@@ -3,6 +3,10 @@ package dev.myriarch.delivery.catalogue;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.ChartMode;
+import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
 import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Fleet;
@@ -55,7 +59,7 @@ public final class FleetChartCommand {
 
     /** Whether the command needs the values file of {@code myrctl init --kubernetes}. */
     public static boolean isOfStarter(Fleet fleet) {
-        return !ChartMode.of(fleet).isEmpty();
+        return !FleetWorkloads.of(fleet).isEmpty();
     }
 
     /**
@@ -70,7 +74,7 @@ public final class FleetChartCommand {
         ChartCommand command = ChartCommand.ofStarter(ChartCommand.VALUES_FILE);
         for (ChartMode mode : ChartMode.values()) {
             snapshot.fleets().stream()
-                    .filter(each -> visible.test(each) && ChartMode.of(each).contains(mode))
+                    .filter(each -> visible.test(each) && FleetWorkloads.of(each).contains(mode))
                     .flatMap(each -> secrets(render(each, pod(each, mode))).stream())
                     .filter(variable -> !variable.equals(GATEWAY_HOST))
                     .distinct()
@@ -152,7 +156,7 @@ public final class FleetChartCommand {
         attributes.put("site.type", "kubernetes");
         attributes.put("k8s.namespace.name", "telemetry");
         if (isOfStarter(fleet)) {
-            attributes.put(ChartMode.ATTRIBUTE, mode.text());
+            attributes.put(FleetWorkloads.ATTRIBUTE, mode.text());
         }
         List.of(
                         "host.name",

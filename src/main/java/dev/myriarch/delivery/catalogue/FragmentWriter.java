@@ -1,10 +1,15 @@
 package dev.myriarch.delivery.catalogue;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry.Parameter;
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Parameter;
+import dev.myriarch.fleet.blueprint.entry.Condition;
+import dev.myriarch.fleet.blueprint.entry.FlowYaml;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.RecordField;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
-import dev.myriarch.lib.yaml.CanonicalYaml;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -51,7 +56,8 @@ final class FragmentWriter {
             fields.put("description", Value.of(name.expand(parameter.description())));
             fields.put("default", values.getOrDefault(parameter.name(), Value.ofNull()));
             fields.putAll(parameter.constraints().entries());
-            fields.forEach((key, value) -> out.append("  %s: %s\n".formatted(key, yaml(value))));
+            fields.forEach(
+                    (key, value) -> out.append("  %s: %s\n".formatted(key, FlowYaml.yaml(value))));
         }
         return out.toString();
     }
@@ -62,17 +68,21 @@ final class FragmentWriter {
 
     /** The first line of a list edit. */
     static String edit(String path) {
-        return "- path: %s\n".formatted(yaml(Value.of(path)));
+        return "- path: %s\n".formatted(FlowYaml.yaml(Value.of(path)));
     }
 
     private static void addToList(Part part, String path, String id, Optional<Value> before) {
         StringBuilder lists = part.lists();
         lists.append(edit(path)).append("  add: [%s]\n".formatted(id));
-        before.ifPresent(anchor -> lists.append("  before: %s\n".formatted(yaml(anchor))));
+        before.ifPresent(anchor -> lists.append("  before: %s\n".formatted(FlowYaml.yaml(anchor))));
     }
 
     void configureExporter(Condition when, String id, String settings) {
-        part(when).exporters().append(yaml(Value.of(id))).append(":\n").append(settings.indent(2));
+        part(when)
+                .exporters()
+                .append(FlowYaml.yaml(Value.of(id)))
+                .append(":\n")
+                .append(settings.indent(2));
     }
 
     /**
@@ -139,7 +149,7 @@ final class FragmentWriter {
         String enabled = ".params." + name.parameter(Catalogue.ENABLED.name());
         String condition =
                 when.equals(Condition.ALWAYS) ? enabled : "and " + enabled + " " + when.operand();
-        return "- name: %s\n".formatted(yaml(Value.of(fragmentName)))
+        return "- name: %s\n".formatted(FlowYaml.yaml(Value.of(fragmentName)))
                 + "  when: %s\n".formatted(Json.write(Value.of("[[ " + condition + " ]]")))
                 + section("config", config + section("exporters", part.exporters().toString()))
                         .indent(2)
@@ -168,28 +178,5 @@ final class FragmentWriter {
             line.append(' ').append(word);
         }
         out.append(line).append('\n');
-    }
-
-    /** On one line. */
-    static String yaml(Value value) {
-        if (value instanceof Value.Sequence(var elements)) {
-            return elements.stream()
-                    .map(FragmentWriter::flowElement)
-                    .collect(Collectors.joining(", ", "[", "]"));
-        }
-        String text = new String(CanonicalYaml.write(value), StandardCharsets.UTF_8).strip();
-        return text.matches("(?s).*\\R.*") ? Json.write(value) : text;
-    }
-
-    static String flowElement(String text) {
-        return flowElement(Value.of(text));
-    }
-
-    /** Between brackets, more characters have a meaning than elsewhere. */
-    private static String flowElement(Value element) {
-        String text = yaml(element);
-        return (text.matches("[\\w./*-]+") || text.startsWith("'") || text.startsWith("\""))
-                ? text
-                : "'" + text.replace("'", "''") + "'";
     }
 }

@@ -1,7 +1,11 @@
 package dev.myriarch.delivery.catalogue;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry.Category;
 import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Category;
+import dev.myriarch.fleet.blueprint.entry.Condition;
+import dev.myriarch.fleet.blueprint.entry.MaskTemplate;
+import dev.myriarch.fleet.blueprint.entry.SharedConfig;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.fleet.blueprint.entry.MaskMatcher;
+import dev.myriarch.fleet.blueprint.entry.MaskScope;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonException;

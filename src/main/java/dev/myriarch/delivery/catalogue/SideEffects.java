@@ -1,6 +1,8 @@
 package dev.myriarch.delivery.catalogue;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry.Category;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Category;
+import dev.myriarch.fleet.blueprint.entry.SharedConfig;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -3,6 +3,8 @@ package dev.myriarch.delivery.catalogue;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.blueprint.entry.Condition;
+import dev.myriarch.fleet.blueprint.entry.FlowYaml;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.names.SourceMark;
@@ -127,7 +129,7 @@ record SourceRoute(
                         label(member) + SUFFIX,
                         label(receiver),
                         BlueprintOutline.type(pipeline),
-                        FragmentWriter.flowElement(member),
+                        FlowYaml.flowElement(member),
                         UNMARK,
                         SourceMark.ATTRIBUTE);
     }

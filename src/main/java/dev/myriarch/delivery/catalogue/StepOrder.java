@@ -1,6 +1,10 @@
 package dev.myriarch.delivery.catalogue;
 
-import dev.myriarch.delivery.catalogue.ProcessingStep.Stage;
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.ProcessingStep;
+import dev.myriarch.fleet.blueprint.entry.ProcessingStep.Stage;
 import dev.myriarch.lib.base.names.MaskNames;
 import dev.myriarch.lib.json.Json;
 import java.util.List;
@@ -14,11 +18,6 @@ public final class StepOrder {
     public static final String DEBUG_FILTER = "filter/drop-debug-logs";
 
     private StepOrder() {}
-
-    /** A step's ID starts with its entry after the slash, which tells later additions its stage. */
-    static String idName(CatalogueEntry entry, InstanceName name) {
-        return name.text().equals(entry.name()) ? entry.name() : entry.name() + "." + name.text();
-    }
 
     /**
      * The processors to run before, as far as an agent has them; none for the usual place.
@@ -94,7 +93,7 @@ public final class StepOrder {
         return stageOfStep(id).or(() -> Optional.of(Stage.RECORDS).filter(_ -> takesRecords));
     }
 
-    /** The entry that a component's ID names; see {@link #idName}. */
+    /** The entry that a component's ID names; see {@link InstanceName#idName}. */
     public static Optional<CatalogueEntry> entryOf(String id) {
         String entry = id.substring(id.indexOf('/') + 1).split("\\.", 2)[0];
         return Catalogue.bundled().entries().stream()

@@ -1,6 +1,11 @@
 package dev.myriarch.delivery.catalogue;
 
 import dev.myriarch.fleet.blueprint.Chain;
+import dev.myriarch.fleet.blueprint.entry.Condition;
+import dev.myriarch.fleet.blueprint.entry.FlowYaml;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.ProcessingStep;
+import dev.myriarch.fleet.blueprint.entry.StepTemplate;
 import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
@@ -74,8 +79,7 @@ final class StepPlanner {
     }
 
     String expand(String config) {
-        return template.expand(
-                config.replace("<id>", StepOrder.idName(request.entry(), request.name())));
+        return template.expand(config.replace("<id>", request.name().idName(request.entry())));
     }
 
     List<String> anchors(String pipeline) {
@@ -128,7 +132,7 @@ final class StepPlanner {
                     include_file_path: true
                     preserve_leading_whitespaces: true
                 """
-                        .formatted(FragmentWriter.flowElement(receiver)),
+                        .formatted(FlowYaml.flowElement(receiver)),
                 FragmentWriter.edit("receivers::%s::operators".formatted(receiver))
                         + "  add:\n"
                         + expand(request.name().expand(step.operator().orElseThrow())).indent(4));
@@ -153,8 +157,7 @@ final class StepPlanner {
                 route.when(),
                 route.config(),
                 FragmentWriter.edit(path + "receivers")
-                        + replace.formatted(
-                                route.connector(), FragmentWriter.flowElement(route.member()))
+                        + replace.formatted(route.connector(), FlowYaml.flowElement(route.member()))
                         + "# Moves it behind this step, if another one has added it.\n"
                         + FragmentWriter.edit(path + "processors")
                         + replace.formatted(SourceRoute.UNMARK, SourceRoute.UNMARK));

@@ -1,7 +1,4 @@
-/**
- * Ready-made sources, processing steps and destinations, and the fragments that add one to a
- * blueprint. Start with {@link Catalogue}, then {@link Addition}.
- */
+/** Fits an entry of the catalogue to a blueprint. Start with {@link Addition}. */
 @NullMarked
 package dev.myriarch.delivery.catalogue;
 

@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.fix;
 
-import dev.myriarch.delivery.catalogue.InstanceName;
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.lib.base.MyriarchException;

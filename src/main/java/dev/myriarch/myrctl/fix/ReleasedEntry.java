@@ -1,10 +1,10 @@
 package dev.myriarch.myrctl.fix;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry;
-import dev.myriarch.delivery.catalogue.InstanceName;
-import dev.myriarch.delivery.catalogue.ProcessingStep;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.ProcessingStep;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlLimits;

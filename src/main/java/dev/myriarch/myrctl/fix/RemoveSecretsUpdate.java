@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.fix;
 
-import dev.myriarch.delivery.catalogue.InstanceName;
-import dev.myriarch.delivery.catalogue.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Boundary;
 import dev.myriarch.fleet.gitops.model.Fleet;

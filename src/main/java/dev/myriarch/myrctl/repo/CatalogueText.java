@@ -2,8 +2,8 @@ package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.CatalogueBodies;
-import dev.myriarch.delivery.catalogue.CatalogueEntry;
-import dev.myriarch.delivery.catalogue.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.myrctl.view.TextTable;
 import dev.myriarch.platform.gen.CatalogueEntryDto;

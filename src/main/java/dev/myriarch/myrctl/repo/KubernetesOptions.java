@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.delivery.catalogue.AdditionRequest;
-import dev.myriarch.delivery.catalogue.Catalogue;
-import dev.myriarch.delivery.catalogue.CatalogueEntry;
-import dev.myriarch.delivery.catalogue.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.lib.base.Pem;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.testing.GoldenFiles;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

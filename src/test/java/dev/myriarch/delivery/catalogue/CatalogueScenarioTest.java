@@ -4,6 +4,9 @@ import static dev.myriarch.testing.DebugBackend.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.HostName;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.DebugBackend;
 import dev.myriarch.testing.ListenPorts;

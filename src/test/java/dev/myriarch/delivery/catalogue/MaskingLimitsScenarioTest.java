@@ -2,6 +2,7 @@ package dev.myriarch.delivery.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.Skip;

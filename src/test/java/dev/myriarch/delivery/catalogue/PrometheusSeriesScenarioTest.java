@@ -2,6 +2,8 @@ package dev.myriarch.delivery.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.NginxStatus;

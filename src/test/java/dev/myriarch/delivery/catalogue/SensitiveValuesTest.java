@@ -3,6 +3,7 @@ package dev.myriarch.delivery.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.catalogue.SensitiveValues.Found;
+import dev.myriarch.fleet.blueprint.entry.MaskPatterns;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.Seeds;

@@ -2,6 +2,9 @@ package dev.myriarch.delivery.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlLimits;

@@ -3,9 +3,9 @@ package dev.myriarch.myrctl.fix;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.catalogue.Catalogue;
-import dev.myriarch.delivery.catalogue.CatalogueEntry;
-import dev.myriarch.delivery.catalogue.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.model.TimeBudget;

@@ -2,7 +2,7 @@ package dev.myriarch.myrctl.repo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.catalogue.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.LineDiff;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;

@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.edit.draft;
 
-import dev.myriarch.delivery.catalogue.ParameterValues;
 import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.gitops.io.RepositoryLimits;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Issue;

@@ -1,7 +1,7 @@
 package dev.myriarch.myrctl.edit.draft;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry;
-import dev.myriarch.delivery.catalogue.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.lib.base.Value;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.edit.draft;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry;
 import dev.myriarch.delivery.catalogue.StepOrder;
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.render.Provenance;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;

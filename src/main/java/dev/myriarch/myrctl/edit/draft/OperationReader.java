@@ -1,9 +1,9 @@
 package dev.myriarch.myrctl.edit.draft;
 
-import dev.myriarch.delivery.catalogue.Catalogue;
-import dev.myriarch.delivery.catalogue.CatalogueEntry;
-import dev.myriarch.delivery.catalogue.InstanceName;
 import dev.myriarch.fleet.blueprint.Fragment;
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.lib.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;

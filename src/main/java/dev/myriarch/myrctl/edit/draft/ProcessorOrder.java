@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.edit.draft;
 
-import dev.myriarch.delivery.catalogue.ParameterValues;
 import dev.myriarch.delivery.catalogue.StepOrder;
 import dev.myriarch.fleet.blueprint.Fragment;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.render.Provenance;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;

@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.edit.draft;
 
-import dev.myriarch.delivery.catalogue.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.otlp.OtlpRecords;
 import java.util.ArrayList;

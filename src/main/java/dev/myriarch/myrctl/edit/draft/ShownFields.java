@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.edit.draft;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry;
-import dev.myriarch.delivery.catalogue.ParameterSyntax;
-import dev.myriarch.delivery.catalogue.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.ParameterSyntax;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.myriarch.myrctl.edit.draft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.catalogue.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

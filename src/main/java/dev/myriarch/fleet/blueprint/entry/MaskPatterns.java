@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  * @param find some of {@link #KINDS}
  * @param fields names whose whole value is masked
  */
-record MaskPatterns(List<String> find, List<String> fields) {
+public record MaskPatterns(List<String> find, List<String> fields) {
     static final String SECRETS = "secrets";
-    static final List<String> KINDS = List.of(SECRETS, "emails", "cards", "ipv4", "ipv6");
+    public static final List<String> KINDS = List.of(SECRETS, "emails", "cards", "ipv4", "ipv6");
 
     /** The part MASK, inside a string literal. */
     static final String MASK = "\\uFDD0";
@@ -39,14 +39,14 @@ record MaskPatterns(List<String> find, List<String> fields) {
             "(?:\\.|\\\\*\"\\s*:[\\s\\[]*\\{(?:[^{}]|\\{[^{}]*\\})*?\")";
 
     /** The arguments of {@code replace_pattern}. */
-    record Rule(String pattern, String replacement) {}
+    public record Rule(String pattern, String replacement) {}
 
-    MaskPatterns {
+    public MaskPatterns {
         find = List.copyOf(find);
         fields = List.copyOf(fields);
     }
 
-    String step(String name) {
+    public String step(String name) {
         return literal(ParameterValues.text(FILE.at("steps").at(name)));
     }
 

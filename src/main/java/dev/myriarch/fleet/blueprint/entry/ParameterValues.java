@@ -1,8 +1,8 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry.Parameter;
 import dev.myriarch.fleet.blueprint.BlueprintParameter;
 import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Parameter;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Nearest;
@@ -45,10 +45,10 @@ public final class ParameterValues {
     /** On one line, and valid between brackets and braces too. */
     public static String yaml(Value value) {
         if (value instanceof Value.Text(String text)) {
-            return FragmentWriter.flowElement(text);
+            return FlowYaml.flowElement(text);
         }
         return value.equals(Value.ofTexts(value.textsOrEmpty()))
-                ? FragmentWriter.yaml(value)
+                ? FlowYaml.yaml(value)
                 : Json.write(value);
     }
 
@@ -100,7 +100,7 @@ public final class ParameterValues {
     }
 
     /** Empty if the entry has no such parameter. */
-    static String text(Map<String, Value> values, String parameter) {
+    public static String text(Map<String, Value> values, String parameter) {
         return text(values.getOrDefault(parameter, Value.of("")));
     }
 
@@ -109,7 +109,7 @@ public final class ParameterValues {
      *
      * @param typed by name, with or without the prefix
      */
-    static Map<String, Value> resolve(
+    public static Map<String, Value> resolve(
             CatalogueEntry entry, InstanceName name, Map<String, String> typed) {
         Map<String, Value> values = new HashMap<>();
         typed.forEach((key, text) -> {

@@ -1,8 +1,8 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry.Category;
-import dev.myriarch.delivery.catalogue.CatalogueEntry.Parameter;
 import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Category;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Parameter;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Nearest;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** The entries that ship with the program; nothing is downloaded. Immutable. */
 public final class Catalogue {
     /** Every entry has it, so that a fleet or the inventory can turn the entry off. */
-    static final Parameter ENABLED =
+    public static final Parameter ENABLED =
             new Parameter(
                     "enabled",
                     "bool",

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.lib.base.ErrorCode;
@@ -75,5 +75,10 @@ public record InstanceName(String text, boolean usesHostSecrets) {
 
     public Value expand(Value value) {
         return value instanceof Value.Text(String template) ? Value.of(expand(template)) : value;
+    }
+
+    /** A step's ID starts with its entry after the slash, which tells later additions its stage. */
+    public String idName(CatalogueEntry entry) {
+        return text.equals(entry.name()) ? entry.name() : entry.name() + "." + text;
     }
 }

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
 /**
  * What all parsers do around their own statements. The fields replace the line, so that a masked or

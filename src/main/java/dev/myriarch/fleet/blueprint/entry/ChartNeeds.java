@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
 import dev.myriarch.lib.base.Value;
 import java.util.List;
@@ -46,7 +46,7 @@ public record ChartNeeds(Optional<Preset> preset, List<String> variables, List<S
      */
     public record Secret(String variable, Optional<String> with) {}
 
-    static ChartNeeds of(Value fields) {
+    public static ChartNeeds of(Value fields) {
         return new ChartNeeds(
                 text(fields.at("preset")).map(name -> preset(name, fields)),
                 fields.at("variables").textsOrEmpty(),

@@ -1,6 +1,6 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry.Parameter;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Parameter;
 import dev.myriarch.lib.base.Value;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param operator for a step that runs in file receivers: their new operator, as a list element
  */
 public record ProcessingStep(Stage stage, Optional<String> operator) {
-    static final Parameter SOURCE =
+    public static final Parameter SOURCE =
             limit(
                     "source",
                     "Only data of this source: the name under which it was added, or a receiver's ID.",

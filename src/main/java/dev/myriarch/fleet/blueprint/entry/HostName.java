@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
 /**
  * Which host the data of a source describes. Where the pipeline that it joins would give the data

@@ -1,6 +1,6 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
-import dev.myriarch.delivery.catalogue.RecordField.Location;
+import dev.myriarch.fleet.blueprint.entry.RecordField.Location;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,14 +14,15 @@ import java.util.stream.Stream;
  * lists. It runs after all other replacements, and {@link RecordField#quote} leaves no angle
  * bracket, so a user's text is never taken for a placeholder. Immutable.
  */
-final class StepTemplate {
+public final class StepTemplate {
     private final Map<String, Value> values;
     private final String limit;
 
     /**
      * @param fromSource the condition for data of the chosen source
      */
-    StepTemplate(CatalogueEntry entry, Map<String, Value> values, Optional<String> fromSource) {
+    public StepTemplate(
+            CatalogueEntry entry, Map<String, Value> values, Optional<String> fromSource) {
         this.values = Map.copyOf(values);
         Optional<String> where =
                 Optional.of(ParameterValues.text(values, ProcessingStep.WHERE.name()))
@@ -32,7 +33,7 @@ final class StepTemplate {
                         .collect(Collectors.joining(" and "));
     }
 
-    String expand(String config) {
+    public String expand(String config) {
         return config.lines()
                 .filter(line -> !limit.isEmpty() || !line.contains("<limit>"))
                 .flatMap(this::atEachLocation)

@@ -1,23 +1,23 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
-import dev.myriarch.delivery.catalogue.CatalogueEntry.Parameter;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Parameter;
 import dev.myriarch.lib.base.Value;
 import java.util.List;
 import java.util.Map;
 
 /** Configuration that several entries have in common with the blueprint of {@code myrctl init}. */
-final class SharedConfig {
-    static final String STATE_EXTENSION = "file_storage/state";
-    static final String HOST_PROCESSOR = "resource/host";
+public final class SharedConfig {
+    public static final String STATE_EXTENSION = "file_storage/state";
+    public static final String HOST_PROCESSOR = "resource/host";
 
     /** Ends the IDs in {@link #HOST_NAME}. No instance name has a dot, so they are free. */
-    static final String HOST_SUFFIX = ".host";
+    public static final String HOST_SUFFIX = ".host";
 
     /** Ends the IDs in {@link #EXPORT}. */
-    static final String EXPORT_SUFFIX = ".export";
+    public static final String EXPORT_SUFFIX = ".export";
 
     /** The defaults are the places that released installers and charts already make writable. */
-    static final String STATE =
+    public static final String STATE =
             """
             extensions:
               # Queues and read positions. Without the variable they are in a directory that the installers
@@ -34,7 +34,7 @@ final class SharedConfig {
             """;
 
     /** Has places for the {@link HostName#actions}, the signal and the ID of a receiver. */
-    static final String HOST_NAME =
+    public static final String HOST_NAME =
             """
             processors:
               resource/<name>.host:
@@ -52,7 +52,7 @@ final class SharedConfig {
             """;
 
     /** Has places for the IDs of a destination's processors and of its exporter. */
-    static final String EXPORT =
+    public static final String EXPORT =
             """
             connectors:
               forward/<name>.export: {}

@@ -1,7 +1,7 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
-import dev.myriarch.delivery.catalogue.MaskPatterns.Rule;
-import dev.myriarch.delivery.catalogue.RecordField.Location;
+import dev.myriarch.fleet.blueprint.entry.MaskPatterns.Rule;
+import dev.myriarch.fleet.blueprint.entry.RecordField.Location;
 import dev.myriarch.lib.base.names.MaskNames;
 import dev.myriarch.lib.base.names.SourceMark;
 import java.util.ArrayList;

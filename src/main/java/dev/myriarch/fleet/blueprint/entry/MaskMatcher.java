@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
@@ -10,9 +10,10 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /** Applies the rules of one choice of {@code find} to a text, without a collector. Immutable. */
-final class MaskMatcher {
-    static final List<MaskMatcher> ALL = MaskPatterns.KINDS.stream().map(MaskMatcher::new).toList();
-    static final String STARS = "****";
+public final class MaskMatcher {
+    public static final List<MaskMatcher> ALL =
+            MaskPatterns.KINDS.stream().map(MaskMatcher::new).toList();
+    public static final String STARS = "****";
 
     /** A search costs about as much as its pattern is long, but a short one is not much faster. */
     private static final int MIN_PATTERN_COST = 300;
@@ -54,11 +55,11 @@ final class MaskMatcher {
         this.textRules = patterns.textRules().stream().map(Rule::of).toList();
     }
 
-    String kind() {
+    public String kind() {
         return kind;
     }
 
-    static boolean isPlaceholder(String value) {
+    public static boolean isPlaceholder(String value) {
         return PLACEHOLDER.matcher(value).lookingAt();
     }
 
@@ -67,7 +68,7 @@ final class MaskMatcher {
      *
      * @param cost is told the worst case of each search before it starts, and may throw
      */
-    boolean masksValueAfter(String name, boolean isKey, LongConsumer cost) {
+    public boolean masksValueAfter(String name, boolean isKey, LongConsumer cost) {
         if (jsonRules.isEmpty() || !hasHint(name)) {
             return false;
         }
@@ -76,12 +77,12 @@ final class MaskMatcher {
     }
 
     /** Whether one key or value has something that is not masked yet. */
-    boolean matches(String text, LongConsumer cost) {
+    public boolean matches(String text, LongConsumer cost) {
         return hasHint(text) && !apply(textRules, text, true, cost).equals(text);
     }
 
     /** With stars in place of that. The caller limits the length. */
-    String mask(String text) {
+    public String mask(String text) {
         return hasHint(text) ? apply(textRules, text, false, _ -> {}) : text;
     }
 

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.TextPattern;
@@ -52,7 +52,7 @@ public enum ParameterSyntax {
             Pattern.compile("(?:[.,]%[Lfs]|%[YymoqbhBdegaAHlIpPMSZzwijkDxFTXrRntc%]|[^%\\d])*+");
 
     /** Otherwise the value decides which statements are written, and the blueprint lacks it. */
-    boolean isDeclared() {
+    public boolean isDeclared() {
         return switch (this) {
             case SETTING, REGEX, REGEX_WITH_GROUPS, SEARCH, TIME_FORMAT, TIME_ZONE -> true;
             case VALUE_PATTERNS -> true;

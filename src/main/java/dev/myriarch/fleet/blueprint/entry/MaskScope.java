@@ -1,6 +1,6 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
-import dev.myriarch.delivery.catalogue.RecordField.Location;
+import dev.myriarch.fleet.blueprint.entry.RecordField.Location;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,10 +13,10 @@ import java.util.stream.Stream;
  * @param records values that can have fields, or be a line of JSON
  * @param texts paths of values that are always strings
  */
-record MaskScope(
+public record MaskScope(
         String context, Optional<String> attributes, List<Location> records, List<String> texts) {
-    static final MaskScope RESOURCE = of("resource");
-    static final MaskScope SCOPE = of("scope");
+    public static final MaskScope RESOURCE = of("resource");
+    public static final MaskScope SCOPE = of("scope");
     static final MaskScope DATA_POINT = of("datapoint");
     static final MaskScope SPAN = of("span", "name", "status.message", "trace_state");
     static final MaskScope SPAN_EVENT = of("spanevent", "name");
@@ -27,12 +27,12 @@ record MaskScope(
                     new RecordField(RecordField.BODY).inRecord(),
                     List.of("log.event_name", "log.severity_text"));
 
-    MaskScope {
+    public MaskScope {
         records = List.copyOf(records);
         texts = List.copyOf(texts);
     }
 
-    static MaskScope of(RecordField field) {
+    public static MaskScope of(RecordField field) {
         return new MaskScope("log", Optional.empty(), field.inRecord(), List.of());
     }
 

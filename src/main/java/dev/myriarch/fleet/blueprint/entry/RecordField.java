@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
  * A field of a log record as users name it, and its paths in OTTL. {@code user.email} can be one
  * key or two, in a parsed body or in the attributes; a step covers all of these.
  */
-record RecordField(String name) {
+public record RecordField(String name) {
     /** Names the whole body, as in jq. {@code body} is a common key in JSON logs. */
-    static final String BODY = ".";
+    public static final String BODY = ".";
 
     private static final String BODY_PATH = "log.body";
 
@@ -97,7 +97,7 @@ record RecordField(String name) {
      * A string literal of OTTL and of a receiver's expressions. It escapes every character that
      * could mean something to them, to YAML, to a template or in a reference.
      */
-    static String quote(String text) {
+    public static String quote(String text) {
         return text.codePoints()
                 .mapToObj(each ->
                         Character.isLetterOrDigit(each) || " _.@/=-".indexOf(each) >= 0

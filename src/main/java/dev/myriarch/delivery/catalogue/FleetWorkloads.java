@@ -1,35 +1,23 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.fleet.blueprint.entry.ChartMode;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.stream.Stream;
 
-/** A workload of the collector chart. */
-public enum ChartMode {
-    NODE,
-    CLUSTER,
-    GATEWAY;
-
+/** Finds the workloads of the collector chart that fleets select. Pure. */
+final class FleetWorkloads {
     /** The attribute in which the pods of a release with several workloads report theirs. */
     static final String ATTRIBUTE = "collector.workload";
 
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
-    }
-
-    static Optional<ChartMode> parse(String text) {
-        return Stream.of(values()).filter(mode -> mode.text().equals(text)).findFirst();
-    }
+    private FleetWorkloads() {}
 
     /** Those that the fleet's selector names. */
     static List<ChartMode> of(Fleet fleet) {
         return fleet.match().selector().exactConditions().stream()
                 .filter(condition -> condition.key().equals(ATTRIBUTE))
                 .flatMap(condition -> condition.values().stream())
-                .flatMap(text -> parse(text).stream())
+                .flatMap(text -> ChartMode.parse(text).stream())
                 .toList();
     }
 

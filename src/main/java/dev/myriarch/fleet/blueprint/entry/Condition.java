@@ -1,16 +1,16 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
 /**
  * When a part of a configuration exists.
  *
  * @param operand a template expression that can be the argument of a function
  */
-record Condition(String operand) {
-    static final Condition ALWAYS = new Condition("true");
-    static final Condition NEVER = new Condition("false");
+public record Condition(String operand) {
+    public static final Condition ALWAYS = new Condition("true");
+    public static final Condition NEVER = new Condition("false");
 
     /** From the {@code when} of a fragment, which is blank or exactly one expression. */
-    static Condition of(String when) {
+    public static Condition of(String when) {
         if (when.isBlank()) {
             return ALWAYS;
         }
@@ -19,11 +19,11 @@ record Condition(String operand) {
         return new Condition(expression.matches("[\\w.]+") ? expression : "(" + expression + ")");
     }
 
-    boolean isPossible() {
+    public boolean isPossible() {
         return !equals(NEVER);
     }
 
-    Condition or(Condition other) {
+    public Condition or(Condition other) {
         if (equals(NEVER) || other.equals(ALWAYS)) {
             return other;
         }
@@ -33,7 +33,7 @@ record Condition(String operand) {
                 : new Condition("(or %s %s)".formatted(operand, other.operand));
     }
 
-    Condition unless(Condition other) {
+    public Condition unless(Condition other) {
         if (equals(NEVER) || other.equals(ALWAYS) || equals(other)) {
             return NEVER;
         }

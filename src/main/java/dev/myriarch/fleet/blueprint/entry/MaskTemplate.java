@@ -1,7 +1,7 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
-import dev.myriarch.delivery.catalogue.MaskStatements.Options;
-import dev.myriarch.delivery.catalogue.MaskStatements.OwnPattern;
+import dev.myriarch.fleet.blueprint.entry.MaskStatements.Options;
+import dev.myriarch.fleet.blueprint.entry.MaskStatements.OwnPattern;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Replaces the placeholders of the masking entries, which the header of {@code masking.yaml} lists.
  * The result depends only on the name and the values. Immutable.
  */
-final class MaskTemplate {
+public final class MaskTemplate {
     private static final String STARS = "\"****\"";
 
     /** Whether the pattern of mask-field is meant for the whole text of a value. */
@@ -25,21 +25,21 @@ final class MaskTemplate {
     private final InstanceName name;
     private final Map<String, Value> values;
 
-    MaskTemplate(CatalogueEntry entry, InstanceName name, Map<String, Value> values) {
+    public MaskTemplate(CatalogueEntry entry, InstanceName name, Map<String, Value> values) {
         this.entry = entry;
         this.name = name;
         this.values = Map.copyOf(values);
     }
 
     /** Metrics need a key on each host, so {@code mask} joins their pipelines only on request. */
-    static List<String> signals(CatalogueEntry entry, Map<String, Value> values) {
+    public static List<String> signals(CatalogueEntry entry, Map<String, Value> values) {
         return entry.signals().stream()
                 .filter(each -> !Value.of(false).equals(values.get(each)))
                 .toList();
     }
 
     /** What the chosen values leave unmasked, and what they need on the hosts. */
-    List<String> notes() {
+    public List<String> notes() {
         if (!entry.configuration().main().contains("<mask signals>")) {
             return List.of();
         }
@@ -59,11 +59,11 @@ final class MaskTemplate {
     /**
      * @param config after {@link InstanceName#expand}
      */
-    String expand(String config) {
+    public String expand(String config) {
         if (!config.contains("<mask ")) {
             return config;
         }
-        return config.replace("<id>", StepOrder.idName(entry, name))
+        return config.replace("<id>", name.idName(entry))
                 .replace("<as text and>", keepsStructure() ? name.expand(AS_TEXT) + " and " : "")
                 .lines()
                 .map(line -> {
