@@ -6908,7 +6908,7 @@ components:
           items: {$ref: "#/components/schemas/CatalogueEntry"}
     CatalogueEntry:
       type: object
-      required: [name, title, category, summary, signals, tested, needs, parameters]
+      required: [name, title, category, summary, signals, tested, needs, loses, keywords, parameters]
       properties:
         name: {type: string}
         title: {type: string}
@@ -6920,6 +6920,8 @@ components:
           enum: [end-to-end, mock-backend, validated, untested]
           description: Whether a real collector ran it, ran it against a mock, only validated it, or none of these
         needs: {type: array, items: {type: string}, description: What the host or backend must provide}
+        loses: {type: array, items: {type: string}, description: What data or guarantee is given up}
+        keywords: {type: array, items: {type: string}, description: Further words for a search}
         documentation: {type: string, description: URL of the vendor's instructions}
         helmValues: {type: string, description: "What the collector chart needs for the entry with its defaults, as YAML"}
         parameters:

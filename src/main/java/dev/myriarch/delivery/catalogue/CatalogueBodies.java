@@ -31,6 +31,8 @@ public final class CatalogueBodies {
                 entry.signals(),
                 entry.tested().text(),
                 description.needs().stream().map(name::expand).toList(),
+                description.loses().stream().map(name::expand).toList(),
+                description.keywords(),
                 description.documentation(),
                 ChartValues.of(entry, name),
                 entry.parameters().stream().map(each -> parameter(each, name)).toList());

@@ -75,7 +75,7 @@ final class CatalogueText {
                 + yaml.indent(2);
     }
 
-    /** What the entry needs, and how it is tested. */
+    /** What the entry needs and loses, and how it is tested. */
     static String needs(CatalogueEntry entry, InstanceName name) {
         List<String> needs = CatalogueBodies.entry(entry, name).needs();
         StringBuilder out = new StringBuilder("Needs:\n");
@@ -88,6 +88,11 @@ final class CatalogueText {
         }
         if (needs.stream().anyMatch(need -> need.contains("in the host secret"))) {
             out.append("  Give it to the fleet in the server's hosts.secrets before you commit.\n");
+        }
+        List<String> loses = CatalogueBodies.entry(entry, name).loses();
+        if (!loses.isEmpty()) {
+            out.append("Loses:\n");
+            loses.forEach(loss -> out.append("  - ").append(loss).append('\n'));
         }
         entry.description()
                 .documentation()

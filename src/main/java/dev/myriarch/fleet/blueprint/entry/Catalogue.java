@@ -128,6 +128,8 @@ public final class Catalogue {
                         text(fields, "title"),
                         text(fields, "summary"),
                         fields.at("needs").textsOrEmpty(),
+                        fields.at("loses").textsOrEmpty(),
+                        fields.at("keywords").textsOrEmpty(),
                         optional(fields, "documentation")),
                 CatalogueEntry.Tested.valueOf(constant(text(fields, "tested"))),
                 fields.at("signals").textsOrEmpty(),

@@ -68,12 +68,21 @@ public record CatalogueEntry(
 
     /**
      * @param needs what the host or the backend must provide, as sentences
+     * @param loses what data or guarantee the user gives up, as sentences
+     * @param keywords what users may search for, besides the words of title and summary
      * @param documentation the vendor's page that the entry follows
      */
     public record Description(
-            String title, String summary, List<String> needs, Optional<String> documentation) {
+            String title,
+            String summary,
+            List<String> needs,
+            List<String> loses,
+            List<String> keywords,
+            Optional<String> documentation) {
         public Description {
             needs = List.copyOf(needs);
+            loses = List.copyOf(loses);
+            keywords = List.copyOf(keywords);
         }
     }
 

@@ -7,10 +7,13 @@
 name: mask
 title: Mask sensitive data
 summary: Masks secrets, email addresses, card numbers, IP addresses, named fields and your own patterns.
+keywords: [redact, pii, gdpr, password, token, credit card, hash, scrub, anonymize, obfuscate]
 signals: [logs, traces, metrics]
 tested: end-to-end
 needs:
   - Values in the places and forms that the manual's page "Mask sensitive data" lists. Others pass unchanged.
+loses:
+  - The masked values, and harmless ones of the same form.
 parameters:
   - {name: find, type: list, syntax: mask-kinds, description: "What to find: secrets, emails, cards, ipv4, ipv6.", default: [secrets]}
   - {name: fields, type: list, syntax: fields, description: "Fields whose whole value is masked too, such as user.name.", default: []}
@@ -26,11 +29,14 @@ config: |
 name: mask-field
 title: Mask a field
 summary: Replaces the value of an attribute or a parsed field of log records, or a part of it.
+keywords: [redact, pii, replace, hide, obfuscate]
 signals: [logs]
 tested: end-to-end
 stage: records
 needs:
   - An attribute, or a field from a parser. A line that did not parse keeps the value; the entry mask also finds fields in lines.
+loses:
+  - The masked value. A masked number becomes a string.
 parameters:
   - {name: field, type: string, syntax: field-or-body, description: Field to mask; a dot is the whole body., example: user.email}
   - {name: pattern, type: string, syntax: regex, description: Regular expression for the parts to replace. The default is the whole value., default: '(?s).+', pattern: .+}
@@ -55,11 +61,14 @@ config: |
 name: remove-secrets
 title: Remove secrets
 summary: Masks passwords, tokens and keys in logs and traces. Prefer the entry mask.
+keywords: [redact, credentials]
 signals: [logs, traces]
 tested: end-to-end
 needs:
   - Secrets in the places and forms that the manual's page "Mask sensitive data" lists. Others pass unchanged.
   - Both of its processors in each pipeline, and in a boundary that requires it.
+loses:
+  - The masked values, and harmless ones of the same form.
 parameters:
   - name: attributePatterns
     type: list

@@ -2,6 +2,7 @@
 name: kubernetes-attributes
 title: Kubernetes attributes
 summary: Adds the workload, node and service name of the pod that the data is from.
+keywords: [k8s, enrich, metadata]
 signals: [traces, metrics, logs]
 tested: end-to-end
 needs:
@@ -59,11 +60,14 @@ options:
 name: drop-debug-logs
 title: Drop debug logs
 summary: Drops log records below a severity.
+keywords: [filter, level, verbose, noise]
 signals: [logs]
 tested: end-to-end
 stage: records
 needs:
   - Records with a severity number; others are kept. For lines of log files, also add parse-json, parse-logfmt or parse-regex.
+loses:
+  - Every record below minSeverity.
 parameters:
   - {name: minSeverity, type: string, description: Lowest severity to keep., default: INFO, enum: [DEBUG, INFO, WARN, ERROR]}
 config: |
@@ -77,10 +81,13 @@ config: |
 name: sample-traces
 title: Sample traces
 summary: Keeps a fixed share of traces, chosen by trace ID.
+keywords: [sampling, probabilistic, spans, percent, cost]
 signals: [traces]
 tested: end-to-end
 needs:
   - The same percentage on all collectors that see a trace, or traces arrive incomplete. Errors are sampled like all other traces.
+loses:
+  - The other traces, also those with errors.
 parameters:
   - {name: percent, type: number, description: Share of traces to keep., default: 10, min: 0, max: 100}
 config: |
@@ -91,6 +98,7 @@ config: |
 name: persistent-queue
 title: Persistent queue
 summary: Keeps the queues of OTLP and Kafka exporters on disk, so that a restart does not lose them.
+keywords: [buffer, outage, retry]
 signals: []
 tested: end-to-end
 needs:

@@ -2,6 +2,7 @@
 name: host-metrics
 title: Host metrics
 summary: CPU, memory, load, disk, file system and network metrics of the host.
+keywords: [hostmetrics, system, node exporter]
 signals: [metrics]
 tested: end-to-end
 needs:
@@ -55,6 +56,7 @@ options:
 name: journald
 title: journald
 summary: Logs from the systemd journal.
+keywords: [journalctl]
 signals: [logs]
 tested: validated
 needs:
@@ -94,6 +96,7 @@ options:
 name: syslog
 title: Syslog
 summary: Receives syslog messages over UDP or TCP.
+keywords: [rsyslog, rfc3164, rfc5424]
 signals: [logs]
 tested: end-to-end
 needs:
@@ -123,6 +126,7 @@ config: |
 name: log-files
 title: Log files
 summary: Follows log files, one record per line.
+keywords: [tail, filelog]
 signals: [logs]
 tested: end-to-end
 needs:

@@ -12,6 +12,7 @@
 name: join-multiline
 title: Join multiline records
 summary: Joins the lines of a stack trace or another multiline record in log files.
+keywords: [recombine, exception, traceback, java, merge]
 signals: [logs]
 tested: end-to-end
 stage: lines
@@ -36,11 +37,14 @@ operator: |
 name: drop-logs-by-text
 title: Drop logs by text
 summary: Drops log records whose line has a text, before it is parsed.
+keywords: [filter, exclude, grep, noise, health check, regex]
 signals: [logs]
 tested: end-to-end
 stage: lines
 needs:
   - The text as the source writes it, in the same case.
+loses:
+  - Every record that matches, also warnings and errors.
 parameters:
   - {name: text, type: string, syntax: search, description: Text to look for., example: GET /health, pattern: .+}
   - {name: match, type: string, description: How the line is compared with it., default: contains, enum: [contains, equals, regex]}
@@ -55,11 +59,14 @@ config: |
 name: parse-json
 title: Parse JSON
 summary: Replaces a line of JSON by its fields, and takes the severity from them.
+keywords: [structured, ndjson, extract, level]
 signals: [logs]
 tested: end-to-end
 stage: parse
 needs:
   - One JSON object per record. Other records are kept as they are.
+loses:
+  - The order of the keys. Integers become floating-point numbers, or strings from 16 digits on.
 parameters:
   - {name: field, type: string, syntax: field-or-body, description: Field to parse; a dot is the whole body., default: .}
 config: |
@@ -72,11 +79,14 @@ config: |
 name: parse-logfmt
 title: Parse logfmt
 summary: Replaces a line of key=value pairs by its fields, and takes the severity from them.
+keywords: [key value, kv, structured, extract, level]
 signals: [logs]
 tested: end-to-end
 stage: parse
 needs:
   - Lines that have only key=value and key="quoted value" pairs. Other records are kept as they are.
+loses:
+  - All but the last value of a repeated key.
 parameters:
   - {name: field, type: string, syntax: field-or-body, description: Field to parse; a dot is the whole body., default: .}
 config: |
@@ -90,11 +100,14 @@ config: |
 name: parse-regex
 title: Parse with a regular expression
 summary: Replaces a line by the named groups of a pattern, and takes the severity from them.
+keywords: [regex, grok, csv, extract, capture]
 signals: [logs]
 tested: end-to-end
 stage: parse
 needs:
   - A named group for each part of the match that you want to keep. Text around the match becomes the field unmatched, and records that do not match are kept as they are.
+loses:
+  - The parts of the match that are in no named group.
 parameters:
   - {name: pattern, type: string, syntax: regex-with-groups, description: Regular expression in Go's syntax., example: '(?s)^(?P<time>\S+) (?P<level>\w+) (?P<message>.*)', pattern: .+}
   - {name: field, type: string, syntax: field-or-body, description: Field to parse; a dot is the whole body., default: .}
@@ -107,6 +120,7 @@ config: |
 name: parse-severity
 title: Parse severity
 summary: Sets the severity of log records from a field with names or numbers of your own.
+keywords: [level, priority, status, 5xx]
 signals: [logs]
 tested: end-to-end
 stage: interpret
@@ -141,6 +155,7 @@ config: |
 name: parse-timestamp
 title: Parse timestamp
 summary: Sets the time of log records from a field.
+keywords: [date, strptime, time zone, epoch]
 signals: [logs]
 tested: end-to-end
 stage: interpret
@@ -182,11 +197,14 @@ options:
 name: drop-logs-by-field
 title: Drop logs by field
 summary: Drops log records by the value of an attribute or a parsed field.
+keywords: [filter, exclude, noise, health check, regex]
 signals: [logs]
 tested: end-to-end
 stage: records
 needs:
   - An attribute, or a field from a parser. Records without it are kept.
+loses:
+  - Every record that matches, also warnings and errors.
 parameters:
   - {name: field, type: string, syntax: field, description: Field to compare., example: http.path}
   - {name: value, type: string, syntax: search, description: Value to look for. Numbers are compared as text., example: /health, pattern: .+}
@@ -207,11 +225,14 @@ config: |
 name: sample-logs
 title: Sample logs
 summary: Keeps a random share of log records, and all warnings and errors.
+keywords: [sampling, percent, reduce, volume, cost]
 signals: [logs]
 tested: end-to-end
 stage: records
 needs:
   - A severity on the records that must all be kept. Records without one are sampled.
+loses:
+  - The other records below keepFrom, and those without a severity. Counts at the backend fall by the same share.
 parameters:
   - {name: percent, type: number, description: Share of records to keep., default: 10, min: 0, max: 100}
   - {name: keepFrom, type: string, description: Lowest severity that is always kept., default: WARN, enum: [INFO, WARN, ERROR, FATAL, none]}
@@ -230,11 +251,14 @@ config: |
 name: delete-field
 title: Delete a field
 summary: Deletes an attribute or a parsed field from log records.
+keywords: [remove, drop, attribute, key]
 signals: [logs]
 tested: end-to-end
 stage: records
 needs:
   - An attribute, or a field from a parser. A line that did not parse keeps the value.
+loses:
+  - The field's value, with everything inside it.
 parameters:
   - {name: field, type: string, syntax: field, description: Field to delete., example: request.headers}
 config: |
@@ -250,6 +274,7 @@ config: |
 name: rename-field
 title: Rename a field
 summary: Renames an attribute or a parsed field of log records.
+keywords: [move, attribute, key]
 signals: [logs]
 tested: end-to-end
 stage: records
@@ -272,11 +297,14 @@ config: |
 name: drop-metrics
 title: Drop metrics
 summary: Drops metrics by name.
+keywords: [filter, exclude, cardinality, series]
 signals: [metrics]
 tested: end-to-end
 stage: records
 needs:
   - The names as the collector has them, such as system.cpu.time. A backend may show them with underscores and a unit.
+loses:
+  - All series of these metrics. Alerts on them get no data.
 parameters:
   - {name: names, type: list, description: Whole names; * stands for any text., example: [go_*, system.paging.faults]}
 config: |
