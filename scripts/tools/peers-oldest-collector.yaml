@@ -9,6 +9,8 @@ receivers:
   - gomod: go.opentelemetry.io/collector/receiver/nopreceiver v0.149.0
 processors:
   - gomod: go.opentelemetry.io/collector/processor/batchprocessor v0.149.0
+  - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/processor/filterprocessor v0.149.0
+  - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/processor/logdedupprocessor v0.149.0
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/processor/redactionprocessor v0.149.0
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/processor/transformprocessor v0.149.0
 exporters:
