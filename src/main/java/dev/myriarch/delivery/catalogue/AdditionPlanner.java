@@ -12,6 +12,7 @@ import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.ChartMode;
 import dev.myriarch.fleet.blueprint.entry.ChartNeeds;
 import dev.myriarch.fleet.blueprint.entry.Condition;
+import dev.myriarch.fleet.blueprint.entry.CountTemplate;
 import dev.myriarch.fleet.blueprint.entry.MaskTemplate;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.entry.SharedConfig;
@@ -114,8 +115,12 @@ public final class AdditionPlanner {
                 step.map(StepPlanner::pipelines)
                         .orElseGet(() -> PipelineChoice.of(request, values, outline));
         String config = expand(entry.configuration().main());
-        for (ComponentKind kind : ComponentKind.values()) {
-            ids(config, kind).forEach(id -> addComponent(kind, id, pipelines));
+        if (entry.category() == CatalogueEntry.Category.DESTINATION) {
+            addDestination(config, pipelines);
+        } else {
+            for (ComponentKind kind : ComponentKind.values()) {
+                ids(config, kind).forEach(id -> addComponent(kind, id, pipelines));
+            }
         }
         entry.configuration().exporterConfig().ifPresent(this::configureExporters);
         for (CatalogueEntry.Option option : entry.configuration().options()) {
@@ -182,20 +187,10 @@ public final class AdditionPlanner {
                                 .formatted(kind.singular(), existing));
             }
         }
-        Set<String> processed =
-                request.entry()
-                        .configuration()
-                        .metricProcessors()
-                        .filter(_ -> kind == ComponentKind.EXPORTER)
-                        .map(processors -> addExportPipeline(id, expand(processors), pipelines))
-                        .orElse(Set.of());
         Condition withoutHostName = Condition.NEVER;
         String actions = "";
         for (var pipeline : pipelines.entrySet()) {
-            String member =
-                    processed.contains(pipeline.getKey())
-                            ? "forward/" + request.name().text() + SharedConfig.EXPORT_SUFFIX
-                            : id;
+            String member = id;
             String needed = kind == ComponentKind.RECEIVER ? hostActions(pipeline.getKey()) : "";
             if (!needed.isEmpty()) {
                 // The longer list also has the name of this host, for a pipeline that sets none.
@@ -222,34 +217,21 @@ public final class AdditionPlanner {
         }
     }
 
-    /** Returns the pipelines that reach the exporter through its own processors. */
-    private Set<String> addExportPipeline(
-            String exporter, String processors, Map<String, Condition> pipelines) {
-        Set<String> ids = ids(processors, ComponentKind.PROCESSOR);
-        ids.forEach(id -> requireFreeId(ComponentKind.PROCESSOR, id));
-        Set<String> processed = new HashSet<>();
-        Condition when = Condition.NEVER;
-        for (var pipeline : pipelines.entrySet()) {
-            if (!BlueprintOutline.type(pipeline.getKey()).equals("metrics")) {
-                continue;
-            }
-            String children =
-                    childrenThatReplace("service", "pipelines", pipeline.getKey(), "exporters");
-            if (children.isEmpty()) {
-                processed.add(pipeline.getKey());
-                when = when.or(pipeline.getValue());
-            } else {
-                notes.add(
-                        "the backend can merge or reject series, because %s is left out: the exporters of %s are replaced in %s; add the entry to the fleets' own blueprints instead"
-                                .formatted(String.join(", ", ids), pipeline.getKey(), children));
-            }
+    private void addDestination(String config, Map<String, Condition> pipelines) {
+        String processors =
+                request.entry().configuration().metricProcessors().map(this::expand).orElse("");
+        for (ComponentKind kind : ComponentKind.values()) {
+            ids(config + processors, kind).forEach(id -> requireFreeId(kind, id));
         }
-        if (when.isPossible()) {
-            String pipeline = SharedConfig.EXPORT.formatted(String.join(", ", ids), exporter);
-            writer.addFragment(
-                    "export", when, processors + request.name().expand(pipeline), List.of());
-        }
-        return processed;
+        var planner =
+                new DestinationPlanner(
+                        request,
+                        values,
+                        outline,
+                        writer,
+                        (pipeline, role) ->
+                                childrenThatReplace("service", "pipelines", pipeline, role));
+        notes.addAll(planner.connect(read(config), processors, pipelines));
     }
 
     /** A connector that a child blueprint leaves without a receiving pipeline stops a collector. */
@@ -350,6 +332,9 @@ public final class AdditionPlanner {
     private String expand(String template) {
         String named = masking.expand(request.name().expand(template));
         String config = step.map(each -> each.expand(named)).orElse(named);
+        if (request.entry().name().equals(CountTemplate.ENTRY)) {
+            config = CountTemplate.expand(config, values);
+        }
         List<Optional<String>> versions =
                 affectedSamples().stream().map(SampleAgent::collectorVersion).toList();
         if (versions.isEmpty()
@@ -362,7 +347,9 @@ public final class AdditionPlanner {
                 String type = BlueprintOutline.type(id);
                 String renamed =
                         ComponentAliases.presentName(kind, type) + id.substring(type.length());
-                config = config.replace(" " + id + ":", " " + renamed + ":");
+                config =
+                        config.replace(" " + id + ":", " " + renamed + ":")
+                                .replace(" " + id + "]", " " + renamed + "]");
             }
         }
         return config;

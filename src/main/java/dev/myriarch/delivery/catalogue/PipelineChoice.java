@@ -5,13 +5,16 @@ import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Category;
 import dev.myriarch.fleet.blueprint.entry.Condition;
 import dev.myriarch.fleet.blueprint.entry.MaskTemplate;
+import dev.myriarch.fleet.blueprint.entry.RecordMatch;
 import dev.myriarch.fleet.blueprint.entry.SharedConfig;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ExportNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Decides which pipelines of a blueprint an entry joins. */
 final class PipelineChoice {
@@ -31,9 +34,15 @@ final class PipelineChoice {
         Map<String, Condition> pipelines =
                 new LinkedHashMap<>(outline.keys("service", "pipelines"));
         pipelines.keySet().removeIf(id -> !signals.contains(BlueprintOutline.type(id)));
-        pipelines.keySet().removeIf(id -> id.endsWith(SharedConfig.HOST_SUFFIX));
-        pipelines.keySet().removeIf(id -> id.endsWith(SourceRoute.SUFFIX));
-        pipelines.keySet().removeIf(id -> id.endsWith(SharedConfig.EXPORT_SUFFIX));
+        pipelines.keySet().removeIf(PipelineChoice::isGenerated);
+        if (entry.category() == Category.DESTINATION) {
+            RecordMatch match = RecordMatch.of(values);
+            if (!chosen.stream().map(BlueprintOutline::type).allMatch(match::appliesTo)
+                    || signals.stream().noneMatch(match::appliesTo)) {
+                throw invalid("only logs have a severity and a body to match");
+            }
+            pipelines.keySet().removeIf(id -> !match.appliesTo(BlueprintOutline.type(id)));
+        }
         String choices = pipelines.isEmpty() ? "none" : String.join(", ", pipelines.keySet());
         for (String id : chosen) {
             String signal = BlueprintOutline.type(id);
@@ -66,6 +75,12 @@ final class PipelineChoice {
                             .formatted(String.join(" or ", signals), entry.name()));
         }
         return pipelines;
+    }
+
+    /** Whether the pipeline belongs to one source or destination, so that nothing may join it. */
+    static boolean isGenerated(String pipeline) {
+        return Stream.of(SharedConfig.HOST_SUFFIX, SourceRoute.SUFFIX, ExportNames.SUFFIX)
+                .anyMatch(pipeline::endsWith);
     }
 
     private static MyriarchException invalid(String message) {

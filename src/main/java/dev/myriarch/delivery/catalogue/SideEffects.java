@@ -2,7 +2,7 @@ package dev.myriarch.delivery.catalogue;
 
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry.Category;
-import dev.myriarch.fleet.blueprint.entry.SharedConfig;
+import dev.myriarch.lib.base.names.ExportNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -44,17 +44,10 @@ final class SideEffects {
                     "exporters",
                     id ->
                             outline.keys("connectors").containsKey(id)
-                                    && !id.endsWith(SharedConfig.EXPORT_SUFFIX),
+                                    && !id.endsWith(ExportNames.SUFFIX),
                     "the new processor comes before %s, so whatever that counts or measures now"
                             + " comes from the processed data only; to avoid this, choose other"
                             + " pipelines with --pipeline");
-        }
-        if (entry.category() == Category.DESTINATION) {
-            note(
-                    "exporters",
-                    _ -> true,
-                    "while this destination's queue is full, its pipelines refuse data; sources"
-                            + " that retry then pause, and repeat data to %s");
         }
         if (storesData && entry.category() == Category.SOURCE) {
             note(
@@ -72,7 +65,9 @@ final class SideEffects {
         if (storesData) {
             note(
                     "processors",
-                    id -> BlueprintOutline.type(id).equals("batch"),
+                    id ->
+                            BlueprintOutline.type(id).equals("batch")
+                                    && !ExportNames.isIsolatingBatch(id),
                     "the processor %s holds acknowledged data in memory, and drops it when a queue"
                             + " is full; replace it by sending_queue.batch in the exporters");
         }

@@ -4,6 +4,7 @@ import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.myrctl.fix.BlueprintLayers.Written;
 import dev.myriarch.myrctl.fix.ComponentMentions.Mention;
 import dev.myriarch.myrctl.fix.ComponentMentions.Site;
@@ -95,8 +96,12 @@ public final class BatchMigration {
 
     private static Stream<Mention> batches(ComponentMentions found) {
         return found.mentions().stream()
-                .filter(each ->
-                        each.kind() == ComponentKind.PROCESSOR && each.type().equals("batch"));
+                .filter(each -> each.kind() == ComponentKind.PROCESSOR && isReplaceable(each.id()));
+    }
+
+    /** Without its batch processor, a destination that may drop would block the others. */
+    private static boolean isReplaceable(String id) {
+        return ComponentMentions.type(id).equals("batch") && !ExportNames.isIsolatingBatch(id);
     }
 
     /** Returns the settings by processor. */
@@ -104,7 +109,7 @@ public final class BatchMigration {
         Map<String, BatchSettings> byId = new HashMap<>();
         layers.definitions("processors")
                 .forEach((id, definitions) -> {
-                    if (ComponentMentions.type(id).equals("batch")) {
+                    if (isReplaceable(id)) {
                         for (Written each : definitions) {
                             assign(byId, id, BatchSettings.of(each.location()), each.location());
                             remove(each.location());

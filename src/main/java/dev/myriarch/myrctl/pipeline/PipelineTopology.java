@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.lib.otlp.OtlpSignal;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -19,10 +20,14 @@ public record PipelineTopology(Value config) {
     }
 
     /**
+     * Without the {@link ExportNames#COPY_GUARD}, which would repeat every result of a test.
+     *
      * @param key {@code receivers}, {@code processors} or {@code exporters}
      */
     public List<String> listed(String pipeline, String key) {
-        return config.at("service").at("pipelines").at(pipeline).at(key).textsOrEmpty();
+        return config.at("service").at("pipelines").at(pipeline).at(key).textsOrEmpty().stream()
+                .filter(id -> !id.equals(ExportNames.COPY_GUARD))
+                .toList();
     }
 
     /** The components of a section that any pipeline lists, sorted. */

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.repo;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.CountTemplate;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.lib.base.Pem;
 import dev.myriarch.myrctl.cli.CliContext;
@@ -170,7 +171,8 @@ final class KubernetesOptions {
         List<AdditionRequest> requests = new ArrayList<>();
         for (String name : destinations) {
             CatalogueEntry entry = Catalogue.bundled().entry(name);
-            if (entry.category() != CatalogueEntry.Category.DESTINATION) {
+            if (entry.category() != CatalogueEntry.Category.DESTINATION
+                    || entry.name().equals(CountTemplate.ENTRY)) {
                 throw CommandException.trouble(
                         "%s is not a destination; \"myrctl add\" lists them"
                                 .formatted(entry.name()));

@@ -113,6 +113,9 @@ public final class Catalogue {
                 config += SharedConfig.QUEUE.indent(4);
             }
         }
+        if (category == Category.DESTINATION) {
+            parameters.addAll(destinationParameters(fields));
+        }
         Value labels = fields.at("seriesLabels");
         if (!labels.entriesOrEmpty().isEmpty()) {
             String condition =
@@ -145,6 +148,17 @@ public final class Catalogue {
                         hostName(optional(fields, "hostName").orElse("unchanged")),
                         ChartNeeds.of(fields.at("chart"))),
                 step);
+    }
+
+    private static List<Parameter> destinationParameters(Value fields) {
+        List<Parameter> parameters = new ArrayList<>(RecordMatch.PARAMETERS);
+        if (fields.at("signals").textsOrEmpty().contains("logs")) {
+            parameters.add(RecordMatch.MIN_SEVERITY);
+        }
+        if (!text(fields, "name").equals(CountTemplate.ENTRY)) {
+            parameters.add(SharedConfig.WHEN_FULL);
+        }
+        return parameters;
     }
 
     private static HostName hostName(String source) {

@@ -30,6 +30,10 @@ public enum ParameterSyntax {
     /** Another field than the one in the parameter {@code field}. */
     OTHER_FIELD,
     FIELD_AND_VALUE,
+    /** FIELD=PATTERN, where the field may be the body. */
+    FIELD_AND_PATTERN,
+    /** Decides which components are written. Its {@code enum} or {@code pattern} limits it. */
+    LITERAL,
     SOURCE,
     /** A list of {@link MaskPatterns#KINDS}. */
     MASK_KINDS,
@@ -58,6 +62,7 @@ public enum ParameterSyntax {
             case VALUE_PATTERNS -> true;
             case MASK_KINDS, FIELDS, SIGNAL -> false;
             case FIELD, FIELD_OR_BODY, OTHER_FIELD, FIELD_AND_VALUE, SOURCE -> false;
+            case FIELD_AND_PATTERN, LITERAL -> false;
         };
     }
 
@@ -107,6 +112,8 @@ public enum ParameterSyntax {
                                     unless(
                                             !Value.of(text).equals(values.get("field")),
                                             "must differ from field"));
+            case LITERAL -> Optional.empty();
+            case FIELD_AND_PATTERN -> text.isEmpty() ? Optional.empty() : fieldAndPattern(text);
             case FIELD_AND_VALUE ->
                     text.isEmpty()
                             ? Optional.empty()
@@ -155,6 +162,15 @@ public enum ParameterSyntax {
                         && name.split("\\.", -1).length <= MAX_FIELD_DEPTH,
                 "must name a field, such as user.email, with at most %d characters and %d levels"
                         .formatted(MAX_FIELD_LENGTH, MAX_FIELD_DEPTH));
+    }
+
+    private static Optional<String> fieldAndPattern(String text) {
+        String[] parts = text.split("=", 2);
+        return unless(
+                        text.matches("(?s)[^=]*[^=!\\s]=(?![=~]).+"),
+                        "must be FIELD=PATTERN, such as status=^5; there is no other operator")
+                .or(() -> FIELD_OR_BODY.problem(Value.of(parts[0]), Map.of()))
+                .or(() -> regex(parts[1]));
     }
 
     private static Optional<String> regex(String text) {

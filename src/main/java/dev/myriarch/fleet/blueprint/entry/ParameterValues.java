@@ -171,11 +171,26 @@ public final class ParameterValues {
 
     private static Value parse(Parameter parameter, String key, String text) {
         checkText(parameter.syntax(), key, text);
+        if (parameter.syntax() == ParameterSyntax.LITERAL) {
+            checkLiteral(parameter.constraints(), key, text);
+        }
         Value value = typed(parameter.type(), key, text);
         if (parameter.required() && text(value).isBlank()) {
             throw invalid("the value of %s must not be empty".formatted(key));
         }
         return value;
+    }
+
+    /** The blueprint does not declare such a parameter, so its validation can't check it. */
+    private static void checkLiteral(Value constraints, String key, String text) {
+        List<String> choices = constraints.at("enum").textsOrEmpty();
+        if (!choices.isEmpty() && !choices.contains(text)) {
+            throw invalid(
+                    "the value of %s must be one of %s".formatted(key, String.join(", ", choices)));
+        }
+        if (constraints.at("pattern") instanceof Value.Text(String form) && !text.matches(form)) {
+            throw invalid("the value of %s must match %s".formatted(key, form));
+        }
     }
 
     private static Value bool(String key, String text) {

@@ -13,9 +13,6 @@ public final class SharedConfig {
     /** Ends the IDs in {@link #HOST_NAME}. No instance name has a dot, so they are free. */
     public static final String HOST_SUFFIX = ".host";
 
-    /** Ends the IDs in {@link #EXPORT}. */
-    public static final String EXPORT_SUFFIX = ".export";
-
     /** The defaults are the places that released installers and charts already make writable. */
     public static final String STATE =
             """
@@ -51,19 +48,11 @@ public final class SharedConfig {
                   exporters: [forward/<name>.host]
             """;
 
-    /** Has places for the IDs of a destination's processors and of its exporter. */
-    public static final String EXPORT =
-            """
-            connectors:
-              forward/<name>.export: {}
-            service:
-              pipelines:
-                # A pipeline of its own, so that other exporters get the metrics unchanged.
-                metrics/<name>.export:
-                  receivers: [forward/<name>.export]
-                  processors: [%s]
-                  exporters: [%s]
-            """;
+    public static final Parameter WHEN_FULL =
+            choice(
+                    "whenFull",
+                    "While the queue is full: block pauses the sources, and with them the other destinations; drop loses this destination's new data.",
+                    List.of("block", "drop"));
 
     /** Has places for the OTTL condition that finds a source's data, and a pattern of keys. */
     static final String SERIES_LABELS =
@@ -139,6 +128,18 @@ public final class SharedConfig {
                         "Larger requests are split. A single record above this size is dropped.",
                         maxRequestBytes,
                         MIN_BATCH_BYTES));
+    }
+
+    /** A parameter whose default is the first of the choices. */
+    static Parameter choice(String name, String description, List<String> choices) {
+        return new Parameter(
+                name,
+                "string",
+                description,
+                false,
+                Value.of(choices.getFirst()),
+                new Value.Mapping(Map.of("enum", Value.ofTexts(choices))),
+                ParameterSyntax.LITERAL);
     }
 
     private static Parameter integer(String name, String description, Value value, int min) {

@@ -276,6 +276,9 @@ needs:
   - An API key in the variable <NAME>_API_KEY.
   - All points of a series through one collector, which computes the deltas. Two gateways behind one address count an increase twice, so run one, or add this entry to the agents.
   - For APM's service pages, also the span_metrics connector from Datadog's documentation.
+  - For Datadog's host pages, the entry host-metrics with extended=true.
+loses:
+  - Metrics that have waited in the queue for over an hour, unless Historical Metrics Ingestion is enabled in Datadog.
 parameters:
   - {name: endpoint, type: string, description: "https://otlp. followed by your Datadog site, such as datadoghq.eu or us5.datadoghq.com.", default: "https://otlp.datadoghq.com", pattern: '(https://|\$\{)\S+'}
 # Datadog accepts 512 KiB of metrics after compression.
@@ -332,7 +335,7 @@ documentation: https://www.elastic.co/docs/reference/edot-collector/components/e
 needs:
   - Elasticsearch 8.16 or later. For Elastic Cloud's managed OTLP endpoint, use the entry otlp-http.
   - An encoded API key with auto_configure and create_doc on logs-*, metrics-* and traces-*, in the variable <NAME>_API_KEY.
-  - Histograms with delta temporality; the exporter can drop cumulative ones.
+  - All points of a histogram through one collector, which computes the deltas. Two gateways behind one address count an increase twice, so run one, or add this entry to the agents.
   - A cluster that is back before the retries end. This exporter then drops the request, although its queue is on disk.
 parameters:
   - {name: endpoint, type: string, description: URL of Elasticsearch., example: "https://elasticsearch.example.com:9200", pattern: '(https?://|\$\{)\S+'}
@@ -358,6 +361,14 @@ config: |
         sizer: bytes
         queue_size: "[[ mul .params.queueMiB 1048576 ]]"
         batch: {sizer: bytes, flush_timeout: 5s, min_size: 1000000, max_size: 4000000}
+metricProcessors: |
+  processors:
+    # The exporter drops cumulative histograms. Counters stay cumulative.
+    cumulativetodelta/<name>:
+      include:
+        metric_types: [histogram, exponentialhistogram]
+      # Forgets a series that has ended.
+      max_staleness: 1h
 ---
 name: s3
 title: Amazon S3
@@ -368,6 +379,7 @@ documentation: https://github.com/open-telemetry/opentelemetry-collector-contrib
 needs:
   - "The permission s3:PutObject on the bucket, from a role of the host or pod, or from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the collector's environment."
   - A collector whose awss3 exporter has retry_on_failure, such as 0.164.
+  - Beside another destination, whenFull=drop, unless the archive must be complete. The exporter retries every error, so a lost permission fills its queue and then stops the other destination too.
 parameters:
   - {name: bucket, type: string, description: Name of the bucket., example: telemetry-archive, pattern: '[^/\s]+'}
   - {name: region, type: string, description: Region of the bucket., example: eu-central-1, pattern: '\S+'}
@@ -401,3 +413,66 @@ config: |
         sizer: bytes
         queue_size: "[[ mul .params.queueMiB 1048576 ]]"
         batch: {sizer: bytes, flush_timeout: "[[ .params.interval ]]", min_size: 3000000, max_size: 4000000}
+---
+# CountTemplate replaces <metric> and <labels>, and repeats a line for each <label> and each location
+# of its <field>. The logs pass the processors named *.logs.export, in this order, to the first connector.
+name: count-logs
+title: Count logs into a metric
+summary: Counts matching log records in a cumulative counter, and still sends the logs.
+signals: [logs]
+tested: end-to-end
+keywords: [logs to metrics, counter, rate, aggregate]
+needs:
+  - Labels with few values. Each combination is a series, for each resource.
+loses:
+  - Records that the pipeline drops or samples away are not counted, and deduplicated records count once. A record that a source repeats, because a queue for logs is full, counts again.
+  - A series has points only while records match. It starts again after a restart or an idle hour, and a crash loses the last interval.
+  - Series beyond maxSeries are dropped, and the values of labels are cut at 128 bytes.
+parameters:
+  - {name: metric, type: string, syntax: literal, description: Name of the metric., example: log.errors, pattern: '[A-Za-z][\w./-]{0,254}'}
+  - {name: labels, type: list, syntax: fields, description: "Fields that become labels, such as http.route. A missing field gives an empty label.", default: []}
+  - {name: interval, type: duration, description: Longest time between a record and its data point., default: 10s}
+  - {name: maxSeries, type: int, description: Most series that one collector keeps., default: 10000, min: 1}
+  - {name: into, type: string, syntax: literal, description: Pipeline that gets the metric., default: metrics}
+config: |
+  processors:
+    # Keeps only the labels, as attributes, where the connector reads them.
+    transform/<name>.logs.export:
+      error_mode: silent
+      log_statements:
+        - context: log
+          statements:
+            - set(log.cache[<label>], "")
+            - set(log.cache[<label>], String(<field>)) where <guard and><field> != nil
+            - set(log.attributes, log.cache)
+            - truncate_all(log.attributes, 128)
+            - set(log.body, "")
+            # Points get the time of counting. With the records' times, late ones would be dropped.
+            - set(log.time_unix_nano, 0)
+    # Also discards errors, so that a full queue for metrics does not stop or repeat the logs.
+    batch/<name>.logs.export:
+      timeout: "[[ .params.interval ]]"
+    # Merges equal resources, so that a series has one point for each batch.
+    groupbyattrs/<name>.logs.export: {}
+    # A conversion to deltas drops a first point that starts at its own time.
+    transform/<name>.export:
+      error_mode: silent
+      metric_statements:
+        - set(datapoint.start_time_unix_nano, datapoint.time_unix_nano - 1000000)
+    # Prometheus does not accept the connector's deltas.
+    deltatocumulative/<name>.export:
+      max_stale: 1h
+      max_streams: "[[ .params.maxSeries ]]"
+  connectors:
+    count/<name>.export:
+      logs:
+        <metric>:
+          description: Number of log records.
+          attributes: <labels>
+    forward/<name>.export: {}
+  service:
+    pipelines:
+      metrics/<name>.export:
+        receivers: [count/<name>.export]
+        processors: [transform/<name>.export, deltatocumulative/<name>.export]
+        exporters: [forward/<name>.export]

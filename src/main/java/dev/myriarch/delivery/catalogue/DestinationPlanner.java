@@ -1,0 +1,286 @@
+package dev.myriarch.delivery.catalogue;
+
+import dev.myriarch.fleet.blueprint.entry.Condition;
+import dev.myriarch.fleet.blueprint.entry.CountTemplate;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.RecordMatch;
+import dev.myriarch.fleet.blueprint.entry.SharedConfig;
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ExportNames;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+
+/**
+ * Connects a destination to the end of pipelines, so that it gets only what their processors have
+ * masked. A destination with processors of its own gets a further pipeline for each signal, behind
+ * a forward connector. Pure; confined to one addition.
+ */
+final class DestinationPlanner {
+    private static final String PIPELINE =
+            """
+            connectors:
+              %1$s: {}
+            service:
+              pipelines:
+                # A pipeline of its own, so that other exporters get the %2$s unchanged.
+                %2$s/%3$s:
+                  receivers: [%1$s]
+                  processors: [%4$s]
+                  exporters: [%5$s]
+            """;
+
+    private static final String ISOLATING_BATCH =
+            """
+            # Discards the error of a full queue. Sources would otherwise pause, and repeat data
+            # to the other exporters.
+            batch/%s:
+              timeout: 0s
+            """;
+
+    private static final String COPY_GUARD =
+            """
+            # With this exporter, the collector copies the records for the pipeline below. Without it,
+            # that pipeline can empty a request that a file receiver must retry for another exporter.
+            %s: {}
+            """
+                    .formatted(ExportNames.COPY_GUARD);
+
+    private final AdditionRequest request;
+    private final Map<String, Value> values;
+    private final BlueprintOutline outline;
+    private final FragmentWriter writer;
+    private final BinaryOperator<String> replacedIn;
+    private final RecordMatch match;
+    private final List<String> notes = new ArrayList<>();
+
+    /**
+     * @param replacedIn names the child blueprints that replace a list, by pipeline and role
+     */
+    DestinationPlanner(
+            AdditionRequest request,
+            Map<String, Value> values,
+            BlueprintOutline outline,
+            FragmentWriter writer,
+            BinaryOperator<String> replacedIn) {
+        this.request = request;
+        this.values = Map.copyOf(values);
+        this.outline = outline;
+        this.writer = writer;
+        this.replacedIn = replacedIn;
+        this.match = RecordMatch.of(values);
+    }
+
+    /**
+     * Returns what the user should check.
+     *
+     * @param config the entry's main configuration
+     * @param metricProcessors a section {@code processors}, or nothing
+     * @throws MyriarchException if the destination can't be connected safely
+     */
+    List<String> connect(Value config, String metricProcessors, Map<String, Condition> pipelines) {
+        String section = counts() ? "connectors" : "exporters";
+        String end = config.at(section).entriesOrEmpty().keySet().iterator().next();
+        Map<String, Condition> signals = new LinkedHashMap<>();
+        pipelines.forEach((pipeline, when) -> {
+            checkPosition(pipeline);
+            String signal = BlueprintOutline.type(pipeline);
+            if (!needsConnector(pipeline, metricProcessors)) {
+                join(when, pipeline, "exporters", end);
+                return;
+            }
+            signals.merge(signal, when, Condition::or);
+            join(when, pipeline, "exporters", "forward/" + idName(signal));
+            if (signal.equals("logs")) {
+                join(when, pipeline, "exporters", ExportNames.COPY_GUARD);
+            }
+        });
+        signals.forEach((signal, when) ->
+                writer.addFragment(
+                        signal.equals("metrics") ? "export" : "export-" + signal,
+                        when,
+                        ownPipeline(
+                                signal,
+                                config,
+                                signal.equals("metrics") ? metricProcessors : "",
+                                end),
+                        List.of()));
+        if (counts()) {
+            deliverCounts(signals.getOrDefault("logs", Condition.NEVER));
+        } else {
+            noteFullQueue(List.copyOf(pipelines.keySet()));
+        }
+        if (!match.minSeverity().isEmpty()) {
+            notes.add(
+                    "records without a severity are left out; lines of log files get one only from a parser, such as parse-json");
+        }
+        if (!match.takesAll() && signals.containsKey("traces")) {
+            notes.add("each span is matched alone, so this destination can get incomplete traces");
+        }
+        return notes;
+    }
+
+    private boolean counts() {
+        return request.entry().name().equals(CountTemplate.ENTRY);
+    }
+
+    private boolean dropsWhenFull() {
+        return ParameterValues.text(values, SharedConfig.WHEN_FULL.name()).equals("drop");
+    }
+
+    private boolean isPlainExporter() {
+        return !counts() && !dropsWhenFull() && match.takesAll();
+    }
+
+    /** Masks are added to the last pipeline that the data passes. */
+    private void checkPosition(String pipeline) {
+        List<String> later =
+                outline.downstream(pipeline).stream()
+                        .filter(id -> !id.endsWith(ExportNames.SUFFIX))
+                        .toList();
+        if (later.isEmpty()) {
+            return;
+        }
+        String problem =
+                "the data of %s has not passed the processors of %s, so a mask there does not apply to this destination; to avoid this, use --pipeline %s"
+                        .formatted(pipeline, String.join(", ", later), later.getLast());
+        if (!isPlainExporter()) {
+            throw invalid(problem);
+        }
+        notes.add(problem);
+    }
+
+    /** A connector that a child blueprint leaves without one of its ends stops a collector. */
+    private boolean needsConnector(String pipeline, String metricProcessors) {
+        if (!isPlainExporter()) {
+            requireInherited(pipeline, "exporters");
+            return true;
+        }
+        if (metricProcessors.isEmpty() || !BlueprintOutline.type(pipeline).equals("metrics")) {
+            return false;
+        }
+        String children = replacedIn.apply(pipeline, "exporters");
+        if (!children.isEmpty()) {
+            notes.add(
+                    "the backend can merge or reject series, because %s is left out: the exporters of %s are replaced in %s; add the entry to the fleets' own blueprints instead"
+                            .formatted(
+                                    String.join(", ", processorIds(metricProcessors)),
+                                    pipeline,
+                                    children));
+        }
+        return children.isEmpty();
+    }
+
+    private void requireInherited(String pipeline, String role) {
+        String children = replacedIn.apply(pipeline, role);
+        if (!children.isEmpty()) {
+            throw invalid(
+                    "the %s of %s are replaced in %s; add the entry to the fleets' own blueprints instead"
+                            .formatted(role, pipeline, children));
+        }
+    }
+
+    private String ownPipeline(String signal, Value config, String entryProcessors, String end) {
+        String id = idName(signal);
+        String filter =
+                match.filter(signal)
+                        .map(each -> "filter/" + id + ":\n" + each.indent(2))
+                        .orElse("");
+        String batch = dropsWhenFull() ? ISOLATING_BATCH.formatted(id) : "";
+        String definitions =
+                filter.indent(2)
+                        + entryProcessors.replaceFirst("^processors:\n", "")
+                        + batch.indent(2);
+        String processors = definitions.isEmpty() ? "" : "processors:\n" + definitions;
+        List<String> ids = new ArrayList<>(processorIds(processors));
+        config.at("processors").entriesOrEmpty().keySet().stream()
+                .filter(each -> each.endsWith("/" + id))
+                .forEach(ids::add);
+        // Only receivers of logs retry a request that they have already passed on.
+        String exporters = signal.equals("logs") ? COPY_GUARD : "";
+        if (dropsWhenFull()
+                && config.at("exporters").at(end).at("sending_queue") instanceof Value.Mapping) {
+            exporters += end + ":\n  sending_queue: {block_on_overflow: false}\n";
+        }
+        return processors
+                + (exporters.isEmpty() ? "" : "exporters:\n" + exporters.indent(2))
+                + PIPELINE.formatted(
+                        "forward/" + id,
+                        signal,
+                        request.name().text() + ExportNames.SUFFIX,
+                        String.join(", ", ids),
+                        end);
+    }
+
+    /** The counts enter a pipeline at its start, so its required processors apply to them. */
+    private void deliverCounts(Condition hasLogs) {
+        Map<String, Condition> all = outline.keys("service", "pipelines");
+        List<String> possible =
+                all.keySet().stream()
+                        .filter(id -> BlueprintOutline.type(id).equals("metrics"))
+                        .filter(id ->
+                                !PipelineChoice.isGenerated(id)
+                                        && Condition.ALWAYS.equals(all.get(id)))
+                        .toList();
+        if (possible.isEmpty() || !hasLogs.equals(Condition.ALWAYS)) {
+            throw invalid(
+                    "counting needs a logs pipeline and a metrics pipeline that all agents of the blueprint have");
+        }
+        String into = ParameterValues.text(values, "into");
+        if (!possible.contains(into)) {
+            throw invalid(
+                    "the value of into must name the pipeline for the metric: "
+                            + String.join(", ", possible));
+        }
+        requireInherited(into, "receivers");
+        join(Condition.ALWAYS, into, "receivers", "forward/" + idName("metrics"));
+    }
+
+    private void noteFullQueue(List<String> pipelines) {
+        if (dropsWhenFull()) {
+            notes.add(
+                    "while this destination's queue is full, its new data is lost and its agents are reported as dropping data; a crash loses what has not reached that queue");
+            return;
+        }
+        List<String> others =
+                pipelines.stream()
+                        .flatMap(each -> outline.possibleMembers(each, "exporters").stream())
+                        .filter(id -> !id.equals(ExportNames.COPY_GUARD))
+                        .distinct()
+                        .toList();
+        if (!others.isEmpty()) {
+            notes.add(
+                    "while this destination's queue is full, its pipelines refuse data; sources that retry then pause, and repeat data to %s; with whenFull=drop, this destination loses data instead"
+                            .formatted(String.join(", ", others)));
+        }
+    }
+
+    /** Each signal has its own connector. That of metrics has no signal in its released name. */
+    private String idName(String signal) {
+        return request.name().text()
+                + (signal.equals("metrics") ? "" : "." + signal)
+                + ExportNames.SUFFIX;
+    }
+
+    private void join(Condition when, String pipeline, String role, String id) {
+        writer.addToList(
+                when, "service::pipelines::%s::%s".formatted(pipeline, role), id, Optional.empty());
+    }
+
+    private static List<String> processorIds(String section) {
+        return YamlReader.read(section, YamlLimits.defaults()).stream()
+                .flatMap(each -> each.toValue().at("processors").entriesOrEmpty().keySet().stream())
+                .toList();
+    }
+
+    private static MyriarchException invalid(String message) {
+        return new MyriarchException(ErrorCode.VALIDATION_FAILED, message);
+    }
+}
