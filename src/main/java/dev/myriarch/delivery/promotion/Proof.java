@@ -18,7 +18,7 @@ public record Proof(boolean isIdle, List<String> unproven, boolean needsOperator
     /** Of a rollout under a former name of the fleet, which the server no longer analyzes. */
     public static final Proof ENDED_BY_RENAME = new Proof(true, List.of(RENAMED), true);
 
-    static final String UNCONFIRMABLE = "more data will not confirm it";
+    private static final String UNCONFIRMABLE = "more data will not confirm it";
 
     public Proof {
         unproven = List.copyOf(unproven);

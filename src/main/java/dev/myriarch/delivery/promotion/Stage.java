@@ -101,6 +101,19 @@ public record Stage(
     }
 
     /**
+     * Narrows a {@link Reason}. These are no reasons, because older replicas read the stored ones.
+     */
+    public enum Qualifier {
+        NONE,
+        /** The wait ends when the destination of the upstream fleet recovers. */
+        OUTAGE,
+        /** No further data can end the wait. */
+        UNCONFIRMABLE,
+        /** The values that failed or were reverted differ from the fleet's own. */
+        OTHER_VALUE
+    }
+
+    /**
      * @param revision the one that blocks, which may be another commit
      * @param detail only for users who may see the upstream fleet, as are the hosts and commands of
      *     its {@link Upstream.Condition}; may be empty
@@ -112,17 +125,11 @@ public record Stage(
             String detail,
             Optional<Instant> until,
             List<String> hosts,
-            List<String> commands) {
+            List<String> commands,
+            Qualifier qualifier) {
         static final Comparator<Wait> SEVERITY =
                 Comparator.comparing(Wait::reason)
                         .thenComparing(each -> each.until().orElse(Instant.MAX));
-
-        /**
-         * Begins the detail if the reverted values differ from the fleet's own. It is no {@link
-         * Reason}, because older replicas read the stored reasons.
-         */
-        static final String OTHER_VALUE =
-                "the values differ between the fleets, but may have the same fault";
 
         public Wait {
             hosts = List.copyOf(hosts);
@@ -135,35 +142,40 @@ public record Stage(
                 String revision,
                 String detail,
                 Optional<Instant> until) {
-            this(upstream, reason, revision, detail, until, List.of(), List.of());
+            this(upstream, reason, revision, detail, until, List.of(), List.of(), Qualifier.NONE);
         }
 
-        /** Whether it ends when the destination of the upstream fleet recovers. */
+        public Wait qualified(Qualifier next, String nextDetail) {
+            return new Wait(upstream, reason, revision, nextDetail, until, hosts, commands, next);
+        }
+
         public boolean isForDestination() {
-            return reason == Reason.NO_EVIDENCE && detail.startsWith(Upstream.Condition.OUTAGE);
+            return qualifier == Qualifier.OUTAGE;
         }
 
-        /** Whether no further data can end it. */
         public boolean isUnconfirmable() {
-            return reason == Reason.IDLE && detail.startsWith(Proof.UNCONFIRMABLE);
-        }
-
-        private boolean isForOtherValue() {
-            return reason == Reason.REVERTED && detail.startsWith(OTHER_VALUE);
+            return qualifier == Qualifier.UNCONFIRMABLE;
         }
 
         private String ofItself() {
-            return isForOtherValue()
-                    ? "the change affects a setting for which fleet %s has undone or replaced its own value"
-                            .formatted(upstream)
+            return qualifier == Qualifier.OTHER_VALUE
+                    ? "the change " + ofOtherValue()
                     : reason.ofItself.formatted(upstream);
         }
 
         private String ofAnother() {
-            return isForOtherValue()
-                    ? "which affects a setting for which fleet %s has undone or replaced its own value"
-                            .formatted(upstream)
+            return qualifier == Qualifier.OTHER_VALUE
+                    ? "which " + ofOtherValue()
                     : reason.ofAnother.formatted(upstream);
+        }
+
+        private String ofOtherValue() {
+            return "affects a setting for which fleet %s %s"
+                    .formatted(
+                            upstream,
+                            reason == Reason.REVERTED
+                                    ? "has undone or replaced its own value"
+                                    : "had its own value when it failed");
         }
     }
 

@@ -58,6 +58,7 @@ public record Upstream(
      * @param detail for users who may see the fleet; may be empty
      * @param hosts some of those that cause it
      * @param commands together they end it, by deleting the agents of hosts that have vanished
+     * @param isOutage evidence is missing because the fleet's destination is unavailable
      */
     public record Condition(
             Health health,
@@ -66,10 +67,8 @@ public record Upstream(
             String revertedAt,
             String detail,
             List<String> hosts,
-            List<String> commands) {
-        /** Begins the detail during an outage; the number of agents follows. */
-        public static final String OUTAGE = "the destination is unavailable for ";
-
+            List<String> commands,
+            boolean isOutage) {
         static final Condition UNKNOWN = of(Health.NO_EVIDENCE, "");
 
         public Condition {
@@ -78,25 +77,39 @@ public record Upstream(
         }
 
         public Condition(Health health, Stop stop, String stoppedAt, String detail) {
-            this(health, stop, stoppedAt, "", detail, List.of(), List.of());
+            this(health, stop, stoppedAt, "", detail, List.of(), List.of(), false);
         }
 
         public static Condition ofHosts(
                 Health health, String detail, List<String> hosts, List<String> commands) {
-            return new Condition(health, Stop.NONE, "", "", detail, hosts, commands);
+            return new Condition(health, Stop.NONE, "", "", detail, hosts, commands, false);
         }
 
         public static Condition of(Health health, String detail) {
             return new Condition(health, Stop.NONE, "", detail);
         }
 
+        public static Condition ofOutage(String detail) {
+            return new Condition(
+                    Health.NO_EVIDENCE, Stop.NONE, "", "", detail, List.of(), List.of(), true);
+        }
+
         /** A remark about a clean fleet does not explain the stop. */
         public Condition stopped(Stop next, String revision) {
-            return new Condition(health, next, revision, health == Health.CLEAN ? "" : detail);
+            return new Condition(
+                    health,
+                    next,
+                    revision,
+                    "",
+                    health == Health.CLEAN ? "" : detail,
+                    List.of(),
+                    List.of(),
+                    isOutage);
         }
 
         public Condition withRevertedAt(String revision) {
-            return new Condition(health, stop, stoppedAt, revision, detail, hosts, commands);
+            return new Condition(
+                    health, stop, stoppedAt, revision, detail, hosts, commands, isOutage);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.promotion;
 
 import dev.myriarch.delivery.promotion.Requirement.Kind;
+import dev.myriarch.delivery.promotion.Stage.Qualifier;
 import dev.myriarch.delivery.promotion.Stage.Reason;
 import dev.myriarch.delivery.promotion.Stage.Wait;
 import dev.myriarch.fleet.assignment.FleetChange;
@@ -16,6 +17,8 @@ import java.util.Set;
  * to that pass.
  */
 final class UpstreamBlockers {
+    private static final String OTHER_VALUE =
+            "the values differ between the fleets, but may have the same fault";
     private static final String END_OF_HOLD =
             "the hold ends when a commit undoes the change or an operator skips the wait, and a hold for a new key also when that fleet has soaked the key again";
 
@@ -103,16 +106,18 @@ final class UpstreamBlockers {
 
     private Wait explain(Requirement worst) {
         Wait wait = waitFor(worst);
-        if (wait.reason() != Reason.REVERTED
+        // A revision that changed both fleets has itself failed upstream, whatever its values.
+        boolean followsFailure =
+                (wait.reason() == Reason.FAILED || wait.reason() == Reason.FAILING)
+                        && worst.setAt() < worst.index();
+        if ((wait.reason() != Reason.REVERTED && !followsFailure)
                 || !wait.revision().equals(revision(worst.index()))
                 || !hasOtherValue(worst)) {
             return wait;
         }
         String more = worst.kind() == Kind.DROPPED ? END_OF_HOLD : wait.detail();
-        return untimed(
-                Reason.REVERTED,
-                wait.revision(),
-                Wait.OTHER_VALUE + (more.isEmpty() ? "" : "; " + more));
+        return wait.qualified(
+                Qualifier.OTHER_VALUE, OTHER_VALUE + (more.isEmpty() ? "" : "; " + more));
     }
 
     /**
@@ -149,7 +154,7 @@ final class UpstreamBlockers {
             case NOT_STARTED, NOT_RUN -> notStarted(worst);
             case UNCONFIRMED ->
                     condition.health() == Upstream.Health.CLEAN
-                            ? untimed(Reason.IDLE, revision, worst.soak().proof().outlook())
+                            ? idle(revision, worst.soak().proof())
                             : unclean(revision);
             case SOAKING, CLEARED_LATER, WITH_LATER_COMMIT ->
                     condition.health() == Upstream.Health.CLEAN
@@ -230,6 +235,13 @@ final class UpstreamBlockers {
                 Optional.of(promotion.observedAt().plus(left.isNegative() ? Duration.ZERO : left)));
     }
 
+    private Wait idle(String revision, Proof proof) {
+        return untimed(Reason.IDLE, revision, "")
+                .qualified(
+                        proof.needsOperator() ? Qualifier.UNCONFIRMABLE : Qualifier.NONE,
+                        proof.outlook());
+    }
+
     private Wait unclean(String revision) {
         Reason reason =
                 switch (condition.health()) {
@@ -244,7 +256,8 @@ final class UpstreamBlockers {
                 condition.detail(),
                 Optional.empty(),
                 condition.hosts(),
-                condition.commands());
+                condition.commands(),
+                condition.isOutage() ? Qualifier.OUTAGE : Qualifier.NONE);
     }
 
     private Wait untimed(Reason reason, String revision, String detail) {

@@ -8,7 +8,6 @@ import dev.myriarch.delivery.history.HistoryStore.Lack;
 import dev.myriarch.delivery.history.HistoryStore.LackingHost;
 import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.promotion.Stage;
-import dev.myriarch.delivery.promotion.Upstream;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
@@ -145,7 +144,7 @@ final class HistoryRulesTest {
     @Test
     void aWithdrawnPromotionWarnsOfAMissingRequiredProcessor() {
         decide(commit(), CURRENT);
-        hold(Stage.Reason.REVERTED, "");
+        hold(Stage.Reason.REVERTED, Stage.Qualifier.NONE);
         unenforced = List.of("transform/mask");
 
         assertThat(decide("r1", CURRENT).text())
@@ -155,7 +154,7 @@ final class HistoryRulesTest {
     @Test
     void aSoakWaitsForTheDestinationDuringAnOutage() {
         decide(commit(), CURRENT);
-        hold(Stage.Reason.NO_EVIDENCE, Upstream.Condition.OUTAGE + "1 agent");
+        hold(Stage.Reason.NO_EVIDENCE, Stage.Qualifier.OUTAGE);
         HistoryReason reason = decide("r1", CURRENT).reason().orElseThrow();
         var view = new HistoryReader.View(Optional.empty(), Map.of("f", history));
         var own = new FleetScope(Optional.of(Set.of("f")), Optional.empty());
@@ -166,8 +165,10 @@ final class HistoryRulesTest {
     }
 
     /** Adds a commit that waits for fleet staging. */
-    private void hold(Stage.Reason reason, String detail) {
-        var wait = new Stage.Wait("staging", reason, commit(), detail, Optional.empty());
+    private void hold(Stage.Reason reason, Stage.Qualifier qualifier) {
+        var wait =
+                new Stage.Wait("staging", reason, commit(), "", Optional.empty())
+                        .qualified(qualifier, "any text");
         stages =
                 List.of(
                         new Stage(

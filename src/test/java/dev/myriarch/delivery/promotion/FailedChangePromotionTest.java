@@ -76,6 +76,20 @@ final class FailedChangePromotionTest {
         assertThat(run.minutes(LONG)).isEqualTo(4);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "bad, the change failed in fleet staging",
+        "own, the change affects a setting for which fleet staging had its own value when it failed"
+    })
+    void onlyACopyOfAFailedValueIsSaidToHaveFailed(String value, String sentence) {
+        run.commit(run.staging, "added", "bad");
+        run.fail();
+        run.commit(run.production, "added", value);
+
+        assertThat(run.minutes(LONG)).isLessThan(2);
+        assertThat(run.stage(2).sentence()).isEqualTo(sentence);
+    }
+
     @Test
     void aCopyOfARevertedValueIsSaidToBeReverted() {
         run.commit(run.staging, "plain", "bad");

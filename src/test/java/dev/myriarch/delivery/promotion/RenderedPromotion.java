@@ -49,6 +49,15 @@ final class RenderedPromotion {
             """
                     .replace("HOST", "[[ index .agent.attributes `host.name` ]]");
 
+    /** A key that a fleet has only if it sets the parameter. */
+    private static final String ADDED_KEY =
+            """
+            fragments:
+              - name: added
+                when: '[[ ne .params.added "first" ]]'
+                config: {extensions: {pprof: {added: "[[ .params.added ]]"}}}
+            """;
+
     /**
      * The defaults of the blueprint, and the parameters of each fleet and of the first production
      * host.
@@ -89,7 +98,7 @@ final class RenderedPromotion {
 
     private Snapshot snapshot() {
         String parameters =
-                Stream.concat(PARAMETERS.stream(), Stream.of("byRack"))
+                Stream.concat(PARAMETERS.stream(), Stream.of("byRack", "added"))
                         .map(name ->
                                 "{name: %s, type: string, default: %s}"
                                         .formatted(name, shared.getOrDefault(name, "first")))
@@ -106,8 +115,9 @@ final class RenderedPromotion {
                                         .formatted(
                                                 parameters,
                                                 (TestRepository.MINIMAL_CONFIG
-                                                                + CONFIG.formatted(list))
-                                                        .indent(2)))
+                                                                        + CONFIG.formatted(list))
+                                                                .indent(2)
+                                                        + ADDED_KEY))
                         .object("Fleet", "staging", fleet.formatted("staging", yaml(staging)))
                         .object(
                                 "Fleet",

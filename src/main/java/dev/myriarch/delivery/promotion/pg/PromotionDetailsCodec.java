@@ -53,7 +53,9 @@ record PromotionDetailsCodec(JsonObject stored) {
                                                 "hosts",
                                                 Value.ofTexts(each.hosts()),
                                                 "commands",
-                                                Value.ofTexts(each.commands())))));
+                                                Value.ofTexts(each.commands()),
+                                                "outage",
+                                                Value.of(each.isOutage())))));
         return Json.write(
                 new Value.Mapping(
                         Map.of(
@@ -128,7 +130,8 @@ record PromotionDetailsCodec(JsonObject stored) {
                                 each.optionalText("revertedAt").orElse(""),
                                 condition.detail(),
                                 each.texts("hosts"),
-                                each.texts("commands")))
+                                each.texts("commands"),
+                                each.has("outage") && each.flag("outage")))
                 .orElse(condition);
     }
 

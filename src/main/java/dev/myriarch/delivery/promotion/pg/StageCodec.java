@@ -65,6 +65,7 @@ final class StageCodec {
         entries.put("detail", Value.of(wait.detail()));
         entries.put("hosts", Value.ofTexts(wait.hosts()));
         entries.put("commands", Value.ofTexts(wait.commands()));
+        entries.put("qualifier", Value.of(wait.qualifier().name()));
         wait.until().ifPresent(at -> entries.put("until", Value.of(at.toString())));
         return new Value.Mapping(entries);
     }
@@ -107,7 +108,10 @@ final class StageCodec {
                 stored.text("detail"),
                 stored.optionalText("until").map(Instant::parse),
                 stored.texts("hosts"),
-                stored.texts("commands"));
+                stored.texts("commands"),
+                stored.optionalText("qualifier")
+                        .map(Stage.Qualifier::valueOf)
+                        .orElse(Stage.Qualifier.NONE));
     }
 
     private static <T> Value list(List<T> items, Function<T, Value> write) {

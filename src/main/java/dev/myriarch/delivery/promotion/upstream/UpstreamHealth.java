@@ -162,8 +162,8 @@ record UpstreamHealth(
                     : Condition.of(Health.NO_AGENTS, "");
         }
         if (agents.delayed() > 0) {
-            return Condition.of(
-                    Health.NO_EVIDENCE, Condition.OUTAGE + Plural.of(agents.delayed(), "agent"));
+            return Condition.ofOutage(
+                    "the destination is unavailable for " + Plural.of(agents.delayed(), "agent"));
         }
         if (agents.working() == 0 || agents.unhealthy() > 0) {
             return Condition.of(
