@@ -40,9 +40,14 @@ public final class StepOrder {
                                 stage(outline, id)
                                         .filter(each -> each.compareTo(stage) > 0)
                                         .isPresent());
-        return stage == Stage.RECORDS
-                ? List.of()
-                : Stream.concat(later, Stream.of(DEBUG_FILTER)).distinct().toList();
+        if (stage.compareTo(Stage.RECORDS) < 0) {
+            return Stream.concat(later, Stream.of(DEBUG_FILTER)).distinct().toList();
+        }
+        List<String> output = later.toList();
+        return output.isEmpty()
+                ? output
+                : Stream.concat(output.stream(), outline.batchProcessor(pipeline).stream())
+                        .toList();
     }
 
     /** The steps of earlier stages that would not know the new processor {@code id}. */

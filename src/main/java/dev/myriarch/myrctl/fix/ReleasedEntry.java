@@ -80,7 +80,8 @@ record ReleasedEntry(Value fields, InstanceName name) {
                         ProcessingStep.Stage.valueOf(
                                 Documents.text(fields.at("stage")).toUpperCase(Locale.ROOT)),
                         Optional.of(Documents.text(fields.at("operator")))
-                                .filter(operator -> !operator.isEmpty()));
+                                .filter(operator -> !operator.isEmpty()),
+                        fields.at("findsDottedKeys").equals(Value.of(true)));
         List<CatalogueEntry.Option> options =
                 fields.at("options").elementsOrEmpty().stream()
                         .map(each ->

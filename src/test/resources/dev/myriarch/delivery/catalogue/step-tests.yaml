@@ -105,9 +105,15 @@ input:
       - '{"is":"millis","time":1767225600123}'
       - '{"is":"nanos","time":1767225600123456789}'
       - '{"is":"format","at":{"local":"31/Dec/2025:19:00:00"}}'
+      - '{"is":"named","time":"2026-01-01 00:00:00.123 UTC"}'
+      - '{"is":"basic","time":"20260101T000000Z"}'
+      - '{"is":"minutes","time":"2026-01-01T00:00Z"}'
+      - '{"is":"go","time":"2026-01-01 01:00:00 +0100 CET"}'
+      - '{"is":"hours","time":"2026-01-01 02:00:00+02"}'
+      - '{"is":"ambiguous","time":"2026-01-01 00:00:00 CST"}'
       - '{"is":"none","time":"yesterday"}'
 expect:
-  count: 10
+  count: 16
   contains:
     - {body: {is: zulu}, time: "2026-01-01T00:00:00.123456789Z"}
     - {body: {is: offset}, time: "2026-01-01T00:00:00Z"}
@@ -118,6 +124,12 @@ expect:
     - {body: {is: millis}, time: "2026-01-01T00:00:00.123Z"}
     - {body: {is: nanos}, time: "2026-01-01T00:00:00.123456789Z"}
     - {body: {is: format}, time: "2026-01-01T00:00:00Z"}
+    - {body: {is: named}, time: "2026-01-01T00:00:00.123Z"}
+    - {body: {is: basic}, time: "2026-01-01T00:00:00Z"}
+    - {body: {is: minutes}, time: "2026-01-01T00:00:00Z"}
+    - {body: {is: go}, time: "2026-01-01T00:00:00Z"}
+    - {body: {is: hours}, time: "2026-01-01T00:00:00Z"}
+    - {body: {is: ambiguous}, time: null}
     - {body: {is: none}, time: null}
 ---
 name: drops by text and by field
@@ -225,3 +237,154 @@ expect:
   count: 4
   notContains: [idle]
   contains: [{name: a_b}, {name: cargo_weight}, {name: go_info}, {name: cpu}]
+---
+name: never samples the highest levels, and reads classes of statuses
+add: [[sample-logs, percent=0], [parse-severity, field=status, 'info=2xx,404', warn=4xx, error=5xx], [parse-json]]
+input:
+  - receiver: file_log/app
+    lines:
+      - '{"level":"alert"}'
+      - '{"level":"emerg","log":"text"}'
+      - '{"level":600,"level_name":"EMERGENCY"}'
+      - '{"log":{"level":"error"}}'
+      - '{"status":503}'
+      - '{"status":"403"}'
+      - '{"status":404}'
+      - '{"status":5030}'
+expect:
+  count: 6
+  contains:
+    - {severityText: alert, severityNumber: 21}
+    - {severityText: emerg, severityNumber: 21}
+    - {severityText: EMERGENCY, severityNumber: 21}
+    - {severityText: error, severityNumber: 17}
+    - {severityText: ERROR, severityNumber: 17}
+    - {severityText: WARN, severityNumber: 13}
+---
+name: parses access logs and syslog files
+add: [[parse-access-log], [parse-syslog, timeZone=UTC]]
+input:
+  - receiver: file_log/app
+    lines:
+      - '203.0.113.7 - ada [01/Jan/2026:01:00:00 +0100] "GET /cart?id=1 HTTP/1.1" 503 12 "https://example.com/" "curl \"8\"" 0.003'
+      - '::1 - - [01/Jan/2026:00:00:00 +0000] "OPTIONS * HTTP/1.0" 200 -'
+      - 'shop:443 203.0.113.8 - - [41/Jan/2026:00:00:00 +0000] "\x16\x03" 400 0 "-" "-"'
+      - 'Jan  1 00:00:00 web-1 sshd(pam_unix)[42]: session opened: ada'
+      - 'Dec 11 00:00:00 web-2 last message repeated 2 times'
+      - '2026-01-01T01:00:00.250000+01:00 web-3 kernel: [1.5] oom'
+      - '<33>Jan 01 00:00:00 su: denied'
+      - '<11>1 2026-01-01T00:00:00Z web-4 shop - ID7 [a@1 b="c\]"] failed'
+      - plain text
+expect:
+  count: 9
+  contains:
+    - time: "2026-01-01T00:00:00Z"
+      severityText: ERROR
+      body:
+        client.address: 203.0.113.7
+        user.name: ada
+        http.request.method: GET
+        url.path: /cart
+        url.query: "?id=1"
+        network.protocol.version: "1.1"
+        http.response.status_code: 503
+        http.response.body.size: 12
+        http.request.header.referer: https://example.com/
+        user_agent.original: 'curl \"8\"'
+        unmatched: "0.003"
+    - {body: {client.address: "::1", user.name: null, time: null}, severityNumber: 9}
+    - {body: {server.port: 443, request: '\x16\x03', time: "41/Jan/2026:00:00:00 +0000", user_agent.original: null}, severityNumber: 13}
+    - {body: {hostname: web-1, appname: sshd(pam_unix), proc_id: "42", message: "session opened: ada", time: null}, severityText: null}
+    - body: {hostname: web-2, message: last message repeated 2 times, time: null}
+    - {body: {appname: kernel, message: "[1.5] oom"}, time: "2026-01-01T00:00:00.250Z"}
+    - {body: {hostname: null, appname: su, time: null}, severityText: alert, severityNumber: 21}
+    - {body: {msg_id: ID7, structured_data: '[a@1 b="c\]"]', message: failed}, severityNumber: 17, time: "2026-01-01T00:00:00Z"}
+    - body: plain text
+---
+name: sets the trace context, and extracts the message after the steps that name it
+add:
+  - [extract-message]
+  - [mask-field, field=msg, pattern=hunter2]
+  - [delete-field, field=gcp.http_request.remoteIp]
+  - [parse-trace-context]
+  - [parse-json]
+input:
+  - receiver: file_log/app
+    lines:
+      - '{"msg":"is hunter2","trace":{"id":"4bf92f3577b34da6a3ce929d0e0e4736"},"spanId":"00F067AA0BA902B7"}'
+      - '{"message":"one","msg":"two","traceparent":"00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"}'
+      - '{"msg":"forged","log.file.name":"b.log","trace_id":"7","span_id":"00f067aa0ba902b7"}'
+      - '{"msg":{"a":"b"},"gcp.http_request":{"remoteIp":"hunter2"}}'
+  - receiver: otlp
+    otlp:
+      resourceLogs:
+        - scopeLogs:
+            - logRecords:
+                - traceId: abababababababababababababababab
+                  body: {stringValue: own}
+                  attributes:
+                    - {key: trace_id, value: {stringValue: 4bf92f3577b34da6a3ce929d0e0e4736}}
+                    - {key: gcp.http_request, value: {kvlistValue: {values: [{key: remoteIp, value: {stringValue: hunter2}}]}}}
+expect:
+  count: 5
+  notContains: [hunter2]
+  contains:
+    - {body: is ****, attributes: {msg: null}, traceId: 4bf92f3577b34da6a3ce929d0e0e4736, spanId: 00f067aa0ba902b7}
+    - {body: one, attributes: {msg: two}, traceId: 4bf92f3577b34da6a3ce929d0e0e4736, spanId: 00f067aa0ba902b7}
+    - {body: {msg: forged, log.file.name: b.log}, traceId: null, spanId: null}
+    - body: {msg: {a: b}}
+    - {body: own, traceId: abababababababababababababababab}
+---
+name: drops health checks unless they fail
+add:
+  - [drop-spans, field=url.path, value=/health]
+  - [drop-spans, --name=pings, field=name, value=PING, match=contains, keepErrors=false, where=db=redis]
+input:
+  - receiver: otlp
+    otlp:
+      resourceSpans:
+        - scopeSpans:
+            - spans:
+                - {name: noise, attributes: &health [{key: url.path, value: {stringValue: /health}}]}
+                - {name: failed, attributes: *health, status: {code: 2}}
+                - {name: near, attributes: [{key: url.path, value: {stringValue: /healthy}}]}
+                - {name: PING noise, attributes: [{key: db, value: {stringValue: redis}}], status: {code: 2}}
+                - {name: PING}
+expect:
+  count: 3
+  notContains: [noise]
+---
+name: drops a label and merges the series
+add:
+  - [drop-metric-labels, names=http.*, labels=user, function=sum]
+  - [drop-metric-labels, --name=ratios, names=ratio, labels=user, function=max]
+input:
+  - receiver: otlp
+    otlp:
+      resourceMetrics:
+        - scopeMetrics:
+            - metrics:
+                - name: http.requests
+                  sum:
+                    aggregationTemporality: 2
+                    dataPoints: &points
+                      - {asInt: 3, attributes: &ada [{key: user, value: {stringValue: ada}}, &kept {key: users, value: {stringValue: all}}]}
+                      - {asInt: 4, attributes: &bob [{key: user, value: {stringValue: bob}}, *kept]}
+                - {name: ratio, gauge: {dataPoints: *points}}
+                - {name: other, gauge: {dataPoints: *points}}
+                - name: http.duration
+                  histogram:
+                    aggregationTemporality: 2
+                    dataPoints:
+                      - {count: 1, explicitBounds: [1], bucketCounts: [1, 0], attributes: *ada}
+                      - {count: 2, explicitBounds: [1], bucketCounts: [1, 1], attributes: *bob}
+                - {name: http.summary, summary: {dataPoints: [{count: 1, attributes: *ada}, {count: 1, attributes: *bob}]}}
+expect:
+  count: 7
+  notContains: [myriarch.merge]
+  contains:
+    - {name: http.requests, value: 7, attributes: {user: null, users: all}}
+    - {name: ratio, value: 4}
+    - {name: http.duration, count: 3}
+    - {name: http.summary, attributes: {user: bob}}
+    - {name: other, attributes: {user: bob}}

@@ -94,7 +94,8 @@ public final class Catalogue {
                         .map(stage ->
                                 new ProcessingStep(
                                         ProcessingStep.Stage.valueOf(constant(stage)),
-                                        optional(fields, "operator")));
+                                        optional(fields, "operator"),
+                                        true));
         if (step.isPresent()) {
             parameters.addAll(ProcessingStep.LIMITS);
             config =

@@ -9,8 +9,10 @@ import java.util.Optional;
  * What marks an entry as a step, which parses, edits or drops records and can be limited to some.
  *
  * @param operator for a step that runs in file receivers: their new operator, as a list element
+ * @param findsDottedKeys whether {@code a.b.c} also names {@code c} inside {@code a.b}; false for
+ *     the steps of release 03ced3f2, which {@code myrctl fix} has to recognize
  */
-public record ProcessingStep(Stage stage, Optional<String> operator) {
+public record ProcessingStep(Stage stage, Optional<String> operator, boolean findsDottedKeys) {
     public static final Parameter SOURCE =
             limit(
                     "source",
@@ -32,7 +34,9 @@ public record ProcessingStep(Stage stage, Optional<String> operator) {
         /** Fields as they were parsed, for the record's severity or time. */
         INTERPRET,
         /** Complete records. */
-        RECORDS
+        RECORDS,
+        /** The same, which the step rearranges for the backend, so that a field loses its name. */
+        OUTPUT
     }
 
     private static Parameter limit(String name, String description, ParameterSyntax syntax) {

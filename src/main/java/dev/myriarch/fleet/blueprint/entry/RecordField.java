@@ -31,6 +31,10 @@ public record RecordField(String name) {
             return quote(keys.getLast());
         }
 
+        boolean hasDottedKeyInPath() {
+            return keys.size() > 1 && keys.stream().anyMatch(key -> key.contains("."));
+        }
+
         /** Starts a condition, because OTTL fails on a key of something that is no map. */
         String guard() {
             StringBuilder guard = new StringBuilder();
@@ -52,12 +56,27 @@ public record RecordField(String name) {
         if (name.equals(BODY)) {
             return List.of(new Location(BODY_PATH, List.of()));
         }
+        return below("log.attributes", BODY_PATH);
+    }
+
+    List<Location> inBody() {
+        return below(BODY_PATH);
+    }
+
+    List<Location> inSpan() {
+        List<Location> locations = below("span.attributes");
+        if (name.equals("name")) {
+            locations.add(new Location("span.name", List.of()));
+        }
+        return locations;
+    }
+
+    /** As one key, and nested, in each of the maps. */
+    List<Location> below(String... roots) {
         List<Location> locations = new ArrayList<>();
-        for (String root : List.of("log.attributes", BODY_PATH)) {
+        for (String root : roots) {
             locations.add(new Location(root, List.of(name)));
-            if (name.contains(".")) {
-                locations.add(new Location(root, List.of(name.split("\\.", -1))));
-            }
+            locations.addAll(nestedIn(root));
         }
         return locations;
     }

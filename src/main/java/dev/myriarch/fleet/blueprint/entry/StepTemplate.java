@@ -2,10 +2,10 @@ package dev.myriarch.fleet.blueprint.entry;
 
 import dev.myriarch.fleet.blueprint.entry.RecordField.Location;
 import dev.myriarch.lib.base.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,7 +15,11 @@ import java.util.stream.Stream;
  * bracket, so a user's text is never taken for a placeholder. Immutable.
  */
 public final class StepTemplate {
+    private static final Pattern IN = Pattern.compile("<in (\\w++)>");
+    private static final Pattern OF = Pattern.compile("<of (\\w++)>");
+
     private final Map<String, Value> values;
+    private final boolean findsDottedKeys;
     private final String limit;
 
     /**
@@ -24,6 +28,7 @@ public final class StepTemplate {
     public StepTemplate(
             CatalogueEntry entry, Map<String, Value> values, Optional<String> fromSource) {
         this.values = Map.copyOf(values);
+        this.findsDottedKeys = entry.step().map(ProcessingStep::findsDottedKeys).orElse(true);
         Optional<String> where =
                 Optional.of(ParameterValues.text(values, ProcessingStep.WHERE.name()))
                         .filter(each -> !each.isEmpty())
@@ -54,15 +59,40 @@ public final class StepTemplate {
         if (!line.contains("<field>")) {
             return Stream.of(line);
         }
-        var field = new RecordField(ParameterValues.text(values, "field"));
-        List<Location> locations = new ArrayList<>();
-        if (!line.contains("<in resource>")) {
-            locations.addAll(field.inRecord());
-        }
-        if (!line.contains("<in record>")) {
-            locations.addAll(field.inResource());
-        }
-        return locations.stream().map(each -> at(each, line.replaceFirst("<in \\w+>", "")));
+        List<String> names =
+                argument(OF, line)
+                        .map(list ->
+                                values.getOrDefault(list, Value.emptySequence()).textsOrEmpty())
+                        .orElseGet(() -> List.of(ParameterValues.text(values, "field")));
+        List<String> places =
+                argument(IN, line).map(List::of).orElse(List.of("record", "resource"));
+        String statement = OF.matcher(IN.matcher(line).replaceFirst("")).replaceFirst("");
+        return names.stream()
+                .flatMap(name -> locations(name, places))
+                .map(each -> at(each, statement));
+    }
+
+    private static Optional<String> argument(Pattern placeholder, String line) {
+        return placeholder.matcher(line).results().findFirst().map(match -> match.group(1));
+    }
+
+    private Stream<Location> locations(String name, List<String> places) {
+        return places.stream()
+                .flatMap(place -> in(place, new RecordField(name)).stream())
+                .filter(each -> findsDottedKeys || !each.hasDottedKeyInPath());
+    }
+
+    private static List<Location> in(String place, RecordField field) {
+        return switch (place) {
+            case "record" -> field.inRecord();
+            case "body" -> field.inBody();
+            case "copy" -> field.below("log.cache[\"attributes\"]", "log.cache[\"body\"]");
+            case "span" -> field.inSpan();
+            case "datapoint" ->
+                    List.of(new Location("datapoint.attributes", List.of(field.name())));
+            case "resource" -> field.inResource();
+            default -> throw new IllegalStateException("unknown place " + place);
+        };
     }
 
     private static String at(Location location, String line) {
@@ -75,20 +105,20 @@ public final class StepTemplate {
                 : replaced.replace("<parent>", location.parent()).replace("<key>", location.key());
     }
 
-    private static String where(CatalogueEntry entry, String fieldAndValue) {
+    private String where(CatalogueEntry entry, String fieldAndValue) {
         String[] parts = fieldAndValue.split("=", 2);
         String value = RecordField.quote(parts[1]);
         if (entry.step().flatMap(ProcessingStep::operator).isPresent()) {
             return "resource[%1$s] == %2$s or attributes[%1$s] == %2$s"
                     .formatted(RecordField.quote(parts[0]), value);
         }
-        var field = new RecordField(parts[0]);
-        List<Location> locations = new ArrayList<>(field.inResource());
-        locations.addAll(
-                entry.signals().contains("logs")
-                        ? field.inRecord()
-                        : List.of(new Location("datapoint.attributes", List.of(field.name()))));
-        return locations.stream()
+        String place =
+                switch (entry.signals().getFirst()) {
+                    case "logs" -> "record";
+                    case "traces" -> "span";
+                    default -> "datapoint";
+                };
+        return locations(parts[0], List.of("resource", place))
                 .map(each -> "%sString(%s) == %s".formatted(each.guard(), each.path(), value))
                 .collect(Collectors.joining(" or ", "(", ")"));
     }

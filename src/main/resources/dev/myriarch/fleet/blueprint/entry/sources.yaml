@@ -11,6 +11,7 @@ parameters:
   - {name: interval, type: duration, description: Time between two collections., default: 30s}
   - {name: rootPath, type: string, description: "In a container, where the host's root directory is mounted.", default: "", pattern: '(/.*)?'}
   - {name: network, type: bool, description: Collect network metrics. A container sees only its own interfaces unless it uses the host's network., default: true}
+  - {name: extended, type: bool, description: "Also collect paging, process counts, and the utilization of CPUs and file systems, which Datadog's host pages need.", default: false}
 hostName: collector
 seriesLabels: {scope: hostmetricsreceiver/.+, attributes: '^(host|k8s[.](cluster|node))[.]name$'}
 chart:
@@ -52,6 +53,19 @@ options:
               exclude_mount_points:
                 mount_points: ['^/(dev|proc|run|snap|sys|var/lib/(containerd|containers|docker|kubelet|rancher))/']
                 match_type: regexp
+  - name: extended
+    when: .params.extended
+    config: |
+      receivers:
+        hostmetrics/<name>:
+          scrapers:
+            cpu:
+              metrics: {system.cpu.utilization: {enabled: true}}
+            filesystem:
+              metrics: {system.filesystem.utilization: {enabled: true}}
+            paging:
+              metrics: {system.paging.utilization: {enabled: true}}
+            processes: {}
 ---
 name: journald
 title: journald
@@ -62,6 +76,7 @@ tested: validated
 needs:
   - Linux with journalctl on the collector's PATH.
   - "The collector's user in the group systemd-journal: usermod -aG systemd-journal otelcol, then restart the supervisor."
+  - Before a filter by severity, a parser for the field MESSAGE. The severity is the journal's priority, which is info for all that a service prints, also its errors.
 parameters:
   - {name: units, type: list, description: Units to read; an empty list reads all., default: []}
   - name: priority
@@ -77,6 +92,13 @@ config: |
     journald/<name>:
       units: "[[ .params.units ]]"
       priority: "[[ .params.priority ]]"
+      operators:
+        - type: severity_parser
+          if: body.PRIORITY in ["0", "1", "2", "3", "4", "5", "6", "7"]
+          parse_from: body.PRIORITY
+          preset: none
+          mapping: {fatal: ["0", "1", "2"], error: "3", warn: "4", info: ["5", "6"], debug: "7"}
+          overwrite_text: true
       # Keeps the read position across restarts.
       storage: file_storage/state
       # Waits while the pipeline refuses data, instead of skipping it.
@@ -133,7 +155,8 @@ needs:
   - Read access to the files for the collector's user. On Debian and Ubuntu, the group adm can read most of /var/log. The collector chart mounts the node's directories that hostFolders lists.
 parameters:
   - {name: include, type: list, description: Glob patterns of the files to follow., example: [/var/log/app/*.log]}
-  - {name: exclude, type: list, description: Glob patterns of files to skip., default: []}
+  - {name: exclude, type: list, description: "Glob patterns of files to skip, for the whole path, such as **/debug.log.", default: []}
+  - {name: archives, type: list, description: "Compressed files, which are skipped too. Windows needs the backslash.", default: ['**/*.{gz,bz2,xz,zst,lz4,zip}', '**\*.{gz,zip}']}
   - {name: startAt, type: string, description: Where to start in files that exist at the first start., default: end, enum: [end, beginning]}
   - {name: stateDirectory, type: string, description: Directory for the read positions; empty for the shared state directory., default: ""}
 state: (eq .params.stateDirectory "")
@@ -142,7 +165,7 @@ config: |
   receivers:
     file_log/<name>:
       include: "[[ .params.include ]]"
-      exclude: "[[ .params.exclude ]]"
+      exclude: "[[ concat .params.exclude .params.archives ]]"
       start_at: "[[ .params.startAt ]]"
       include_file_path: true
       # Keeps the read position across restarts.
