@@ -135,7 +135,7 @@ final class PackageTable {
                 core("blueprint", "redaction: explanations show values").with("com.google.re2j"),
                 core(
                                 "gitops",
-                                "blueprint, blueprint.collector, blueprint.render: a snapshot holds blueprints and renders samples",
+                                "blueprint, blueprint.collector, blueprint.entry, blueprint.render: a snapshot holds blueprints and renders samples",
                                 "dataflow: a declared effect names a component and a signal",
                                 "redaction: finds the secrets of a revision")
                         .with("com.google.re2j"),

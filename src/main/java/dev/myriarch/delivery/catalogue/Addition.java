@@ -53,6 +53,7 @@ public record Addition(
                         Stream.concat(old.fragments().stream(), parsed.fragments().stream())
                                 .toList(),
                         old.remove(),
+                        old.steps(),
                         old.origin());
         BlueprintObject changed =
                 new BlueprintObject(

@@ -95,7 +95,7 @@ public final class AdditionPlanner {
     }
 
     /** A team's new blueprint has no fleet yet, and a shared one is in no team's directory. */
-    private static List<RequiredProcessor> requiredProcessors(Snapshot snapshot, String blueprint) {
+    static List<RequiredProcessor> requiredProcessors(Snapshot snapshot, String blueprint) {
         List<RepositoryObject> affected = new ArrayList<>(List.of(object(snapshot, blueprint)));
         snapshot.fleetsByBlueprint()
                 .getOrDefault(blueprint, List.of())
@@ -432,7 +432,7 @@ public final class AdditionPlanner {
         return new MyriarchException(ErrorCode.VALIDATION_FAILED, message);
     }
 
-    private static BlueprintObject object(Snapshot snapshot, String name) {
+    static BlueprintObject object(Snapshot snapshot, String name) {
         return snapshot.objects().stream()
                 .filter(BlueprintObject.class::isInstance)
                 .map(BlueprintObject.class::cast)

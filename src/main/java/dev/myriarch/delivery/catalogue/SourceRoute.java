@@ -4,10 +4,9 @@ import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.entry.Condition;
-import dev.myriarch.fleet.blueprint.entry.FlowYaml;
+import dev.myriarch.fleet.blueprint.entry.SourceMarkConfig;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
-import dev.myriarch.lib.base.names.SourceMark;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,10 +27,9 @@ import java.util.Set;
  */
 record SourceRoute(
         String receiver, String pipeline, String member, Condition when, boolean isShared) {
-    /** Ends the IDs of the marking components. No instance name has a dot, so they are free. */
-    static final String SUFFIX = ".source";
+    static final String SUFFIX = SourceMarkConfig.SUFFIX;
 
-    static final String UNMARK = "resource/unmark" + SUFFIX;
+    static final String UNMARK = SourceMarkConfig.UNMARK;
 
     static List<SourceRoute> into(BlueprintOutline outline, Collection<String> pipelines) {
         List<SourceRoute> routes = new ArrayList<>();
@@ -100,8 +98,7 @@ record SourceRoute(
 
     /** In OTTL. */
     String condition() {
-        return "resource.attributes[\"%s\"] == \"%s\""
-                .formatted(SourceMark.ATTRIBUTE, label(receiver));
+        return SourceMarkConfig.condition(label(receiver));
     }
 
     String connector() {
@@ -109,42 +106,14 @@ record SourceRoute(
     }
 
     String config() {
-        return """
-        # Marks the data of one source for the steps that are limited to it.
-        processors:
-          resource/%1$s:
-            attributes: [{key: %6$s, action: upsert, value: "%2$s"}]
-          %5$s:
-            attributes: [{key: %6$s, action: delete}]
-        connectors:
-          forward/%1$s: {}
-        service:
-          pipelines:
-            %3$s/%1$s:
-              receivers: [%4$s]
-              processors: [resource/%1$s]
-              exporters: [forward/%1$s]
-        """
-                .formatted(
-                        label(member) + SUFFIX,
-                        label(receiver),
-                        BlueprintOutline.type(pipeline),
-                        FlowYaml.flowElement(member),
-                        UNMARK,
-                        SourceMark.ATTRIBUTE);
+        return SourceMarkConfig.of(
+                BlueprintOutline.type(pipeline), member, label(member), label(receiver));
     }
 
     /** The same after {@code myrctl fix} has renamed the type, and needs no quotes anywhere. */
     private static String label(String id) {
         String present = presentType(id) + id.substring(BlueprintOutline.type(id).length());
-        StringBuilder label = new StringBuilder();
-        present.codePoints()
-                .forEach(each ->
-                        label.append(
-                                Character.isLetterOrDigit(each) || "_-./".indexOf(each) >= 0
-                                        ? Character.toString(each)
-                                        : "_%x".formatted(each)));
-        return label.toString().replaceFirst("/", ".");
+        return SourceMarkConfig.label(present);
     }
 
     private static String presentType(String id) {

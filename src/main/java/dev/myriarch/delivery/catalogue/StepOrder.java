@@ -87,7 +87,7 @@ public final class StepOrder {
     }
 
     /** Masking follows the parsers, whose patterns may not match a masked line. */
-    private static Optional<Stage> stage(BlueprintOutline outline, String id) {
+    static Optional<Stage> stage(BlueprintOutline outline, String id) {
         boolean takesRecords =
                 switch (BlueprintOutline.type(id)) {
                     case "batch", "redaction" -> true;

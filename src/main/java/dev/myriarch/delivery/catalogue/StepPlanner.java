@@ -21,6 +21,13 @@ import java.util.Optional;
  * immutable.
  */
 final class StepPlanner {
+    static final String REQUIRED_FIRST =
+            "a boundary requires %s, so it runs before the parser; a line that it changes may no longer parse";
+    static final String REQUIRED_AFTER_PARSER =
+            "a boundary requires %s, whose patterns may not match after a parser; add the parser to a blueprint and pipeline in which that processor comes before batch, other redactions and the steps that need fields";
+    static final String READER_AFTER_PARSER =
+            "%s runs after the parser and now gets fields instead of a line; check with \"myrctl diff --data\" that its patterns still match";
+
     private final AdditionRequest request;
     private final ProcessingStep step;
     private final BlueprintOutline outline;
@@ -101,9 +108,7 @@ final class StepPlanner {
     private void refuseRequired(List<String> readersAfterParser, String pipeline) {
         for (String id : readersAfterParser) {
             if (isRequired(id, pipeline)) {
-                throw invalid(
-                        "a boundary requires %s, whose patterns may not match after a parser; add the parser to a blueprint and pipeline in which that processor comes before batch, other redactions and the steps that need fields"
-                                .formatted(id));
+                throw invalid(REQUIRED_AFTER_PARSER.formatted(id));
             }
         }
     }
@@ -190,14 +195,8 @@ final class StepPlanner {
             if (step.stage() == ProcessingStep.Stage.PARSE) {
                 refuseRequired(readers, pipeline);
                 requiredReaders(pipeline)
-                        .forEach(reader ->
-                                notes.add(
-                                        "a boundary requires %s, so it runs before the parser; a line that it changes may no longer parse"
-                                                .formatted(reader)));
-                readers.forEach(reader ->
-                        notes.add(
-                                "%s runs after the parser and now gets fields instead of a line; check with \"myrctl diff --data\" that its patterns still match"
-                                        .formatted(reader)));
+                        .forEach(reader -> notes.add(REQUIRED_FIRST.formatted(reader)));
+                readers.forEach(reader -> notes.add(READER_AFTER_PARSER.formatted(reader)));
             }
         }
         return notes.stream().distinct().toList();

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param lists applied after config, before the fragments
  * @param fragments in file order
  * @param remove confmap paths that are deleted after config and fragments
+ * @param steps of all pipelines, in file order; expanded after all layers are merged
  */
 public record Blueprint(
         String name,
@@ -21,6 +22,7 @@ public record Blueprint(
         List<ListEdit> lists,
         List<Fragment> fragments,
         List<String> remove,
+        List<Step> steps,
         Origin origin) {
     public Blueprint {
         Objects.requireNonNull(name, "name");
@@ -30,6 +32,7 @@ public record Blueprint(
         lists = List.copyOf(lists);
         fragments = List.copyOf(fragments);
         remove = List.copyOf(remove);
+        steps = List.copyOf(steps);
     }
 
     /** The name after {@code extends}, and where it is. */

@@ -115,6 +115,7 @@ record FragmentGroup(
                         old.lists(),
                         fragments,
                         old.remove(),
+                        old.steps(),
                         old.origin()));
     }
 

@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.fix;
 
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.LineEnds;
 import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
@@ -10,6 +11,7 @@ import dev.myriarch.lib.yaml.YamlNode.ScalarNode;
 import dev.myriarch.lib.yaml.YamlNode.SequenceNode;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.fix.Documents.Document;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,6 +67,49 @@ public final class YamlEditor {
                 inserted.put(text.indexOf(':', file.startOf(parent.start())) + 1, " []");
             }
         }
+    }
+
+    /** The lines of an element of a block list with its comments, the dash in the first column. */
+    String linesOf(YamlLocation element) {
+        int line = element.start().position().line();
+        return text.substring(startWithComments(line), blockEnd(line)).indent(-indentation(line));
+    }
+
+    /**
+     * Inserts lines into a list or map in block style, or below a key without a value.
+     *
+     * @param index of the child that they go in front of; the number of children for the end
+     * @param lines elements or entries that start in the first column
+     */
+    void insert(YamlLocation parent, int index, String lines) {
+        Value added = YamlReader.read(lines, YamlLimits.defaults()).getFirst().toValue();
+        Value old = parent.node().toValue();
+        if (added instanceof Value.Sequence(var elements)) {
+            List<Value> all = new ArrayList<>(old.elementsOrEmpty());
+            all.addAll(index, elements);
+            replaced.put(parent.path(), new Value.Sequence(all));
+        } else {
+            setEntries.put(parent.path(), added.entriesOrEmpty());
+        }
+        List<Integer> starts =
+                parent.children().map(each -> each.start().position().line()).toList();
+        int line = parent.start().position().line();
+        if (starts.isEmpty()) {
+            inlineEnd(parent.node())
+                    .ifPresent(end -> deleted.set(beforeBlanks(file.startOf(parent.node())), end));
+        }
+        int offset =
+                index < starts.size()
+                        ? startWithComments(starts.get(index))
+                        : blockEnd(starts.isEmpty() ? line : starts.getLast());
+        String block =
+                lines.indent(
+                                starts.isEmpty()
+                                        ? indentation(line) + 2
+                                        : indentation(starts.getFirst()))
+                        .replaceAll("(?m)^ +$", "");
+        boolean startsLine = offset == 0 || LineEnds.isLineEnd(text.charAt(offset - 1));
+        inserted.put(offset, ((startsLine ? "" : "\n") + block).replace("\n", file.lineEnd()));
     }
 
     private int startWithComments(int line) {

@@ -5,11 +5,14 @@ import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.CatalogueBodies;
 import dev.myriarch.delivery.catalogue.ChartValues;
+import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.fleet.blueprint.BlueprintParameter;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
+import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -23,7 +26,9 @@ import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.declare.ChangeFiles;
 import dev.myriarch.myrctl.declare.MissingFactor;
+import dev.myriarch.myrctl.fix.StepFileEdit;
 import dev.myriarch.myrctl.report.ReportFormat;
+import dev.myriarch.platform.domain.IssueCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,6 +49,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Adds a source, processing step or destination from the catalogue to a blueprint. Without"
                     + " --blueprint it describes the entry; without ENTRY it lists the catalogue.",
+            "\"myrctl add step ENTRY\" writes a processing entry as a few lines under steps, instead of pasting its configuration.",
             "\"myrctl add change\" declares what the edits since --base do to the data flow, in a new file under changes/.",
             "Exit codes: 0 done, 1 nothing was written, 2 usage or other error."
         },
@@ -55,8 +62,15 @@ public final class AddCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "ENTRY",
-            description = "Catalogue entry, or change.")
+            description = "Catalogue entry, step, or change.")
     private @Nullable String entryName;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "STEP",
+            description = "After step: the catalogue entry.")
+    private @Nullable String stepName;
 
     @Option(names = "--blueprint", paramLabel = "NAME", description = "Blueprint to add it to.")
     private @Nullable String blueprint;
@@ -65,14 +79,14 @@ public final class AddCommand implements Callable<Integer> {
             names = "--param",
             paramLabel = "KEY=VALUE",
             description =
-                    "Default of a parameter; separate the elements of a list by commas. Repeatable.")
+                    "Argument of a step, or default of a parameter; separate the elements of a list by commas. Repeatable.")
     private Map<String, String> values = new LinkedHashMap<>();
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             description =
-                    "Name of the fragment, and prefix of its parameters and variables (default: ENTRY).")
+                    "Name of the step or fragment, and prefix of its parameters and variables (default: ENTRY).")
     private @Nullable String name;
 
     @Option(
@@ -124,6 +138,10 @@ public final class AddCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         boolean json = format.isJson("text");
+        if (stepName != null && !isStep()) {
+            throw CommandException.trouble("add takes one entry; give values as --param KEY=VALUE");
+        }
+        String wanted = isStep() ? stepName : entryName;
         if ("change".equals(entryName)) {
             if (json
                     || blueprint != null
@@ -145,7 +163,7 @@ public final class AddCommand implements Callable<Integer> {
             throw CommandException.trouble(
                     "--expect, --fleet and --base are for \"myrctl add change\"");
         }
-        if (blueprint != null && (entryName == null || json)) {
+        if (blueprint != null && (wanted == null || json)) {
             throw CommandException.trouble(
                     json
                             ? "--output json lists or describes entries; omit it with --blueprint"
@@ -155,8 +173,11 @@ public final class AddCommand implements Callable<Integer> {
             throw CommandException.trouble("name the blueprint to add to, with --blueprint");
         }
         try {
-            if (entryName == null) {
-                List<CatalogueEntry> all = Catalogue.bundled().entries();
+            if (wanted == null) {
+                List<CatalogueEntry> all =
+                        Catalogue.bundled().entries().stream()
+                                .filter(each -> !isStep() || StepEntries.isStep(each))
+                                .toList();
                 cli.out()
                         .print(
                                 json
@@ -164,7 +185,10 @@ public final class AddCommand implements Callable<Integer> {
                                         : CatalogueText.list(all));
                 return 0;
             }
-            CatalogueEntry entry = Catalogue.bundled().entry(entryName);
+            CatalogueEntry entry = Catalogue.bundled().entry(wanted);
+            if (isStep() && !StepEntries.isStep(entry)) {
+                throw CommandException.negative(StepEntries.bundled().notFound(entry.name()));
+            }
             InstanceName instance =
                     new InstanceName(name == null ? entry.name() : name, usesHostSecrets);
             if (blueprint != null) {
@@ -181,13 +205,49 @@ public final class AddCommand implements Callable<Integer> {
         }
     }
 
+    private boolean isStep() {
+        return "step".equals(entryName);
+    }
+
+    /** What is added, as a step or as fragments. */
+    private record Edit(
+            BlueprintObject target,
+            String yaml,
+            List<String> pipelines,
+            List<String> parameters,
+            List<String> notes,
+            UnaryOperator<RepositoryFile> write) {
+        static Edit of(StepAddition step) {
+            return new Edit(
+                    step.target(),
+                    step.yaml(),
+                    step.pipelines(),
+                    List.of(),
+                    step.notes(),
+                    file -> StepFileEdit.add(file, step));
+        }
+
+        static Edit of(Addition pasted) {
+            return new Edit(
+                    pasted.target(),
+                    pasted.yaml(),
+                    pasted.pipelines(),
+                    pasted.parsed().parameters().stream().map(BlueprintParameter::name).toList(),
+                    pasted.notes(),
+                    file -> BlueprintFileEdit.apply(file, pasted));
+        }
+    }
+
     private void add(AdditionRequest typed) {
         Path root = directory == null ? cli.repository() : directory;
         Content content = RepositoryFiles.read(cli, root);
         Repository before = Repository.of(cli.shown(root), content, Optional.empty());
         Snapshot snapshot = before.snapshot("add");
         AdditionRequest request = typed.fittedTo(snapshot);
-        Addition addition = AdditionPlanner.plan(snapshot, request);
+        Edit addition =
+                isStep()
+                        ? Edit.of(StepAddition.plan(snapshot, request))
+                        : Edit.of(AdditionPlanner.plan(snapshot, request));
         String helmValues =
                 ChartValues.of(snapshot, request).map(CatalogueText::helmValues).orElse("");
         if (usesHostSecrets && !helmValues.isEmpty()) {
@@ -206,7 +266,7 @@ public final class AddCommand implements Callable<Integer> {
         List<RepositoryFile> files = new ArrayList<>(content.files());
         int index = files.stream().map(RepositoryFile::path).toList().indexOf(path);
         try {
-            files.set(index, BlueprintFileEdit.apply(files.get(index), addition));
+            files.set(index, addition.write().apply(files.get(index)));
         } catch (FormatException e) {
             throw CommandException.negative(
                     "%s:%d: %s. Nothing was written; --dry-run prints the YAML to paste"
@@ -226,6 +286,12 @@ public final class AddCommand implements Callable<Integer> {
                                             .write(after.report("add", false))
                                             .stripTrailing()));
         }
+        List<Issue> warnings = newWarnings(before, after);
+        if (!isStep() && warnings.stream().anyMatch(each -> each.is(IssueCode.STEP_ORDER))) {
+            throw CommandException.negative(
+                    "nothing was written, because a fragment would run before the steps whose result it needs; use \"myrctl add step %s\""
+                            .formatted(request.entry().name()));
+        }
         Snapshot next = after.snapshot("add");
         List<String> users =
                 snapshot.fleetsByBlueprint().getOrDefault(request.blueprint(), List.of());
@@ -237,15 +303,23 @@ public final class AddCommand implements Callable<Integer> {
                                 DeclarationOptions.needsDeclarations(next, fleet)
                                         && users.contains(fleet.name()));
         RepositoryFiles.replace(cli.resolve(root.resolve(path)), files.get(index).content());
-        cli.out().println("added the fragment %s to %s".formatted(request.name().text(), shown));
+        cli.out()
+                .println(
+                        "added the %s %s to %s"
+                                .formatted(
+                                        isStep() ? "step" : "fragment",
+                                        request.name().text(),
+                                        shown));
         line("pipelines", addition.pipelines());
-        line(
-                "parameters",
-                addition.parsed().parameters().stream().map(BlueprintParameter::name).toList());
+        line("parameters", addition.parameters());
         line("fleets", users);
         cli.out().print("\n" + CatalogueText.needs(request.entry(), request.name()) + helmValues);
         addition.notes().forEach(note -> cli.out().println("note: " + OutputText.plain(note)));
-        printNewWarnings(before, after);
+        warnings.forEach(each ->
+                cli.out()
+                        .println(
+                                "warning %s: %s"
+                                        .formatted(each.code(), OutputText.plain(each.message()))));
         effects.drafts(next).forEach(draft -> ChangeFiles.write(cli, root, draft));
         MissingFactor.notes(effects).forEach(each -> cli.out().println("note: " + each));
         cli.out()
@@ -265,16 +339,12 @@ public final class AddCommand implements Callable<Integer> {
     }
 
     /** By message, because the new lines move the positions of the old warnings. */
-    private void printNewWarnings(Repository before, Repository after) {
+    private static List<Issue> newWarnings(Repository before, Repository after) {
         List<String> known = before.issues().stream().map(Issue::message).toList();
-        for (Issue issue : after.issues()) {
-            if (issue.severity() == Issue.Severity.WARNING && !known.contains(issue.message())) {
-                cli.out()
-                        .println(
-                                "warning %s: %s"
-                                        .formatted(
-                                                issue.code(), OutputText.plain(issue.message())));
-            }
-        }
+        return after.issues().stream()
+                .filter(each ->
+                        each.severity() == Issue.Severity.WARNING
+                                && !known.contains(each.message()))
+                .toList();
     }
 }

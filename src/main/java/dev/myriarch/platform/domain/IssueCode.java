@@ -343,6 +343,30 @@ public enum IssueCode {
                 before: batch    # the pipeline has no batch
             """,
             "Correct the path or the element. If either exists only for some agents, move the edit to a fragment with the same condition."),
+    INVALID_STEP(
+            Weight.BOTH,
+            "A step names an unknown entry, version, argument, pipeline or source, has an invalid value, or repeats a name or a processor's ID.",
+            """
+            steps:
+              logs:
+                - use: parse-jsno@1
+            """,
+            "Correct the step; myrctl add step ENTRY lists its arguments. For an unknown version, upgrade myrctl and all server replicas. As a warning: the step's source sends to another pipeline."),
+    STEP_ORDER(
+            Weight.WARNING,
+            "A step runs after a processor that needs its result.",
+            """
+            steps:
+              logs:
+                - use: drop-debug-logs@1   # needs the severity
+                - use: parse-json@1
+            """,
+            "Move the step up. Name an inherited step in before, and list a fragment's processor after the step as processor: ID."),
+    STEP_OUTDATED(
+            Weight.INFO,
+            "A step's entry has a newer version.",
+            "use: parse-json@1, in a release that has parse-json@2",
+            "Upgrade all server replicas, then run myrctl fix and review the diff. The old version keeps working."),
     INVALID_CONFIG_KEY(
             Weight.ERROR,
             "A configuration key contains ::, which the collector treats as a separator.",

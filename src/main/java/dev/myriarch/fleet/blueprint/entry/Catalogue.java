@@ -75,7 +75,7 @@ public final class Catalogue {
         return entries.get(index);
     }
 
-    private static List<CatalogueEntry> read(String file, Category category) {
+    static List<CatalogueEntry> read(String file, Category category) {
         try (InputStream in = Objects.requireNonNull(Catalogue.class.getResourceAsStream(file))) {
             return YamlReader.read(in.readAllBytes(), YamlLimits.defaults()).stream()
                     .map(document -> entry(document.toValue(), category))

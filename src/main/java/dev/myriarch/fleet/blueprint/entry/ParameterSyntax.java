@@ -71,7 +71,7 @@ public enum ParameterSyntax {
      *
      * @param values those of all parameters of the entry
      */
-    Optional<String> problem(Value value, Map<String, Value> values) {
+    public Optional<String> problem(Value value, Map<String, Value> values) {
         String text = ParameterValues.text(value);
         List<String> list = value.textsOrEmpty();
         return switch (this) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Converts between the values of an entry's parameters and the texts that users type. */
 public final class ParameterValues {
-    private static final int MAX_LENGTH = 4096;
+    public static final int MAX_LENGTH = 4096;
 
     /** A password that is a reference is fine. */
     private static final Pattern PASSWORD_IN_URL = Pattern.compile("//[^/@:]*+:(?!\\$\\{)[^/@]*+@");
@@ -131,7 +131,7 @@ public final class ParameterValues {
         return values;
     }
 
-    private static Parameter find(CatalogueEntry entry, InstanceName name, String key) {
+    public static Parameter find(CatalogueEntry entry, InstanceName name, String key) {
         List<String> names = entry.parameters().stream().map(Parameter::name).toList();
         return entry.parameters().stream()
                 .filter(each -> key.equals(each.name()) || key.equals(name.parameter(each.name())))
@@ -169,7 +169,7 @@ public final class ParameterValues {
         };
     }
 
-    private static Value parse(Parameter parameter, String key, String text) {
+    public static Value parse(Parameter parameter, String key, String text) {
         checkText(parameter.syntax(), key, text);
         if (parameter.syntax() == ParameterSyntax.LITERAL) {
             checkLiteral(parameter.constraints(), key, text);

@@ -108,7 +108,7 @@ final class ConfigEvaluator {
         }
     }
 
-    private void checkTime(Origin origin) {
+    void checkTime(Origin origin) {
         if (isOver.getAsBoolean()) {
             throw new TimeIsOverException(origin);
         }

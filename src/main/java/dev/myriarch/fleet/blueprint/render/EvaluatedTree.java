@@ -14,11 +14,12 @@ import java.util.Optional;
  * merged tree, and so for where everything is written.
  *
  * @param tree without templates
- * @param findings of the steps before
+ * @param findings those found before the check
  */
 record EvaluatedTree(
         Chain chain,
         List<String> layers,
+        List<RenderedStep> steps,
         Map<String, ParameterValue.Source> sources,
         Value tree,
         Optional<ComponentSet> components,

@@ -29,7 +29,7 @@ final class MergeHistory {
     private final Map<Origin, String> layersByOrigin = new HashMap<>();
     private final List<Provenance.Removal> removals = new ArrayList<>();
 
-    /** Where list edits write values; such a value replaces nothing. */
+    /** Where list edits and steps write values; such a value replaces nothing. */
     private final Set<Origin> added = new HashSet<>();
 
     private MergeHistory() {}
@@ -49,7 +49,11 @@ final class MergeHistory {
      * @param active names of the layers that were merged
      * @param selfTelemetry origin of the values that the fleet adds, as a last layer
      */
-    static MergeHistory of(Chain chain, List<String> active, Optional<Origin> selfTelemetry) {
+    static MergeHistory of(
+            Chain chain,
+            List<String> active,
+            List<RenderedStep> steps,
+            Optional<Origin> selfTelemetry) {
         MergeHistory history = new MergeHistory();
         Set<String> names = new HashSet<>(active);
         MapNode tree = ConfigNode.emptyMap(chain.leaf().config().origin());
@@ -80,6 +84,18 @@ final class MergeHistory {
                 }
             }
             tree = history.remove(tree, blueprint.remove(), name);
+        }
+        for (RenderedStep each : steps) {
+            Origin origin = each.step().origin();
+            history.merge(
+                    tree,
+                    new Layer(
+                            each.layer(),
+                            origin,
+                            ConfigNode.emptyMap(origin),
+                            List.of(),
+                            each.step().when()));
+            history.added.add(origin);
         }
         if (selfTelemetry.isPresent()) {
             Origin origin = selfTelemetry.get();

@@ -17,6 +17,7 @@ import dev.myriarch.lib.redaction.KnownSecrets;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.lib.template.TemplateReferences;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * only on request, so rendering does not pay for it. Confined to one call.
  */
 final class ProvenanceWalk {
-    private final Renderer.Steps steps;
+    private final Renderer.Trace trace;
     private final String wanted;
     private final MergeHistory history;
     private final List<Provenance.Leaf> leaves = new ArrayList<>();
@@ -40,32 +41,45 @@ final class ProvenanceWalk {
     /** Of the configuration and its parameters. */
     private final KnownSecrets known;
 
+    /** What the arguments of each step read. All values of a step have its origin. */
+    private final Map<Origin, Provenance.Reads> stepReads = new HashMap<>();
+
     private boolean truncated;
 
-    private ProvenanceWalk(Renderer.Steps steps, String wanted) {
-        this.steps = steps;
+    private ProvenanceWalk(Renderer.Trace trace, String wanted) {
+        this.trace = trace;
         this.wanted = wanted;
-        this.history = MergeHistory.of(steps.chain(), steps.layers(), steps.selfTelemetry());
-        this.inputs = BlueprintSecrets.inputs(steps.chain());
-        Value config = steps.complete().toValue();
+        this.history =
+                MergeHistory.of(
+                        trace.chain(), trace.layers(), trace.steps(), trace.selfTelemetry());
+        this.inputs = BlueprintSecrets.inputs(trace.chain());
+        for (RenderedStep each : trace.steps()) {
+            each.step()
+                    .forEachArgumentTemplate((template, _) ->
+                            stepReads.merge(
+                                    each.step().origin(),
+                                    reads(template.references()),
+                                    ProvenanceWalk::both));
+        }
+        Value config = trace.complete().toValue();
         List<FoundSecret> found = new ArrayList<>();
         Value _ =
                 inputs.redactParameters(
-                        steps.parameters().values(), detector.reportingTo(found::add));
+                        trace.parameters().values(), detector.reportingTo(found::add));
         this.known = detector.secretsIn(config).and(KnownSecrets.of(found, Stream.of()));
     }
 
     /**
      * @param path only leaves and removals at or below it; empty for all
      */
-    static Provenance of(Renderer.Steps steps, String path) {
-        ProvenanceWalk walk = new ProvenanceWalk(steps, path);
+    static Provenance of(Renderer.Trace trace, String path) {
+        ProvenanceWalk walk = new ProvenanceWalk(trace, path);
         walk.map(
-                withAdditions(steps.trees().merged(), steps.trees().evaluated(), steps.complete()),
-                steps.complete(),
+                withAdditions(trace.trees().merged(), trace.trees().evaluated(), trace.complete()),
+                trace.complete(),
                 Place.ROOT);
         List<Provenance.Removal> removals =
-                Stream.concat(walk.history.removals().stream(), steps.trees().removals().stream())
+                Stream.concat(walk.history.removals().stream(), trace.trees().removals().stream())
                         .filter(each ->
                                 isAtOrBelow(each.path(), path) || isAtOrBelow(path, each.path()))
                         .limit(Provenance.LIMIT + 1L)
@@ -79,7 +93,10 @@ final class ProvenanceWalk {
                 walk.truncated || more);
     }
 
-    /** Repeats in the merged tree what self-telemetry changed, so that both trees match again. */
+    /**
+     * Repeats in the merged tree what steps and self-telemetry changed, so that both trees match
+     * again.
+     */
     private static MapNode withAdditions(MapNode merged, MapNode evaluated, MapNode complete) {
         Iterator<Map.Entry<String, Entry>> written = merged.entries().entrySet().iterator();
         Map<String, Entry> entries = new LinkedHashMap<>();
@@ -104,6 +121,18 @@ final class ProvenanceWalk {
             ConfigNode merged, ConfigNode evaluated, ConfigNode complete) {
         if (evaluated.equals(complete)) {
             return merged;
+        }
+        if (merged instanceof ListNode(_, var sources)
+                && evaluated instanceof ListNode(_, var results)
+                && complete instanceof ListNode(Origin origin, var elements)) {
+            return new ListNode(
+                    origin,
+                    elements.stream()
+                            .map(each ->
+                                    results.contains(each)
+                                            ? sources.get(results.indexOf(each))
+                                            : each)
+                            .toList());
         }
         return merged instanceof MapNode written
                         && evaluated instanceof MapNode before
@@ -159,9 +188,9 @@ final class ProvenanceWalk {
 
     private List<Provenance.ParameterUse> parameters() {
         List<Provenance.ParameterUse> uses = new ArrayList<>();
-        for (BlueprintParameter parameter : steps.chain().parameters().values()) {
+        for (BlueprintParameter parameter : trace.chain().parameters().values()) {
             Optional<ParameterResolver.Candidate> given =
-                    Optional.ofNullable(steps.parameters().given().get(parameter.name()));
+                    Optional.ofNullable(trace.parameters().given().get(parameter.name()));
             Value value = given.map(ParameterResolver.Candidate::value).orElse(Value.ofNull());
             uses.add(
                     new Provenance.ParameterUse(
@@ -270,7 +299,8 @@ final class ProvenanceWalk {
             truncated = true;
             return;
         }
-        Provenance.Reads reads = place.reads();
+        Provenance.Reads reads =
+                both(place.reads(), stepReads.getOrDefault(origin, Provenance.Reads.NOTHING));
         String layer = history.layerOf(origin).orElse("");
         leaves.add(
                 new Provenance.Leaf(
@@ -311,7 +341,7 @@ final class ProvenanceWalk {
     private Provenance.Reads reads(TemplateReferences references) {
         TreeSet<String> parameters = new TreeSet<>(references.parameters());
         if (references.anyParameter()) {
-            parameters.addAll(steps.chain().parameters().keySet());
+            parameters.addAll(trace.chain().parameters().keySet());
         }
         return new Provenance.Reads(
                 List.copyOf(parameters),

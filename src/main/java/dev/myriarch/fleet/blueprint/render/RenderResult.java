@@ -20,6 +20,7 @@ public sealed interface RenderResult {
      * @param unchecked components whose settings are described for no release near that of the
      *     collector, such as {@code receiver snmp}; all when the release is not known
      * @param coverage how much of each component was checked
+     * @param steps those that apply, in running order within each pipeline
      */
     record Rendered(
             byte[] body,
@@ -28,7 +29,8 @@ public sealed interface RenderResult {
             Map<String, ParameterValue.Source> parameterSources,
             List<Finding> warnings,
             List<String> unchecked,
-            List<ComponentCoverage> coverage)
+            List<ComponentCoverage> coverage,
+            List<RenderedStep> steps)
             implements RenderResult {
         public Rendered {
             layers = List.copyOf(layers);
@@ -36,6 +38,7 @@ public sealed interface RenderResult {
             warnings = List.copyOf(warnings);
             unchecked = List.copyOf(unchecked);
             coverage = List.copyOf(coverage);
+            steps = List.copyOf(steps);
         }
 
         /** The sources as text, sorted by parameter. */

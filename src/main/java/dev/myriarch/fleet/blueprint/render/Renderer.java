@@ -8,12 +8,14 @@ import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.collector.CollectorConfig;
 import dev.myriarch.fleet.blueprint.collector.ComponentCoverage;
 import dev.myriarch.fleet.blueprint.collector.ComponentFields;
 import dev.myriarch.fleet.blueprint.collector.FieldCheck;
 import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.template.Template;
 import dev.myriarch.lib.template.TemplateData;
 import dev.myriarch.lib.template.TemplateException;
 import dev.myriarch.lib.yaml.CanonicalYaml;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Renders blueprints. Deterministic: the same blueprints and request give the same bytes, on the
@@ -41,6 +44,7 @@ public final class Renderer {
     private static final int CACHED_PER_FLEET = 4;
 
     private final BlueprintLibrary library;
+    private final StepGenerator generator = new StepGenerator();
     private final Map<String, AgentInputs> inputs = new ConcurrentHashMap<>();
     private final Map<RequiredProcessor, RequiredSettings> requiredSettings =
             new ConcurrentHashMap<>();
@@ -105,7 +109,7 @@ public final class Renderer {
         return new Explanation(
                 run.result(),
                 run.parameters(),
-                run.steps().map(steps -> ProvenanceWalk.of(steps, path)));
+                run.trace().map(trace -> ProvenanceWalk.of(trace, path)));
     }
 
     /**
@@ -120,15 +124,15 @@ public final class Renderer {
     }
 
     /**
-     * @param steps what led to the configuration, when there is one
+     * @param trace what led to the configuration, when there is one
      */
-    private record Run(RenderResult result, Optional<Steps> steps) {
+    private record Run(RenderResult result, Optional<Trace> trace) {
         static Run failed(List<Finding> findings) {
             return new Run(new RenderResult.Failed(findings), Optional.empty());
         }
 
         Value.Mapping parameters() {
-            return steps.map(each ->
+            return trace.map(each ->
                             BlueprintSecrets.inputs(each.chain())
                                     .redactParameters(
                                             each.parameters().values(), SettingSecrets.detector()))
@@ -140,14 +144,15 @@ public final class Renderer {
      * How a configuration came about.
      *
      * @param layers names of the layers that were merged
-     * @param complete the evaluated tree with the sections for self-telemetry
+     * @param complete the evaluated tree with the steps and the sections for self-telemetry
      * @param selfTelemetry where the fleet enables self-telemetry
      */
-    record Steps(
+    record Trace(
             Chain chain,
             ParameterResolver.Resolved parameters,
             List<String> layers,
             ListEditor.Trees trees,
+            List<RenderedStep> steps,
             MapNode complete,
             Optional<Origin> selfTelemetry,
             ComponentFields.Basis basis) {}
@@ -182,6 +187,18 @@ public final class Renderer {
         }
         findings.addAll(
                 new DroppedComponents(trees.get(), data, isOver).remarks(edits.replacements()));
+        var expansion =
+                new StepExpansion(chain, data, trees.get().evaluated(), generator, findings);
+        Optional<StepExpansion.Result> expanded =
+                withinLimits(
+                        new ConfigEvaluator(data, isOver),
+                        merged.origin(),
+                        findings,
+                        evaluator -> Optional.of(expansion.expand(evaluator)));
+        if (expanded.isEmpty() || hasErrors(findings)) {
+            return Run.failed(findings);
+        }
+        expanded.get().steps().forEach(step -> layers.add(step.layer()));
         ComponentFields.Basis basis =
                 ComponentFields.bundled().basis(request.agent().collectorVersion());
         Optional<SelfTelemetry> telemetry = request.fleet().selfTelemetry();
@@ -190,73 +207,90 @@ public final class Renderer {
                         .map(settings ->
                                 new SelfTelemetrySections(settings, findings)
                                         .addTo(
-                                                trees.get().evaluated(),
+                                                expanded.get().tree(),
                                                 request.agent().collectorVersion()))
-                        .orElse(trees.get().evaluated());
-        Steps steps =
-                new Steps(
+                        .orElse(expanded.get().tree());
+        Trace trace =
+                new Trace(
                         chain,
                         parameters,
                         layers,
                         trees.get(),
+                        expanded.get().steps(),
                         complete,
                         telemetry.map(SelfTelemetry::origin),
                         basis);
         for (RequiredProcessor required : request.fleet().requiredProcessors()) {
-            findings.addAll(violations(required, steps, isOver));
+            findings.addAll(
+                    violations(required, request.fleet().requiredProcessors(), trace, isOver));
         }
-        return finish(steps, request.agent(), findings);
+        return finish(trace, request.agent(), findings);
     }
 
     private List<Finding> violations(
-            RequiredProcessor required, Steps steps, BooleanSupplier isOver) {
+            RequiredProcessor required,
+            List<RequiredProcessor> all,
+            Trace trace,
+            BooleanSupplier isOver) {
         RequiredSettings cached = requiredSettings.get(required);
         return switch (cached == null ? RequiredSettings.of(required, library, isOver) : cached) {
             case RequiredSettings.Invalid(Finding error) -> List.of(error);
             case RequiredSettings.Known known -> {
                 requiredSettings.putIfAbsent(required, known);
-                yield new RequiredProcessorCheck(required, known, steps).findings();
+                List<Finding> found = new RequiredProcessorCheck(required, known, trace).findings();
+                yield found.isEmpty() && !known.stepProcessors().isEmpty()
+                        ? new RequiredStepCheck(required, known.stepProcessors(), trace)
+                                .findings(all)
+                        : found;
             }
         };
     }
 
-    private Run finish(Steps steps, RenderRequest.AgentContext agent, List<Finding> findings) {
+    private Run finish(Trace trace, RenderRequest.AgentContext agent, List<Finding> findings) {
         EvaluatedTree key =
                 new EvaluatedTree(
-                        steps.chain(),
-                        steps.layers(),
-                        steps.parameters().sources(),
-                        steps.complete().toValue(),
+                        trace.chain(),
+                        trace.layers(),
+                        trace.steps(),
+                        trace.parameters().sources(),
+                        trace.complete().toValue(),
                         agent.components(),
                         agent.collectorVersion(),
                         findings);
-        RenderResult result = byTree.find(key, () -> check(steps, key, findings));
+        RenderResult result = byTree.find(key, () -> check(trace, key, findings));
         return new Run(
                 result,
-                result instanceof RenderResult.Rendered ? Optional.of(steps) : Optional.empty());
+                result instanceof RenderResult.Rendered ? Optional.of(trace) : Optional.empty());
     }
 
-    private static RenderResult check(Steps steps, EvaluatedTree key, List<Finding> findings) {
-        MapNode tree = steps.complete();
+    private static RenderResult check(Trace trace, EvaluatedTree key, List<Finding> findings) {
+        MapNode tree = trace.complete();
         findings.addAll(
                 CollectorConfig.check(
-                        tree, key.components(), key.collectorVersion(), steps.basis()));
+                        tree, key.components(), key.collectorVersion(), trace.basis()));
+        // A step's version fixes the names of its types, so its author cannot rename them.
+        findings.removeIf(each ->
+                each.code() == IssueCode.DEPRECATED_COMPONENT
+                        && !each.isError()
+                        && trace.steps().stream()
+                                .anyMatch(step -> step.step().origin().equals(each.origin())));
         if (hasErrors(findings)) {
             return new RenderResult.Failed(findings);
         }
         byte[] body = CanonicalYaml.write(key.tree());
         if (body.length > MAX_BYTES) {
-            findings.add(tooLarge(steps.chain().leaf()));
+            findings.add(tooLarge(trace.chain().leaf()));
             return new RenderResult.Failed(findings);
         }
         return new RenderResult.Rendered(
                 body,
                 ConfigHash.of(body),
-                steps.layers(),
-                steps.parameters().sources(),
+                trace.layers(),
+                trace.parameters().sources(),
                 findings,
-                FieldCheck.unchecked(tree, steps.basis()),
-                ComponentCoverage.of(tree, steps.basis()));
+                FieldCheck.unchecked(tree, trace.basis()),
+                ComponentCoverage.of(tree, trace.basis()),
+                trace.steps());
     }
 
     private static TemplateData data(Chain chain, RenderRequest request, Value.Mapping params) {
@@ -280,7 +314,12 @@ public final class Renderer {
             layers.add(layer.name());
             tree = edits.merge(tree, layer.name(), layer.config(), layer.lists());
             for (Fragment fragment : layer.fragments()) {
-                if (isActive(fragment, data, findings)) {
+                if (isActive(
+                        fragment.when(),
+                        "fragment " + fragment.name(),
+                        fragment.origin(),
+                        data,
+                        findings)) {
                     layers.add(layer.name() + "#" + fragment.name());
                     tree = edits.merge(tree, layers.getLast(), fragment.config(), fragment.lists());
                     tree = edits.remove(tree, fragment.remove());
@@ -291,27 +330,34 @@ public final class Renderer {
         return tree;
     }
 
-    private static boolean isActive(Fragment fragment, TemplateData data, List<Finding> findings) {
-        if (fragment.when().isEmpty()) {
+    static boolean isActive(Step step, TemplateData data, List<Finding> findings) {
+        return isActive(step.when(), "step " + step.name(), step.origin(), data, findings);
+    }
+
+    private static boolean isActive(
+            Optional<Template> when,
+            String subject,
+            Origin origin,
+            TemplateData data,
+            List<Finding> findings) {
+        if (when.isEmpty()) {
             return true;
         }
         try {
-            Value value = fragment.when().get().evaluate(data);
+            Value value = when.get().evaluate(data);
             if (value instanceof Value.Bool(boolean active)) {
                 return active;
             }
             findings.add(
                     Finding.error(
                             IssueCode.WHEN_NOT_BOOL,
-                            fragment.origin(),
-                            "the condition of fragment %s returns a %s; it must return true or false"
-                                    .formatted(fragment.name(), value.typeName())));
+                            origin,
+                            "the condition of %s returns a %s; it must return true or false"
+                                    .formatted(subject, value.typeName())));
         } catch (TemplateException e) {
             findings.add(
                     Finding.error(
-                            IssueCode.TEMPLATE_ERROR,
-                            fragment.origin(),
-                            String.valueOf(e.getMessage())));
+                            IssueCode.TEMPLATE_ERROR, origin, String.valueOf(e.getMessage())));
         }
         return false;
     }
@@ -322,16 +368,29 @@ public final class Renderer {
             TemplateData data,
             BooleanSupplier isOver,
             List<Finding> findings) {
-        ConfigEvaluator evaluator = new ConfigEvaluator(data, isOver);
-        try {
-            MapNode tree = evaluator.evaluate(merged);
-            Optional<ListEditor.Trees> trees =
-                    evaluator.findings().isEmpty()
+        return withinLimits(
+                new ConfigEvaluator(data, isOver),
+                merged.origin(),
+                findings,
+                evaluator -> {
+                    MapNode tree = evaluator.evaluate(merged);
+                    return evaluator.findings().isEmpty()
                             ? Optional.of(
                                     new ListEditor(evaluator, findings).apply(merged, tree, edits))
                             : Optional.empty();
+                });
+    }
+
+    /** Collects the evaluator's findings, and reports the limits of time and size. */
+    static <T> Optional<T> withinLimits(
+            ConfigEvaluator evaluator,
+            Origin origin,
+            List<Finding> findings,
+            Function<ConfigEvaluator, Optional<T>> work) {
+        try {
+            Optional<T> result = work.apply(evaluator);
             findings.addAll(evaluator.findings());
-            return trees;
+            return result;
         } catch (ConfigEvaluator.TimeIsOverException e) {
             findings.add(
                     Finding.error(
@@ -341,7 +400,7 @@ public final class Renderer {
             return Optional.empty();
         } catch (ConfigEvaluator.ConfigTooLargeException e) {
             findings.addAll(evaluator.findings());
-            findings.add(Finding.error(IssueCode.CONFIG_TOO_LARGE, merged.origin(), TOO_LARGE));
+            findings.add(Finding.error(IssueCode.CONFIG_TOO_LARGE, origin, TOO_LARGE));
             return Optional.empty();
         }
     }

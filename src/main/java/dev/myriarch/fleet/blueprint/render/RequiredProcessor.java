@@ -5,9 +5,12 @@ import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.platform.domain.IssueCode;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +58,10 @@ public record RequiredProcessor(
         return ComponentAliases.names(ComponentKind.PROCESSOR, type).stream()
                 .map(name -> name + id.substring(type.length()))
                 .toList();
+    }
+
+    public boolean isDefinedBy(Step step) {
+        return !Collections.disjoint(StepEntries.bundled().processors(step), ids());
     }
 
     List<List<String>> settingsPaths() {

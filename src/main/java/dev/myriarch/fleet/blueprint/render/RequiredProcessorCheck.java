@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * layer, parameter or template produced it; those only choose the line to report.
  */
 record RequiredProcessorCheck(
-        RequiredProcessor required, RequiredSettings.Known expected, Renderer.Steps steps) {
+        RequiredProcessor required, RequiredSettings.Known expected, Renderer.Trace trace) {
     private static final int MAX_PATHS = 20;
     private static final int MAX_NAMED_PIPELINES = 5;
     private static final List<String> PIPELINES = List.of("service", "pipelines");
@@ -29,21 +29,21 @@ record RequiredProcessorCheck(
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         for (String section : List.of("processors", "connectors", "service")) {
-            steps.complete()
+            trace.complete()
                     .find(List.of(section))
                     .ifPresent(node -> checkWrittenOut(node, 0, findings));
         }
-        steps.complete().find(PIPELINES).ifPresent(node -> checkWrittenOut(node, 3, findings));
+        trace.complete().find(PIPELINES).ifPresent(node -> checkWrittenOut(node, 3, findings));
         if (!findings.isEmpty()) {
             return findings.stream().distinct().toList();
         }
         for (List<String> path : required.settingsPaths()) {
-            steps.complete()
+            trace.complete()
                     .find(path)
                     .filter(node -> !node.toValue().equals(expected.settings()))
                     .ifPresent(node -> findings.add(changed(node, expected.settings(), path)));
         }
-        UnprocessedPaths paths = new UnprocessedPaths(steps.complete().toValue(), required);
+        UnprocessedPaths paths = new UnprocessedPaths(trace.complete().toValue(), required);
         paths.exports().entrySet().stream()
                 .limit(MAX_PATHS)
                 .forEach(each ->
@@ -119,11 +119,14 @@ record RequiredProcessorCheck(
                 writers(append(append(PIPELINES, pipeline), role)).forEach(origins::add);
             }
         }
-        boolean isDefined = required.settingsIn(steps.complete()).isPresent();
+        boolean isDefined = required.settingsIn(trace.complete()).isPresent();
         Optional<Origin> disabling = overriddenParameter().filter(_ -> !isDefined);
         String advice =
                 isDefined
-                        ? "add it to the processors of "
+                        ? (expected.stepProcessors().isEmpty()
+                                        ? "add it to the processors of "
+                                        : "copy its step from blueprint %s to the steps of "
+                                                .formatted(required.blueprint()))
                                 + Quote.of(
                                         pipelines.stream()
                                                 .filter(required::appliesTo)
@@ -158,7 +161,7 @@ record RequiredProcessorCheck(
     }
 
     private Optional<Origin> overriddenParameter() {
-        return steps.parameters().given().entrySet().stream()
+        return trace.parameters().given().entrySet().stream()
                 .filter(each ->
                         !each.getValue()
                                 .value()
@@ -175,16 +178,16 @@ record RequiredProcessorCheck(
      */
     private Stream<Origin> writers(List<String> path) {
         List<Origin> origins = new ArrayList<>();
-        for (Blueprint layer : steps.chain().layers()) {
+        for (Blueprint layer : trace.chain().layers()) {
             origins.addAll(edits(path, layer.lists(), layer.remove(), layer.origin()));
             for (Fragment each : layer.fragments()) {
                 List<Origin> edits = edits(path, each.lists(), each.remove(), each.origin());
-                if (!edits.isEmpty() && steps.layers().contains(layer.name() + "#" + each.name())) {
+                if (!edits.isEmpty() && trace.layers().contains(layer.name() + "#" + each.name())) {
                     origins.addAll(edits);
                 }
             }
         }
-        steps.complete().find(path).map(ConfigNode::origin).ifPresent(origins::add);
+        trace.complete().find(path).map(ConfigNode::origin).ifPresent(origins::add);
         return origins.reversed().stream();
     }
 

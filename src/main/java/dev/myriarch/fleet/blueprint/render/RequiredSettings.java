@@ -11,6 +11,10 @@ import dev.myriarch.fleet.blueprint.ConfigNode.ScalarLeaf;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.ListEdit;
+import dev.myriarch.fleet.blueprint.Step;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.template.TemplateData;
 import dev.myriarch.lib.template.TemplateReferences;
@@ -29,8 +33,10 @@ public sealed interface RequiredSettings {
 
     /**
      * @param defaults of the parameters that decide the settings, or whether the processor exists
+     * @param stepProcessors if a step defines the processor, all of that step's in running order
      */
-    record Known(Value settings, Map<String, Value> defaults) implements RequiredSettings {}
+    record Known(Value settings, Map<String, Value> defaults, Map<String, Value> stepProcessors)
+            implements RequiredSettings {}
 
     record Invalid(Finding error) implements RequiredSettings {}
 
@@ -40,6 +46,12 @@ public sealed interface RequiredSettings {
                 library.chain(required.blueprint()).map(whole -> definition(whole, required));
         if (chain.isEmpty()) {
             return invalid(required, "is missing or has errors");
+        }
+        if (chain.get().steps().stream()
+                .anyMatch(step -> !ParameterValues.text(step.arguments(), "source").isEmpty())) {
+            return invalid(
+                    required,
+                    "limits the step to a source, which a team can rename; remove source");
         }
         List<TemplateReferences> reads = new ArrayList<>();
         chain.get().forEachTemplate((template, _) -> reads.add(template.references()));
@@ -80,9 +92,21 @@ public sealed interface RequiredSettings {
         List<Finding> findings = new ArrayList<>();
         PendingListEdits edits = new PendingListEdits(findings);
         MapNode merged = Renderer.merge(chain, data, new ArrayList<>(), edits, findings);
+        Value ofStep =
+                chain.steps().stream()
+                        .filter(step -> Renderer.isActive(step, data, findings))
+                        .findFirst()
+                        .flatMap(step -> expand(step, new ConfigEvaluator(data, isOver), findings))
+                        .orElse(Value.emptyMapping());
         Optional<ConfigNode> settings =
                 Renderer.evaluate(merged, edits, data, isOver, findings)
-                        .flatMap(trees -> required.settingsIn(trees.evaluated()));
+                        .flatMap(trees -> required.settingsIn(trees.evaluated()))
+                        .or(() ->
+                                required.ids().stream()
+                                        .filter(ofStep.entriesOrEmpty()::containsKey)
+                                        .findFirst()
+                                        .map(id ->
+                                                ConfigNode.of(ofStep.at(id), required.origin())));
         Optional<Finding> error = findings.stream().filter(Finding::isError).findFirst();
         if (error.isPresent()) {
             return new Invalid(error.get());
@@ -97,7 +121,22 @@ public sealed interface RequiredSettings {
                     required,
                     "lets the host choose a setting with ${…}; write the value out, or set allowHostReferences: true");
         }
-        return new Known(settings.get().toValue(), defaults);
+        return new Known(settings.get().toValue(), defaults, ofStep.entriesOrEmpty());
+    }
+
+    private static Optional<Value> expand(
+            Step step, ConfigEvaluator evaluator, List<Finding> findings) {
+        CatalogueEntry entry = StepEntries.bundled().of(step).orElseThrow();
+        return Renderer.withinLimits(
+                evaluator,
+                step.origin(),
+                findings,
+                _ ->
+                        StepArguments.evaluate(step, entry, evaluator, findings)
+                                .flatMap(values ->
+                                        new StepGenerator()
+                                                .generate(
+                                                        step, values, Optional.empty(), findings)));
     }
 
     private static RequiredSettings invalid(RequiredProcessor required, String predicate) {
@@ -149,6 +188,7 @@ public sealed interface RequiredSettings {
                             only(layer.lists(), paths),
                             fragments,
                             layer.remove(),
+                            layer.steps().stream().filter(required::isDefinedBy).toList(),
                             layer.origin()));
         }
         return new Chain(layers, chain.parameters());

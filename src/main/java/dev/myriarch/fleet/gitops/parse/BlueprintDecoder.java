@@ -53,6 +53,7 @@ final class BlueprintDecoder {
                         ListEditDecoder.decode(spec, issues),
                         decoder.fragments(),
                         decoder.remove(spec),
+                        new StepDecoder(issues).decode(spec),
                         meta.origin());
         return new BlueprintObject(
                 meta,
@@ -108,7 +109,7 @@ final class BlueprintDecoder {
                         view.at("name"),
                         "two fragments are named \"%s\"".formatted(name));
             }
-            Optional<Template> when = when(view);
+            Optional<Template> when = when(view, issues);
             fragments.add(
                     new Fragment(
                             name,
@@ -121,7 +122,7 @@ final class BlueprintDecoder {
         return fragments;
     }
 
-    private Optional<Template> when(ObjectView view) {
+    static Optional<Template> when(ObjectView view, Issues issues) {
         Optional<String> text = view.text("when").filter(each -> !each.isBlank());
         if (text.isEmpty()) {
             return Optional.empty();

@@ -131,6 +131,31 @@ final class ObjectView {
         return objects;
     }
 
+    /** The lists of objects in a map with keys of the author's choice. */
+    Map<String, List<ObjectView>> objectLists(String field) {
+        Map<String, List<ObjectView>> lists = new LinkedHashMap<>();
+        if (node(field).orElse(null) instanceof MappingNode map
+                && typeOf(field) instanceof FieldType.MapType(_, FieldType list)) {
+            for (YamlNode.Entry entry : map.entries()) {
+                List<ObjectView> objects = new ArrayList<>();
+                for (YamlNode each : ((SequenceNode) entry.value()).elements()) {
+                    String path =
+                            "%s.%s[%d]".formatted(at(field).path(), entry.name(), objects.size());
+                    objects.add(
+                            of(
+                                    (MappingNode) each,
+                                    elementType(list),
+                                    origin.at(
+                                            each.position().line(),
+                                            each.position().column(),
+                                            path)));
+                }
+                lists.put(entry.name(), objects);
+            }
+        }
+        return lists;
+    }
+
     List<Value> values(String field) {
         return elements(field).stream().map(YamlNode::toValue).toList();
     }

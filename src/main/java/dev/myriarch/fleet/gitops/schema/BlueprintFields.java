@@ -119,6 +119,47 @@ final class BlueprintFields {
                     LISTS,
                     REMOVE);
 
+    static final ObjectType STEP =
+            object(
+                            optional(
+                                            "use",
+                                            TEXT,
+                                            "Catalogue entry and its version, such as parse-json@1; myrctl add step lists them.")
+                                    .raises(IssueCode.STEP_OUTDATED),
+                            optional(
+                                    "processor",
+                                    TEXT,
+                                    "Instead of use: the ID of a processor of the configuration, which then runs here."),
+                            optional(
+                                    "name",
+                                    TEXT,
+                                    "Unique in the pipeline, and part of the processors' IDs; defaults to the entry's name."),
+                            optional(
+                                            "when",
+                                            TEXT,
+                                            "A single template expression that returns true or false; if empty, the step always applies.")
+                                    .raises(
+                                            IssueCode.WHEN_NOT_BOOL,
+                                            IssueCode.TEMPLATE_SYNTAX,
+                                            IssueCode.TEMPLATE_ERROR),
+                            optional(
+                                    "before",
+                                    TEXT,
+                                    "Name of an inherited step to run in front of."),
+                            optional(
+                                    "source",
+                                    TEXT,
+                                    "Only data of this source: the name under which it was added, or a receiver's ID."),
+                            optional(
+                                    "where",
+                                    TEXT,
+                                    "Only data with FIELD=VALUE, such as service.name=checkout."),
+                            optional(
+                                    "with",
+                                    FREE,
+                                    "Arguments of the entry; myrctl add step ENTRY lists them."))
+                    .exactlyOne("use", "processor");
+
     static final ObjectType SPEC =
             object(
                     DISPLAY_NAME,
@@ -136,7 +177,12 @@ final class BlueprintFields {
                             "fragments",
                             list(FRAGMENT),
                             "Conditional overlays, merged in order after config."),
-                    REMOVE);
+                    REMOVE,
+                    optional(
+                                    "steps",
+                                    new FieldType.MapType(FieldType.KeyForm.WORD, list(STEP)),
+                                    "Processing steps by pipeline ID, in running order. They follow those of the parents, before the first batch processor or else last.")
+                            .raises(IssueCode.INVALID_STEP, IssueCode.STEP_ORDER));
 
     private BlueprintFields() {}
 }

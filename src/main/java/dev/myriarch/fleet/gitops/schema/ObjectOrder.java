@@ -33,6 +33,9 @@ public final class ObjectOrder {
         if (type instanceof FieldType.ListType(FieldType element) && step.equals("[]")) {
             return Optional.of(element);
         }
+        if (type instanceof FieldType.MapType(_, FieldType value)) {
+            return Optional.of(value);
+        }
         return type instanceof ObjectType object
                 ? object.field(step).map(FieldType.Field::type)
                 : Optional.empty();

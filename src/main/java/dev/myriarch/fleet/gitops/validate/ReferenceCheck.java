@@ -5,7 +5,9 @@ import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.TemplateCheck;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.blueprint.render.ParameterCheck;
+import dev.myriarch.fleet.blueprint.render.StepSequence;
 import dev.myriarch.fleet.gitops.model.Executor;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Issues;
@@ -38,6 +40,11 @@ final class ReferenceCheck {
         snapshot.blueprints()
                 .all()
                 .forEach(each -> ParameterCheck.declarations(each).forEach(issues::add));
+        snapshot.blueprints().all().stream()
+                .filter(each -> !each.steps().isEmpty())
+                .flatMap(each -> snapshot.blueprints().chain(each.name()).stream())
+                .forEach(chain ->
+                        StepSequence.check(chain, StepEntries.bundled()).forEach(issues::add));
         for (Fleet fleet : snapshot.fleets()) {
             if (budget.isExceeded()) {
                 issues.error(
