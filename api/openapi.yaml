@@ -7863,6 +7863,20 @@ components:
           type: array
           description: Components whose volume probably changes by a factor that only data can give; absent when there are none
           items: {$ref: "#/components/schemas/GitOpsPlanMissingFactor"}
+        rolloutNotices:
+          type: array
+          description: What happens to pauses of operators, and to rollouts whose freezes are edited; absent when there are none
+          items: {$ref: "#/components/schemas/GitOpsPlanRolloutNotice"}
+    GitOpsPlanRolloutNotice:
+      type: object
+      required: [kind, fleet, rolloutId, text]
+      properties:
+        kind:
+          type: string
+          description: "pause_stays, pause_ends, freeze_holds, freeze_releases or freeze_changes; more may be added"
+        fleet: {type: string}
+        rolloutId: {type: string, format: uuid, description: The existing rollout}
+        text: {type: string}
     GitOpsPlanDeclaration:
       type: object
       description: A Change object to commit with the revision, if its effects are intended
@@ -8287,7 +8301,7 @@ components:
         policy:
           type: object
           description: |
-            The policy as it was when the rollout was created, with every default filled in; path
+            The policy as it was when the rollout was created, with later edits of its freezes and every default filled in; path
             and commit are empty for the built-in one
           additionalProperties: true
         status:

@@ -118,11 +118,11 @@ final class Developers {
         return edit(List.of(fleet + ".retry=v-again" + git.head().index()));
     }
 
-    /** For one to two minutes. */
-    void freeze(FleetId fleet, Instant now) {
+    /** Adds the freeze or moves its end, which is rounded down to a whole minute. */
+    void freeze(FleetId fleet, Instant now, int minutes) {
         LocalDateTime end =
                 LocalDateTime.ofInstant(now, ZoneOffset.UTC)
-                        .plusMinutes(2)
+                        .plusMinutes(minutes)
                         .truncatedTo(ChronoUnit.MINUTES);
         edit(List.of(fleet + "-policy.freeze=" + end));
     }

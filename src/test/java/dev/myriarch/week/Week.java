@@ -102,7 +102,11 @@ final class Week {
             case "commit" -> developers.edit(arguments);
             case "push" -> push(() -> developers.edit(arguments));
             case "fix" -> push(() -> developers.fix(FleetId.of(first)));
-            case "freeze" -> push(() -> developers.freeze(FleetId.of(first), world.now()));
+            case "freeze" -> {
+                int minutes = arguments.size() > 1 ? Integer.parseInt(arguments.getLast()) : 2;
+                push(() -> developers.freeze(FleetId.of(first), world.now(), minutes));
+            }
+            case "unfreeze" -> push(() -> developers.edit(List.of(first + "-policy.freeze=")));
             case "rename" -> push(() -> developers.rename(FleetId.of(first)));
             case "git-revert" ->
                     commit(first)
@@ -150,7 +154,7 @@ final class Week {
         switch (verb) {
             case "revert", "unpin", "promote" ->
                     operator.attempt(fleet, "fleet " + verb + " " + world.name(fleet));
-            case "rollback", "abort" ->
+            case "rollback", "abort", "pause", "resume" ->
                     operator.attempt(fleet, "rollout " + verb + " " + world.name(fleet));
             case "hotfix" ->
                     commit(argument)

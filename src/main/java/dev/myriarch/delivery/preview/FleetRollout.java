@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.preview;
 
+import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.preview.Preview.PlannedRollout;
 import dev.myriarch.delivery.preview.Preview.PlannedWave;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -55,10 +56,11 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
             RolloutView.Surroundings surroundings,
             RolloutId nextId,
             Set<AgentId> stopped,
-            Canaries canaries) {
+            Canaries canaries,
+            PauseGuard pauses) {
         Situation withoutLive() {
             return new Situation(
-                    fleet, goal, Optional.empty(), surroundings, nextId, stopped, canaries);
+                    fleet, goal, Optional.empty(), surroundings, nextId, stopped, canaries, pauses);
         }
     }
 
@@ -254,15 +256,29 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                             isDue && members[wave] > 0));
             isDue &= members[wave] == 0;
         }
+        Optional<PauseGuard.Outcome> pause =
+                situation
+                        .pauses()
+                        .outcome(
+                                situation.fleet(),
+                                RolloutKind.CONFIG,
+                                PauseGuard.refsOf(create.targets()));
         return new PlannedRollout(
                 situation.goal().policy().source().name(),
                 waves,
-                Forecast.of(
-                        RolloutView.of(rollout, List.of(), situation.surroundings()),
-                        targetGroups(create.targets(), agents),
-                        now),
+                pause.filter(PauseGuard.Outcome::isKept).isPresent()
+                        ? Optional.of(
+                                new Estimate(
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        "an operator has to resume it"))
+                        : Forecast.of(
+                                RolloutView.of(rollout, List.of(), situation.surroundings()),
+                                targetGroups(create.targets(), agents),
+                                now),
                 situation.live().map(live -> live.rollout().id()),
-                replaces);
+                replaces,
+                pause);
     }
 
     /** As the database counts them for a rollout that there is. */

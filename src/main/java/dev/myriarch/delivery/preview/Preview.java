@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.preview;
 
+import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
@@ -37,8 +38,10 @@ public record Preview(
         List<AssignmentDryRun.PinOutcome> pins,
         InventoryCoverage inventory,
         List<Issue> components,
-        List<HostVersionChange> hostVersions) {
+        List<HostVersionChange> hostVersions,
+        List<RolloutNotice> notices) {
     public Preview {
+        notices = List.copyOf(notices);
         hostVersions = List.copyOf(hostVersions);
         components = List.copyOf(components);
         removed = List.copyOf(removed);
@@ -108,7 +111,8 @@ public record Preview(
             List<PlannedWave> waves,
             Optional<Estimate> estimate,
             Optional<RolloutId> underWay,
-            boolean replaces) {
+            boolean replaces,
+            Optional<PauseGuard.Outcome> pause) {
         public PlannedRollout {
             Objects.requireNonNull(policy, "policy");
             waves = List.copyOf(waves);

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.preview;
 
+import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.preview.DryRunResults.Members;
 import dev.myriarch.delivery.preview.Preview.FleetChange;
 import dev.myriarch.delivery.preview.Preview.VersionChange;
@@ -170,7 +171,8 @@ public final class Previewer {
                 pins,
                 inventory.result(),
                 components.finish(),
-                HostVersionChange.between(active.get(), candidate));
+                HostVersionChange.between(active.get(), candidate),
+                new RolloutNotices(rollouts, candidate, fleets, clock.instant()).all());
     }
 
     private List<PromotionOrder.Step> stages(
@@ -260,6 +262,7 @@ public final class Previewer {
         members.touched()
                 .forEach((agent, change) ->
                         change.assigned().ifPresent(hash -> assigned.put(agent, hash)));
+        Canaries canaries = rollouts.canaries().with(texts);
         return FleetRollout.of(
                 new FleetRollout.Situation(
                         fleet.name(),
@@ -268,7 +271,8 @@ public final class Previewer {
                         surroundings,
                         new RolloutId(newId.get()),
                         dryRun.stopped(candidate, fleet.name(), assigned),
-                        rollouts.canaries().with(texts)),
+                        canaries,
+                        new PauseGuard(rollouts.store(), canaries.rendered())),
                 members.touched(),
                 rollouts.views().candidates(fleet.name(), policy, members.touched().keySet()),
                 clock.instant());

@@ -14,7 +14,7 @@ import java.util.Set;
  * A change that reaches the agents of a fleet wave by wave.
  *
  * @param policy the policy as it was when the rollout was created, with its name, path and commit;
- *     later changes in Git do not touch a rollout
+ *     only its freezes follow later changes in Git
  * @param waves in the order in which they run
  * @param analysis empty without the data flow check, and until the rollout starts
  */

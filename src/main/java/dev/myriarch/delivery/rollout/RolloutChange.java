@@ -39,6 +39,9 @@ public sealed interface RolloutChange {
      */
     record SetWaveStatus(int wave, WaveStatus expected, WaveStatus next) implements RolloutChange {}
 
+    /** The stored policy, after a commit has edited its freezes. */
+    record SetPolicy(Value.Mapping policy) implements RolloutChange {}
+
     /** Lets a wave begin that waits for its approval. */
     record ApproveWave(int wave, String by) implements RolloutChange {}
 

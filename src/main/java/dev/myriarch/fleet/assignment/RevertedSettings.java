@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * ComponentRenames}) or moving it ({@link MovedSettings}) is no fix. Where that is ambiguous it
  * counts as remaining: an operator can unpin the fleet, but cannot undo an outage. Pure.
  */
-final class RevertedSettings {
+public final class RevertedSettings {
     private final SortedSet<String> paths = new TreeSet<>();
 
     private RevertedSettings() {}
@@ -41,6 +41,27 @@ final class RevertedSettings {
             found = afterRenames(new Change(good, withOldIds), later);
         }
         return List.copyOf(found);
+    }
+
+    /**
+     * Whether {@code later} has every value that the change added, and none that it removed. Other
+     * elements of the same list, and new names of components, make no difference.
+     */
+    public static boolean remainsWhole(Value good, Value bad, Value later) {
+        if (remaining(good, bad, later).isEmpty()) {
+            return false;
+        }
+        if (!ComponentRenames.overLimit(good, later).isEmpty()
+                || !ComponentRenames.overLimit(bad, later).isEmpty()) {
+            return true;
+        }
+        Change change = ComponentRenames.follow(new Change(good, bad), later);
+        Set<ConfigLeaf> before = ConfigLeaf.below(change.good());
+        Set<ConfigLeaf> after = ConfigLeaf.below(change.bad());
+        Set<ConfigLeaf> present = ConfigLeaf.below(later);
+        return after.stream().allMatch(each -> before.contains(each) || present.contains(each))
+                && before.stream()
+                        .allMatch(each -> after.contains(each) || !present.contains(each));
     }
 
     private static SortedSet<String> afterRenames(Change original, Value later) {

@@ -138,6 +138,8 @@ final class PlanFormatter {
                     .forEach(each -> lines.add(newReference(fleet, each)));
         }
         ResponseFields.list(plan, "pins").forEach(pin -> lines.add(pin(pin)));
+        ResponseFields.list(plan, "rolloutNotices")
+                .forEach(each -> lines.add(plain(each, "fleet") + ": " + plain(each, "text")));
         lines.addAll(PlanDeclarations.warnings(plan));
         String confirmation = plain(plan, "confirmation");
         if (!confirmation.isEmpty()) {

@@ -3,6 +3,9 @@ package dev.myriarch.delivery.executor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.testing.TestRepository;
+import java.util.Optional;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -74,6 +77,58 @@ class VersionRolloutPgTest {
 
         lab.run();
         assertThat(lab.rollouts().live()).as("nobody is asked again by itself").isEmpty();
+    }
+
+    @Test
+    void pauseOutlastsARenameAndAFixOfTheConfigurationButNotAnotherVersion() {
+        applyFleet("r1", "f", "0.149.1", "logs");
+        lab.report(1, "0.148.0");
+        lab.run();
+        lab.awaitStates("host-1 in_progress");
+        lab.act(OperatorAction.PAUSE, "looks wrong");
+
+        assertThat(applyFleet("r2", "g", "0.149.1", "traces").orElseThrow().reason())
+                .contains("rejects the configuration", "paused: looks wrong");
+        assertThat(applyFleet("r3", "g", "0.149.1", "logs").map(Rollout.State::status))
+                .contains(RolloutStatus.PAUSED);
+        assertThat(applyFleet("r4", "g", "0.149.2", "logs").map(Rollout.State::status))
+                .contains(RolloutStatus.RUNNING);
+    }
+
+    /** Release 0.149 rejects the signal {@code traces} in this receiver. */
+    private Optional<Rollout.State> applyFleet(
+            String revision, String fleet, String version, String signal) {
+        String config =
+                """
+                receivers: {fluentforward: {endpoint: "localhost:24224"}}
+                exporters: {nop: {}}
+                service: {pipelines: {%s: {receivers: [fluentforward], exporters: [nop]}}}
+                """
+                        .formatted(signal);
+        lab.apply(
+                revision,
+                TestRepository.empty()
+                        .blueprint("b", config)
+                        .object(
+                                "Fleet",
+                                fleet,
+                                "selector: {}\nblueprint: b\ncollector: {version: '%s'}\nupdate: %s"
+                                        .formatted(version, MANUAL)));
+        lab.run();
+        return lab.rollouts().findLive(fleet, RolloutKind.VERSION).map(Rollout::state);
+    }
+
+    @Test
+    void versionRolloutFollowsADeletedFreezeWhateverItsName() {
+        String frozen =
+                "freezes: [{name: \"sale\\0\", from: '2000-01-01T00:00', to: '2100-01-01T00:00'}]";
+        lab.apply("r1", "0.149.1", MANUAL, frozen, "");
+        lab.report(1, "0.149.0");
+        lab.run();
+        lab.awaitStates("host-1 waiting_window");
+
+        apply("r2", "0.149.1");
+        lab.awaitStates("host-1 in_progress");
     }
 
     @Test

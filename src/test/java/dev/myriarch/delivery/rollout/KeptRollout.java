@@ -106,6 +106,8 @@ public record KeptRollout(Rollout rollout, Map<AgentId, RolloutTarget> targets) 
                             with(
                                     set.wave(),
                                     checked(rollout.waves().get(set.wave()), set.checks())));
+            case RolloutChange.SetPolicy _ ->
+                    throw new AssertionError("only the runner changes a stored policy");
             case RolloutChange.SetAnalysis(var analysis) ->
                     Optional.of(
                             with(

@@ -2,6 +2,7 @@ package dev.myriarch.fleet.assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
@@ -54,6 +55,58 @@ class RevertedSettingsTest {
             String good, String bad, String later, String expected) {
         assertThat(String.join(" ", RevertedSettings.remaining(yaml(good), yaml(bad), yaml(later))))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {a: 1, b: 1} | {a: 2, b: 2}        | {a: 2, b: 2, c: 1}          | true
+                    {a: 1, b: 1} | {a: 2, b: 2}        | {a: 2, b: 1}                | false
+                    {a: 1, b: 1} | {a: 2}              | {a: 2, b: 1}                | false
+                    {a: 1, b: 1} | {a: 1}              | {a: 1, b: 2}                | false
+                    {l: [a]}     | {l: [a, f]}         | {l: [b, a, f]}              | true
+                    {l: [a, b]}  | {l: [a]}            | {l: [a, c]}                 | true
+                    {l: [a, b]}  | {l: [b, a]}         | {l: [b, c, a]}              | true
+                    {l: [a, b]}  | {l: [b, a]}         | {l: [a, c, b]}              | false
+                    {l: []}      | {l: [{k: a, v: 1}]} | {l: [{k: b}, {k: a, v: 1}]} | true
+                    {l: []}      | {l: [{k: a, v: 1}]} | {l: [{k: a, v: 2}]}         | false
+                    {processors: {batch: {t: 1}}} | {processors: {batch: {t: 2}}} | {processors: {batch/x: {t: 2}}} | true
+                    """)
+    void changeRemainsWholeUnlessAPartOfItIsEdited(
+            String good, String bad, String later, boolean expected) {
+        assertThat(RevertedSettings.remainsWhole(yaml(good), yaml(bad), yaml(later)))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void randomChangeRemainsWholeExactlyIfEachChangedKeyKeepsItsValue() {
+        Random random = new Random(Seeds.get());
+        for (int run = 0; run < 500; run++) {
+            List<Value> configs =
+                    Stream.generate(() ->
+                                    yaml(
+                                            "{a: %d, b: %d, c: {d: %d}}"
+                                                    .formatted(
+                                                            random.nextInt(3),
+                                                            random.nextInt(3),
+                                                            random.nextInt(3))))
+                            .limit(3)
+                            .toList();
+            Value good = configs.get(0);
+            Value bad = configs.get(1);
+            Value later = configs.get(2);
+
+            assertThat(RevertedSettings.remainsWhole(good, bad, later))
+                    .as("%s", configs)
+                    .isEqualTo(
+                            !good.equals(bad)
+                                    && Stream.of("a", "b", "c")
+                                            .allMatch(key ->
+                                                    bad.at(key).equals(good.at(key))
+                                                            || bad.at(key).equals(later.at(key))));
+        }
     }
 
     @Test

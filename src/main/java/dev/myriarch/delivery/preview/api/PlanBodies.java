@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.preview.api;
 
+import dev.myriarch.delivery.preview.RolloutNotice;
 import dev.myriarch.delivery.preview.HostVersionChange;
 import dev.myriarch.delivery.preview.PipelineChanges;
 import dev.myriarch.delivery.preview.PlannedDeclarations;
@@ -42,6 +43,7 @@ import dev.myriarch.platform.gen.GitOpsPlanPipelinesDto;
 import dev.myriarch.platform.gen.GitOpsPlanRestartCostDto;
 import dev.myriarch.platform.gen.GitOpsPlanRestartDto;
 import dev.myriarch.platform.gen.GitOpsPlanRolloutDto;
+import dev.myriarch.platform.gen.GitOpsPlanRolloutNoticeDto;
 import dev.myriarch.platform.gen.GitOpsPlanStageDto;
 import dev.myriarch.platform.gen.GitOpsPlanVersionDto;
 import dev.myriarch.platform.gen.GitOpsPlanWaveDto;
@@ -126,7 +128,18 @@ public record PlanBodies(
                                 declarations.missingFactors().stream()
                                         .map(PlanBodies::missingFactor)
                                         .toList())
-                        .filter(all -> !all.isEmpty()));
+                        .filter(all -> !all.isEmpty()),
+                preview.map(Preview::notices)
+                        .filter(all -> !all.isEmpty())
+                        .map(all -> all.stream().map(PlanBodies::notice).toList()));
+    }
+
+    private static GitOpsPlanRolloutNoticeDto notice(RolloutNotice notice) {
+        return new GitOpsPlanRolloutNoticeDto(
+                notice.kind().name().toLowerCase(Locale.ROOT),
+                notice.fleet(),
+                notice.rollout().uuid(),
+                notice.text());
     }
 
     private static GitOpsPlanMissingFactorDto missingFactor(DeclarationPlanner.Subject subject) {

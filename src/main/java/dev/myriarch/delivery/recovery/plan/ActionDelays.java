@@ -48,6 +48,10 @@ final class ActionDelays {
         context.rollouts()
                 .findLive(fleet.name(), RolloutKind.CONFIG)
                 .ifPresent(_ -> delays.add("its unfinished rollout"));
+        if (context.rollouts().openPauses(fleet.name(), RolloutKind.CONFIG).stream()
+                .anyMatch(pause -> pause.fleet().equals(fleet.name()))) {
+            delays.add("a resume if it still has the change that an operator paused");
+        }
         fleet.selfTelemetry().ifPresent(_ -> delays.add("exporter backlogs"));
         return delays;
     }

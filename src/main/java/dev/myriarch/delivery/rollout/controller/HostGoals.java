@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.delivery.rollout.policy.PolicyNames;
 import dev.myriarch.delivery.hostpackage.HostTarget;
 import dev.myriarch.delivery.rollout.EphemeralNote;
 import dev.myriarch.delivery.rollout.RolloutEvent;
@@ -33,9 +34,7 @@ record HostGoals(RolloutRunner runner) {
         PolicySnapshot policy =
                 runner.policy(
                         current,
-                        isProgram(hostPackage)
-                                ? fleet.updates().versionPolicy()
-                                : fleet.updates().configPolicy(),
+                        PolicyNames.of(fleet, RolloutKind.of(hostPackage), false),
                         RolloutKind.of(hostPackage));
         boolean isExpedited = isProven && hostPackage == HostPackage.SECRETS;
         Value.Mapping notes =

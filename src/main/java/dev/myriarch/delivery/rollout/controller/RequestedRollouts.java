@@ -67,7 +67,8 @@ public final class RequestedRollouts {
         FleetView.Goal goal = runner.goal(scope.active(), scope.fleet());
         boolean _ =
                 runner.write(
-                        plan(runner.nextId(), scope, goal, Optional.empty()), RolloutRunner.GITOPS);
+                        runner.keepingPause(plan(runner.nextId(), scope, goal, Optional.empty())),
+                        RolloutRunner.GITOPS);
     }
 
     /**

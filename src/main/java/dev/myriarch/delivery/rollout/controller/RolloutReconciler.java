@@ -47,6 +47,7 @@ final class RolloutReconciler {
     private final InstantSource clock;
     private final Function<RolloutId, Surroundings> surroundings;
     private final Predicate<Rollout> awaitsPlan;
+    private final Predicate<RolloutView> updateFreezes;
     private final Predicate<Decision> write;
     private final BoundedCycle<RolloutId> cycle;
 
@@ -63,6 +64,7 @@ final class RolloutReconciler {
 
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private Optional<String> mark = Optional.empty();
+    private String lastRevision = "";
 
     /**
      * @param state before the last decisions
@@ -72,6 +74,7 @@ final class RolloutReconciler {
 
     /**
      * @param awaitsPlan whether a rollout is left alone, because the planner is about to end it
+     * @param updateFreezes stores edited freezes, and says whether the view is outdated
      * @param write says false when somebody else was faster
      */
     RolloutReconciler(
@@ -79,18 +82,28 @@ final class RolloutReconciler {
             InstantSource clock,
             Function<RolloutId, Surroundings> surroundings,
             Predicate<Rollout> awaitsPlan,
+            Predicate<RolloutView> updateFreezes,
             Predicate<Decision> write) {
         this.views = views;
         this.clock = clock;
         this.surroundings = surroundings;
         this.awaitsPlan = awaitsPlan;
+        this.updateFreezes = updateFreezes;
         this.write = write;
         this.cycle = new BoundedCycle<>("the rollout tick", clock);
     }
 
-    void tick() {
+    /**
+     * @param revision the active one; a new one makes every rollout due, as it may edit freezes
+     */
+    void tick(String revision) {
         turn.lock();
         try {
+            if (!revision.equals(lastRevision)) {
+                quiet.replaceAll(
+                        (_, each) -> new Quiet(each.state(), each.around(), clock.instant()));
+                lastRevision = revision;
+            }
             Map<RolloutId, Moving> due = new LinkedHashMap<>();
             starting(this::listen).stream()
                     .filter(rollout -> !isQuiet(rollout))
@@ -197,6 +210,9 @@ final class RolloutReconciler {
             return Optional.of(Decision.nothing(Optional.empty(), ""));
         }
         RolloutView bare = found.get();
+        if (updateFreezes.test(bare)) {
+            return Optional.empty();
+        }
         if (around.readOnly() && bare.rollout().change().kind().isVersioned()) {
             return Optional.of(RolloutDecider.decide(bare, new EngineEvent.Tick(), begin));
         }

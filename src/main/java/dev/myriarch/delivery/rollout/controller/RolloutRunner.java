@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.EphemeralNote;
@@ -166,6 +167,7 @@ public final class RolloutRunner {
                         clock,
                         this::around,
                         this::hasLostItsFleet,
+                        this::updateFreezes,
                         decision -> write(decision, SYSTEM));
     }
 
@@ -273,13 +275,16 @@ public final class RolloutRunner {
                         .isPresent();
         return awaitsApproval && !stores.revisions().store().hasMembers(fleet.name())
                 ? RolloutPlanner.planEmptied(view, clock.instant())
-                : gated(
-                        current,
-                        fleet,
-                        view,
-                        withCanaries(
+                : keepingPause(
+                        gated(
+                                current,
+                                fleet,
                                 view,
-                                each -> RolloutPlanner.plan(each, unverified, clock.instant())));
+                                withCanaries(
+                                        view,
+                                        each ->
+                                                RolloutPlanner.plan(
+                                                        each, unverified, clock.instant()))));
     }
 
     /** The agents of a fleet that the last {@link #plan} left waiting to catch up. */
@@ -296,6 +301,12 @@ public final class RolloutRunner {
 
     public CatchUpWaits catchUpWaits() {
         return catchUpWaits;
+    }
+
+    /** See {@link PauseGuard}. */
+    Decision keepingPause(Decision plan) {
+        return new PauseGuard(stores.rollouts(), stores.canaries().rendered())
+                .apply(plan, clock.instant());
     }
 
     /** See {@link Canaries}. */
@@ -499,7 +510,7 @@ public final class RolloutRunner {
 
     /** Lets every live rollout go on as far as it can. */
     public void tick() {
-        reconciler.tick();
+        reconciler.tick(snapshot.current().map(Snapshot::revision).orElse(""));
     }
 
     /** Whether a tick has found a rollout ended since the last call; a commit may wait for that. */
@@ -523,6 +534,15 @@ public final class RolloutRunner {
                         .isPresent();
     }
 
+    /** True if the view has outdated freezes, so that the caller must read the rollout again. */
+    private boolean updateFreezes(RolloutView view) {
+        Optional<Decision> update =
+                snapshot.current()
+                        .flatMap(active -> FreezeUpdates.decide(view, active, clock.instant()));
+        update.ifPresent(decision -> write(decision, GITOPS));
+        return update.isPresent();
+    }
+
     private Surroundings around(RolloutId id) {
         Surroundings calm = surroundings.get();
         return dispatcher.isBusy(id) ? calm.withBusyExecutor() : calm;
@@ -542,6 +562,9 @@ public final class RolloutRunner {
             Optional<RolloutView> view = stores.views().view(id, event, surroundings.get());
             if (view.isEmpty()) {
                 return List.of();
+            }
+            if (updateFreezes(view.get())) {
+                continue;
             }
             Instant now = clock.instant();
             Decision decision = RolloutDecider.decide(view.get(), event, now);

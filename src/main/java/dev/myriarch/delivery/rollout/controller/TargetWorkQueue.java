@@ -93,6 +93,7 @@ public final class TargetWorkQueue {
             int currentWave,
             List<WaveStatus> waves,
             boolean awaitsAgent,
+            Value.Mapping policy,
             Value.Mapping annotations,
             Optional<StartPermit> release,
             Surroundings around,
@@ -109,6 +110,7 @@ public final class TargetWorkQueue {
                     rollout.state().currentWave(),
                     rollout.waves().stream().map(Rollout.Wave::status).toList(),
                     WaveSteps.awaitsAgent(new RolloutDraft(view, rollout.state().updatedAt())),
+                    rollout.policy(),
                     rollout.annotations(),
                     rollout.analysis().map(Analysis::release),
                     view.surroundings()

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout.controller;
 
+import dev.myriarch.delivery.rollout.policy.PolicyNames;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.EphemeralNote;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -273,7 +275,7 @@ public final class VersionPlans {
                 unplanned.add(fleet);
                 return;
             }
-            Decision decision = isDeleted ? plan : gated(view, plan, now);
+            Decision decision = isDeleted ? plan : runner.keepingPause(gated(view, plan, now));
             if (runner.write(decision, goal.map(Goal::by).orElse(RolloutRunner.GITOPS))) {
                 decision.changes().stream()
                         .filter(Change.RecordPlannedTarget.class::isInstance)
@@ -360,7 +362,9 @@ public final class VersionPlans {
                 view.live()
                         .filter(live ->
                                 live.rollout().state().status() == RolloutStatus.PAUSED
-                                        && ConfigGate.isHeld(live.rollout()));
+                                        && ConfigGate.isHeld(live.rollout()))
+                        // Only an operator ends an operator's pause.
+                        .filter(live -> !OperatorPause.wasCarriedTo(live.rollout()));
         if (held.isEmpty() || !plan.changes().isEmpty() || !isGateReady(view)) {
             return plan;
         }
@@ -390,12 +394,8 @@ public final class VersionPlans {
     }
 
     private Goal goal(Snapshot current, Fleet fleet, VersionTarget target) {
-        Fleet.Updates updates = fleet.updates();
         boolean isChosen = target.source() == VersionTarget.Source.UI;
-        String policy =
-                isChosen
-                        ? updates.selection().rolloutPolicy().orElse(updates.versionPolicy())
-                        : updates.versionPolicy();
+        String policy = PolicyNames.of(fleet, RolloutKind.VERSION, isChosen);
         Optional<VersionSelection.Choice> choice =
                 target.selection().filter(_ -> isChosen).map(VersionSelection::choice);
         return new Goal(

@@ -162,6 +162,8 @@ final class RolloutSql {
             WHERE rollout_id = ? AND wave = ? AND acknowledged_failures = ?
             """;
 
+    static final String SET_POLICY = "UPDATE rollouts SET policy = ? WHERE id = ?";
+
     static final String SET_ANALYSIS = "UPDATE rollouts SET analysis = ? WHERE id = ?";
 
     static final String SET_CHECKS =

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.pg;
 
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFailures;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -178,6 +179,11 @@ public final class RolloutStorePg implements RolloutStore {
                         rows.getFirst().agents(),
                         rows.getFirst().failed(),
                         rows.stream().flatMap(each -> each.hosts().stream()).toList());
+    }
+
+    @Override
+    public List<OperatorPause> openPauses(String fleet, RolloutKind kind) {
+        return OperatorPausesPg.open(database, fleet, kind);
     }
 
     @Override

@@ -178,6 +178,10 @@ final class RolloutWriter {
         return switch (change) {
             case RolloutChange.SetStatus set -> setStatus(set);
             case RolloutChange.SetProgress set -> setProgress(set);
+            case RolloutChange.SetPolicy(var policy) ->
+                    hit(
+                            RolloutSql.SET_POLICY,
+                            parameters -> parameters.json(StoredText.json(policy)).uuid(id.uuid()));
             case RolloutChange.SetWaveStatus set -> setWaveStatus(set);
             case RolloutChange.ApproveWave approve -> approveWave(approve);
             case RolloutChange.AcknowledgeFailures acknowledge -> acknowledge(acknowledge);

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.policy;
 
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Source;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Timing;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Windows;
@@ -66,6 +67,13 @@ public final class PolicyJson {
         entries.put(
                 "freezes",
                 sequence(policy.gates().freezes().stream().map(WindowJson::write).toList()));
+        return new Value.Mapping(entries);
+    }
+
+    /** A stored policy with other freezes. Fields that this release does not know stay. */
+    public static Value.Mapping withFreezes(Value.Mapping stored, List<Freeze> freezes) {
+        Map<String, Value> entries = new LinkedHashMap<>(stored.entries());
+        entries.put("freezes", sequence(freezes.stream().map(WindowJson::write).toList()));
         return new Value.Mapping(entries);
     }
 

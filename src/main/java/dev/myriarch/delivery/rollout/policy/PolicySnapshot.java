@@ -20,7 +20,8 @@ import java.util.Set;
 
 /**
  * The policy that a rollout keeps for its whole life: the one in Git as it was when the rollout was
- * created, with every default filled in. {@link PolicyJson} is its stored form.
+ * created, with every default filled in. Only its freezes follow the active revision. {@link
+ * PolicyJson} is its stored form.
  *
  * @param waves the waves of the rollout, at the same index
  * @param maxConcurrent agents that change at the same time; 0 means any number

@@ -60,6 +60,7 @@ class PlanBodiesTest {
                         List.of(),
                         inventory.result(),
                         List.of(),
+                        List.of(),
                         List.of());
 
         assertThat(
@@ -111,6 +112,7 @@ class PlanBodiesTest {
                         List.of(),
                         new InventoryCoverageCheck(new Snapshot("r", List.of()), "an agent")
                                 .result(),
+                        List.of(),
                         List.of(),
                         List.of());
         PlanBodies bodies =
@@ -167,6 +169,7 @@ class PlanBodiesTest {
                         List.of(),
                         new InventoryCoverageCheck(new Snapshot("r", List.of()), "an agent")
                                 .result(),
+                        List.of(),
                         List.of(),
                         List.of());
         return new PlanBodies(_ -> Optional.of(now), TestRedactor.create(), (_, _) -> false)

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.simulation;
 
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.recovery.EarlierRevision;
 import dev.myriarch.delivery.recovery.RevertStore;
 import dev.myriarch.delivery.rollout.KeptRollout;
@@ -125,6 +126,11 @@ record StoreAdapter(World world) implements DecisionStore, RevertStore {
     List<FleetView.Candidate> candidates(
             String fleet, PolicySnapshot policy, Collection<AgentId> ids) {
         return world.store().candidates(fleet, row -> ids.contains(row.id()));
+    }
+
+    /** The model has no timeline. The week simulation checks that pauses outlast rollouts. */
+    List<OperatorPause> openPauses(String fleet, RolloutKind kind) {
+        return List.of();
     }
 
     Set<AgentId> unapproved(String fleet, RolloutKind kind, List<AgentId> ids) {

@@ -1,0 +1,191 @@
+package dev.myriarch.delivery.preview;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import java.time.Instant;
+import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
+import dev.myriarch.delivery.rollout.policy.Zones;
+import dev.myriarch.delivery.rollout.policy.StartTimes.StartTime;
+import dev.myriarch.delivery.rollout.policy.StartTimes;
+import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
+import dev.myriarch.delivery.rollout.decision.Estimate.TargetGroup;
+import dev.myriarch.delivery.rollout.decision.DecisionContext;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.OperatorPause;
+import dev.myriarch.delivery.preview.Preview.PlannedRollout;
+import dev.myriarch.delivery.preview.Preview.FleetChange;
+import dev.myriarch.delivery.preview.RolloutNotice.Kind;
+
+/**
+ * Finds the {@link RolloutNotice}s of a revision.
+ *
+ * @param fleets those in which the revision changes something
+ */
+record RolloutNotices(
+        Previewer.Rollouts rollouts, Snapshot candidate, List<FleetChange> fleets, Instant now) {
+    List<RolloutNotice> all() {
+        List<RolloutNotice> notices = new ArrayList<>();
+        for (FleetChange fleet : fleets) {
+            fleet.rollout()
+                    .flatMap(planned -> ofPause(fleet.name(), planned))
+                    .ifPresent(notices::add);
+        }
+        for (Rollout live : rollouts.store().live()) {
+            ofVersionPause(live).ifPresent(notices::add);
+            if (!isReplaced(live)) {
+                var view = RolloutView.of(live, List.of(), rollouts.surroundings().get());
+                FreezeUpdates.edited(view, candidate)
+                        .flatMap(freezes -> ofFreezes(view, freezes))
+                        .ifPresent(notices::add);
+            }
+        }
+        return notices;
+    }
+
+    private boolean isReplaced(Rollout live) {
+        RolloutKind kind = live.change().kind();
+        return fleets.stream()
+                .filter(fleet -> fleet.name().equals(live.change().fleet()))
+                .anyMatch(fleet ->
+                        kind == RolloutKind.CONFIG
+                                ? fleet.rollout().filter(PlannedRollout::replaces).isPresent()
+                                : kind == RolloutKind.VERSION && fleet.version().isPresent());
+    }
+
+    private static Optional<RolloutNotice> ofPause(String fleet, PlannedRollout planned) {
+        return planned.pause()
+                .map(outcome -> {
+                    OperatorPause pause = outcome.pause();
+                    if (!planned.replaces()
+                            && planned.underWay().equals(Optional.of(pause.rollout()))) {
+                        return notice(
+                                Kind.PAUSE_STAYS,
+                                fleet,
+                                pause,
+                                "this revision waits for the change");
+                    }
+                    return outcome.isKept()
+                            ? notice(
+                                    Kind.PAUSE_STAYS,
+                                    fleet,
+                                    pause,
+                                    "the new rollout starts paused, because it still has the change")
+                            : notice(
+                                    Kind.PAUSE_ENDS,
+                                    fleet,
+                                    pause,
+                                    "the new rollout starts without a pause, because it edits or undoes the change");
+                });
+    }
+
+    private Optional<RolloutNotice> ofVersionPause(Rollout live) {
+        String fleet = live.change().fleet();
+        boolean isGone = candidate.fleet(fleet).isEmpty();
+        if (live.change().kind() != RolloutKind.VERSION || !(isGone || isReplaced(live))) {
+            return Optional.empty();
+        }
+        return rollouts.store().openPauses(fleet, RolloutKind.VERSION).stream()
+                .filter(pause -> pause.rollout().equals(live.id()))
+                .findFirst()
+                .map(pause ->
+                        isGone
+                                ? notice(
+                                        Kind.PAUSE_STAYS,
+                                        fleet,
+                                        pause,
+                                        "in the next fleet of its agents, a rollout starts paused if it has the version")
+                                : notice(
+                                        Kind.PAUSE_ENDS,
+                                        fleet,
+                                        pause,
+                                        "the new version rolls out without a pause, and replaces that"));
+    }
+
+    private static RolloutNotice notice(
+            Kind kind, String fleet, OperatorPause pause, String result) {
+        return new RolloutNotice(
+                kind,
+                fleet,
+                pause.rollout(),
+                "%s of rollout %s, which an operator %s"
+                        .formatted(result, pause.origin(), pause.text()));
+    }
+
+    /** Empty if no agent is left to start. */
+    private Optional<RolloutNotice> ofFreezes(RolloutView view, List<Freeze> edited) {
+        Rollout live = view.rollout();
+        List<TargetGroup> waiting = rollouts.views().waiting(live.id(), view.policy());
+        if (waiting.isEmpty() || live.state().status() == RolloutStatus.ROLLING_BACK) {
+            return Optional.empty();
+        }
+        if (live.annotations().entries().containsKey(DecisionContext.FREEZE_OVERRIDE)) {
+            return about(
+                    live,
+                    Kind.FREEZE_CHANGES,
+                    "ignores the edited freezes, because an operator has overridden its freezes");
+        }
+        List<TargetGroup> held = frozen(view, waiting, edited);
+        if (!held.isEmpty()) {
+            StartTime last =
+                    held.stream()
+                            .map(group -> start(view, group, edited))
+                            .max(Comparator.comparing(each -> each.next().orElse(Instant.MAX)))
+                            .orElseThrow();
+            return about(
+                    live,
+                    Kind.FREEZE_HOLDS,
+                    "holds %s for the freeze %s%s"
+                            .formatted(
+                                    agents(held),
+                                    Quote.of(last.freeze()),
+                                    last.next().map(end -> " until " + end).orElse("")));
+        }
+        List<TargetGroup> released = frozen(view, waiting, view.policy().gates().freezes());
+        return released.isEmpty()
+                ? about(
+                        live,
+                        Kind.FREEZE_CHANGES,
+                        "has yet to start %s, and gets the edited freezes; none is in effect now"
+                                .formatted(agents(waiting)))
+                : about(
+                        live,
+                        Kind.FREEZE_RELEASES,
+                        "no longer holds %s for a freeze".formatted(agents(released)));
+    }
+
+    private List<TargetGroup> frozen(
+            RolloutView view, List<TargetGroup> groups, List<Freeze> freezes) {
+        return groups.stream()
+                .filter(group -> start(view, group, freezes).obstacle().isPresent())
+                .toList();
+    }
+
+    private StartTime start(RolloutView view, TargetGroup group, List<Freeze> freezes) {
+        return StartTimes.ofAgent(
+                List.of(),
+                freezes,
+                Zones.of(group.timezone(), view.policy().windows().defaultTimezone()),
+                now);
+    }
+
+    private static String agents(List<TargetGroup> groups) {
+        return Plural.of(groups.stream().mapToInt(TargetGroup::agents).sum(), "agent");
+    }
+
+    private static Optional<RolloutNotice> about(Rollout live, Kind kind, String result) {
+        return Optional.of(
+                new RolloutNotice(
+                        kind,
+                        live.change().fleet(),
+                        live.id(),
+                        "the rollout %s %s".formatted(live.id(), result)));
+    }
+}

@@ -1,0 +1,51 @@
+package dev.myriarch.delivery.rollout.pg;
+
+import java.util.List;
+import dev.myriarch.lib.db.Database;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.OperatorPause;
+
+/** Reads open {@link OperatorPause}s from the timelines of rollouts. */
+final class OperatorPausesPg {
+    /**
+     * A superseded rollout keeps its pause until another one takes it over. A later rollout of its
+     * fleet, or of the asking fleet, ends the pause, except one that takes a commit's change away
+     * while Git may still have it, or only lets agents catch up.
+     */
+    private static final String OPEN =
+            """
+            WITH unfinished AS MATERIALIZED (
+              SELECT r.id, r.fleet, r.status, r.created_at FROM rollouts r
+              WHERE r.kind = ? AND r.status IN ('paused', 'superseded') AND r.purpose <> 'restart' AND r.fleet NOT LIKE '%%/%%'
+                AND (SELECT true FROM rollouts n
+                  WHERE n.fleet IN (r.fleet, ?) AND n.kind = r.kind AND n.created_at > r.created_at AND n.purpose <> 'restart'
+                    AND (r.purpose = 'revert' OR n.purpose = 'change'
+                      AND n.annotations -> 'withdrawsPromotion' IS NULL AND n.annotations -> 'catchUp' IS NULL)
+                  LIMIT 1) IS NULL)
+            SELECT r.id, r.fleet, COALESCE(e.details ->> 'pause', e.text) AS text,
+              COALESCE((SELECT id FROM rollouts WHERE id = (e.details ->> 'pausedRollout')::uuid), r.id) AS origin
+            FROM unfinished r CROSS JOIN LATERAL (SELECT type, text, details FROM rollout_events
+              WHERE rollout_id = r.id AND (type IN ('resumed', 'retried') OR type = 'paused'
+                AND (text = 'paused' OR text LIKE 'paused: %%' OR details -> 'pause' IS NOT NULL))
+              ORDER BY id DESC LIMIT 1) e
+            WHERE CASE WHEN e.type = 'paused' THEN r.status = 'paused' OR (SELECT true FROM rollouts n
+              WHERE n.created_at >= r.created_at AND n.annotations ->> '%s' = r.id::text LIMIT 1) IS NULL END
+            ORDER BY r.created_at DESC, r.id
+            """
+                    .formatted(OperatorPause.CARRIED_FROM);
+
+    private OperatorPausesPg() {}
+
+    static List<OperatorPause> open(Database database, String fleet, RolloutKind kind) {
+        return database.list(
+                OPEN,
+                parameters -> parameters.text(kind.text()).text(fleet),
+                row ->
+                        new OperatorPause(
+                                new RolloutId(row.uuid("id")),
+                                row.text("fleet"),
+                                new RolloutId(row.uuid("origin")),
+                                row.text("text")));
+    }
+}
