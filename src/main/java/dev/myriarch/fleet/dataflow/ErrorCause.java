@@ -1,13 +1,14 @@
 package dev.myriarch.fleet.dataflow;
 
 import dev.myriarch.lib.base.Ellipsis;
+import dev.myriarch.lib.redaction.ParserErrors;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reduces a collector's log message about a failed export to its cause. */
 public final class ErrorCause {
-    public static final String PARTIAL_SUCCESS = "Partial success response";
+    private static final String PARTIAL_SUCCESS = "Partial success response";
 
     private static final int MAX_LENGTH = 200;
 
@@ -69,7 +70,13 @@ public final class ErrorCause {
 
     /** Whether the backend gave an answer that no retry changes. */
     public static boolean isRejection(String message) {
-        return message.startsWith(PARTIAL_SUCCESS) || !rejection(message).isEmpty();
+        return rejectsItems(message) || !rejection(message).isEmpty();
+    }
+
+    /** Whether the backend accepted the request, and rejected items in it. */
+    public static boolean rejectsItems(String message) {
+        return message.startsWith(PARTIAL_SUCCESS)
+                || message.startsWith(ParserErrors.REJECTED_DOCUMENT);
     }
 
     /** Whether a text such as {@code otlp: 401 Unauthorized, …} quotes the cause of a rejection. */

@@ -145,10 +145,11 @@ public record FlowHistory(
         Duration reported = Duration.ofNanos(report.timeNanos() - previous.report.timeNanos());
         boolean isPlausible =
                 reported.isPositive() && reported.minus(elapsed).abs().compareTo(MAX_DELAY) <= 0;
-        FlowFigures counts =
+        FlowFigures growth =
                 report.isDelta()
                         ? report.counts()
-                        : report.counts().since(previous.report.counts());
+                        : ElasticsearchRejections.growth(previous.report.counts(), report.counts());
+        FlowFigures counts = ElasticsearchRejections.apply(growth, rejected);
         // Rate times span must give the exact count of what a stopping collector dropped.
         boolean isFinal = previous.report.counts().hasQueues() && !report.counts().hasQueues();
         Duration span = isPlausible && !isFinal ? reported : elapsed;
@@ -174,7 +175,8 @@ public record FlowHistory(
         return appended(
                 new Last(report, to, start),
                 from,
-                report.counts().withRejected(ofThisProcess),
+                ElasticsearchRejections.apply(report.counts(), ofThisProcess)
+                        .withRejected(ofThisProcess),
                 uptime);
     }
 

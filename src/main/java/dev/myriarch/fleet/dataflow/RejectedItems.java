@@ -5,6 +5,7 @@ package dev.myriarch.fleet.dataflow;
  * count, and the collector samples its log, so the count is a minimum.
  *
  * @param timeNanos of the last log record, on the collector's clock
+ * @param count zero if the entry only names an exporter for {@link ElasticsearchRejections}
  */
 public record RejectedItems(ComponentSignal exporter, long timeNanos, double count) {
     /** In one report, and waiting for one agent's next metrics. */

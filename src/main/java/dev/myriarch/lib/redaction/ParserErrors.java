@@ -16,13 +16,22 @@ public final class ParserErrors {
                     "failed to execute statement", "statement",
                     "failed to eval condition", "condition");
 
-    /** The messages of operators and of OTTL. Their error is always about a record. */
+    /** What the Elasticsearch exporter logs for each rejected document. */
+    public static final String REJECTED_DOCUMENT = "failed to index document";
+
+    /**
+     * Such as {@code document_parsing_exception}, which Elasticsearch derives from a class name.
+     */
+    private static final Pattern ERROR_TYPE = Pattern.compile("[a-z_]{0,100}");
+
+    /** The messages of operators, OTTL and bulk indexing. Their error is always about a record. */
     private static final Pattern RECORD_MESSAGE =
             Pattern.compile(
                     "(?i)failed to (?:process|write|label|create) (?:entr|batch|header)"
                             + "|failed to (?:emit|decode) token|process (?:header entry|event)"
                             + "|running express(?:ion|ing) returned|there was error flushing combined"
-                            + "|failed to (?:execute statement|eval condition|obfuscate)");
+                            + "|failed to (?:execute statement|eval condition|obfuscate)|"
+                            + REJECTED_DOCUMENT);
 
     /** In any message or error, also in a backend's response. TLS and DNS read no records. */
     private static final Pattern PARSE_FAILURE =
@@ -60,7 +69,10 @@ public final class ParserErrors {
 
     /** Any other entry is returned as it is. */
     public static Entry withoutInput(Entry entry) {
-        if (!isAboutRecord(entry)) {
+        boolean isErrorType =
+                entry.message.equals(REJECTED_DOCUMENT)
+                        && ERROR_TYPE.matcher(entry.error).matches();
+        if (isErrorType || !isAboutRecord(entry)) {
             return entry;
         }
         return isRecordMessage(entry.message)

@@ -381,9 +381,9 @@ record LossRules(RoundInput round, ControlGroup control) {
         } else if (key.component().kind() == FlowComponentKind.RECEIVER) {
             code = FindingCode.DATA_REFUSED;
             effect = items + " refused";
-        } else if (error.startsWith(ErrorCause.PARTIAL_SUCCESS)) {
+        } else if (ErrorCause.rejectsItems(error)) {
             code = FindingCode.ITEMS_REJECTED;
-            // The count comes from log records, which the collector samples.
+            // The collector samples its log, and one document can hold several data points.
             effect = (problem.share() < 1 ? "at least " : "") + items + " rejected by the backend";
         } else {
             code = FindingCode.EXPORTS_FAIL;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.ElasticsearchRejections;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowReport;
 import dev.myriarch.fleet.dataflow.FlowSignal;
@@ -29,10 +30,11 @@ import java.util.stream.Stream;
 
 /**
  * Reads a collector's warnings and errors: the message, the error text without the input that a
- * parser or OTTL printed, the OTTL statement, an unset variable's name, and the reason and counts
- * of a partial success, but no other attribute. Collectors also send their info records, which can
- * hold users' data (the debug exporter prints it). These are skipped, except for failed exports,
- * which are logged at that level while they are being retried. Secrets are not redacted yet.
+ * parser or OTTL printed, the OTTL statement, an unset variable's name, the error type of a
+ * rejected document, and the reason and counts of a partial success, but no other attribute.
+ * Collectors also send their info records, which can hold users' data (the debug exporter prints
+ * it). These are skipped, except for failed exports, which are logged at that level while they are
+ * being retried. Secrets are not redacted yet.
  */
 final class LogsReader implements ResourceReader {
     /** Different messages in one request; further ones are skipped. */
@@ -46,7 +48,8 @@ final class LogsReader implements ResourceReader {
     private static final int ERROR = 17;
     private static final String KIND = "otelcol.component.kind";
     private static final String ID = "otelcol.component.id";
-    private static final Set<String> SCOPE_ATTRIBUTES = Set.of(KIND, ID);
+    private static final String SIGNAL = "otelcol.signal";
+    private static final Set<String> SCOPE_ATTRIBUTES = Set.of(KIND, ID, SIGNAL);
 
     /** Collector 0.164 uses the first, 0.149 the second, which can also be a record's attribute. */
     private static final List<String> ERROR_ATTRIBUTES = List.of("exception.message", "error");
@@ -59,9 +62,18 @@ final class LogsReader implements ResourceReader {
 
     private static final String REASON = "message";
 
+    /** Of a rejected document. Its {@code error.reason} and {@code index} can hold its values. */
+    private static final String ERROR_TYPE = "error.type";
+
     /** Messages whose detail is in an attribute of their own, and that attribute. */
     private static final Map<String, String> DETAILS =
-            Map.of(PARTIAL_SUCCESS, REASON, UNSET_VARIABLE, "name");
+            Map.of(
+                    PARTIAL_SUCCESS,
+                    REASON,
+                    UNSET_VARIABLE,
+                    "name",
+                    ParserErrors.REJECTED_DOCUMENT,
+                    ERROR_TYPE);
 
     private static final Map<String, FlowSignal> REJECTED =
             Map.of(
@@ -114,8 +126,9 @@ final class LogsReader implements ResourceReader {
         if (component.filter(ComponentRef::isTemporary).isPresent()) {
             return;
         }
+        Optional<FlowSignal> signal = FlowSignal.parse(attributes.getOrDefault(SIGNAL, ""));
         for (ByteString record : scope.getRecordsList()) {
-            readRecord(OtlpDecoding.parse(Otlp.LogRecord.parser(), record))
+            readRecord(OtlpDecoding.parse(Otlp.LogRecord.parser(), record), signal)
                     .ifPresent(line -> add(line, component));
         }
     }
@@ -158,12 +171,12 @@ final class LogsReader implements ResourceReader {
         }
     }
 
-    private static Optional<Line> readRecord(Otlp.LogRecord record) throws IOException {
+    private static Optional<Line> readRecord(Otlp.LogRecord record, Optional<FlowSignal> signal)
+            throws IOException {
         int severity = record.getSeverityNumber();
         String body = OtlpDecoding.text(record.getBody());
         Map<String, String> attributes =
                 OtlpDecoding.attributes(record.getAttributesList(), RECORD_ATTRIBUTES);
-        boolean isPartial = body.equals(PARTIAL_SUCCESS);
         String error =
                 (DETAILS.containsKey(body)
                                 ? Stream.of(DETAILS.get(body))
@@ -186,7 +199,17 @@ final class LogsReader implements ResourceReader {
                         severity >= ERROR,
                         ResourceReader.cut(message, MAX_MESSAGE_LENGTH),
                         record.getTimeUnixNano(),
-                        isPartial ? rejectedCounts(attributes) : Map.of()));
+                        rejectedBy(body, attributes, signal)));
+    }
+
+    private static Map<FlowSignal, Long> rejectedBy(
+            String body, Map<String, String> attributes, Optional<FlowSignal> signal) {
+        if (body.equals(ParserErrors.REJECTED_DOCUMENT)
+                && ElasticsearchRejections.isRejection(attributes.getOrDefault(ERROR_TYPE, ""))) {
+            // The number comes from the exporter's metric.
+            return signal.map(each -> Map.of(each, 0L)).orElse(Map.of());
+        }
+        return body.equals(PARTIAL_SUCCESS) ? rejectedCounts(attributes) : Map.of();
     }
 
     private static String message(String body, String statement, String error) {

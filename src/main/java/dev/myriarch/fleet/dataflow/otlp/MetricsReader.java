@@ -6,6 +6,7 @@ import dev.myriarch.fleet.dataflow.ByteKey;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.ElasticsearchRejections;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowReport;
@@ -35,6 +36,7 @@ final class MetricsReader implements ResourceReader {
     private static final Set<String> ATTRIBUTES =
             Set.of("receiver", "processor", "exporter", "data_type", "otel.signal");
     private static final String IN_FLIGHT = "otelcol_exporter_in_flight_requests";
+    private static final String DOCUMENTS = "otelcol.elasticsearch.docs.processed";
 
     /**
      * The names that the views of {@code selfTelemetry.bytes} give. The collector's own names are
@@ -81,6 +83,7 @@ final class MetricsReader implements ResourceReader {
     private final Map<ByteKey, Double> byteCounts = new HashMap<>();
     private double memory;
     private double cpu;
+    private double rejectedDocuments;
 
     /** Of the uptime, or else of the oldest counter: each series has its own start time. */
     private @Nullable Period period;
@@ -191,6 +194,10 @@ final class MetricsReader implements ResourceReader {
             components.replaceAll((key, figures) ->
                     hasNoRequest(key, figures) ? figures.withoutRequests() : figures);
         }
+        if (components.keySet().stream().anyMatch(ElasticsearchRejections::isExporter)) {
+            components.put(
+                    ElasticsearchRejections.COUNTER, figures(Field.FAILED, rejectedDocuments));
+        }
         Map<ByteKey, ByteFigures> bytes = new HashMap<>();
         byteCounts.forEach((key, count) -> bytes.put(key, ByteFigures.of(count)));
         return Optional.ofNullable(period)
@@ -210,6 +217,10 @@ final class MetricsReader implements ResourceReader {
 
     private void readMetric(EncodedMetric metric) throws IOException {
         String name = metric.name();
+        if (name.equals(DOCUMENTS)) {
+            boolean _ = metric.readPoints(Set.of("error.type", "outcome"), this::addDocuments);
+            return;
+        }
         if (!MEANINGS.containsKey(name) && !PROCESS_METRICS.contains(name)) {
             return;
         }
@@ -236,6 +247,16 @@ final class MetricsReader implements ResourceReader {
             if (hasUptime || period == null || first.start() < period.start) {
                 period = new Period(first.start(), first.time(), isDelta);
             }
+        }
+    }
+
+    private void addDocuments(Point point) {
+        if (point.value() >= 0
+                && point.value() <= MAX_VALUE
+                && ElasticsearchRejections.isRejection(
+                        point.attributes().getOrDefault("error.type", ""),
+                        point.attributes().getOrDefault("outcome", ""))) {
+            rejectedDocuments += point.value();
         }
     }
 

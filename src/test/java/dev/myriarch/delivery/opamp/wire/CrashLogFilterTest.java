@@ -106,4 +106,14 @@ final class CrashLogFilterTest {
                                 """))
                 .isEqualTo("Error: stopped\n");
     }
+
+    @Test
+    void rejectedDocumentLosesTheReasonThatQuotesIt() {
+        String log =
+                """
+                {"level":"error","msg":"failed to index document","index":"logs-4111","error.reason":"Preview of field's value: '4111'"}
+                """;
+
+        assertThat(filtered(log)).contains("failed to index document").doesNotContain("4111");
+    }
 }

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole rounds on written reports: their findings, their verdict, and the targets they release. */
 final class RoundTest {
@@ -158,16 +159,20 @@ final class RoundTest {
                 new ComponentFigures(0, 0, 0, 0, 50_000.0 * reports, 256 << 20));
     }
 
-    @Test
-    void anOnlyBatchThatAPartialSuccessRejectsFailsAlsoAtTheStart() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Partial success response: unknown tenant",
+                "failed to index document: security_exception"
+            })
+    void anOnlyBatchWhoseItemsAreRejectedFailsAlsoAtTheStart(String error) {
         IntFunction<FlowFigures> rare =
                 report ->
                         flow(
                                 Map.of("file_log", report == -6 || report == 0 ? 10 : 0),
                                 report == -6 ? 10 : 0,
                                 report == 0 ? 10 : 0);
-        fleet.add(0, VERIFYING, CHANGE, rare).error =
-                Optional.of("Partial success response: unknown tenant");
+        fleet.add(0, VERIFYING, CHANGE, rare).error = Optional.of(error);
 
         assertThat(findings(fleet.round(7, 0)))
                 .containsExactly("FAIL items_rejected:exporter:otlp_http:logs");

@@ -193,6 +193,42 @@ class OtlpRequestParserTest {
         }
     }
 
+    /**
+     * Exporter 0.146 in collector 0.164, with a mock of the bulk API. Of 1,000 records in each
+     * interval, the mock rejected 300 with a reason that quotes an email address, 100 as
+     * duplicates, and 50 with their whole request. It accepted all 200 spans.
+     */
+    @Test
+    void countsEveryDocumentThatElasticsearchRejectsAndKeepsOnlyTheErrorType() throws IOException {
+        FlowHistory history = FlowHistory.EMPTY;
+        for (int i = 1; i <= 2; i++) {
+            LogsReport logs =
+                    (LogsReport)
+                            recorded("0.164-elasticsearch-logs-" + i, () -> new LogsReader(at(0)))
+                                    .getFirst();
+            assertThat(logs.entries())
+                    .extracting(CollectorLogEntry::message)
+                    .contains("failed to index document: document_parsing_exception")
+                    .noneMatch(each -> each.contains("jane@"));
+            MetricsReport metrics =
+                    (MetricsReport)
+                            recorded("0.164-elasticsearch-metrics-" + i, MetricsReader::new)
+                                    .getFirst();
+            history = history.addRejected(logs.rejected()).add(metrics, at(4 * i));
+        }
+
+        ComponentRef exporter = new ComponentRef(FlowComponentKind.EXPORTER, "elasticsearch/main");
+        ComponentSignal records = new ComponentSignal(exporter, FlowSignal.LOGS);
+        for (FlowSample sample : history.samples()) {
+            ComponentFigures logs = sample.figures().of(records);
+            assertThat(logs.failed() / (logs.failed() + logs.sent())).isBetween(0.3499, 0.3501);
+            assertThat(sample.figures().of(new ComponentSignal(exporter, FlowSignal.TRACES)))
+                    .matches(spans -> spans.sent() > 0 && spans.failed() == 0);
+        }
+        assertThat(DroppingRule.next(Optional.empty(), history.samples()).orElseThrow().source())
+                .isEqualTo(records);
+    }
+
     @Test
     void partialSuccessWithoutRejectedItemsIsOnlyAWarning() {
         for (long count : List.of(0L, -5L)) {
