@@ -333,6 +333,25 @@ public enum IssueCode {
                 processors: [redaction/remove-secrets]   # lacks transform/remove-secrets
             """,
             "Run myrctl fix. Replace an edited fragment with the entry mask, and rotate the secrets that may have reached the backend."),
+    SAMPLER_DROPS_LOGS(
+            Weight.INFO,
+            "A probabilistic_sampler gets log records without a trace ID, and drops all of them whatever its percentage.",
+            """
+            pipelines:
+              logs:
+                receivers: [file_log]
+                processors: [probabilistic_sampler]
+            """,
+            "Replace it in this pipeline with the entry sample-logs. Or set fail_closed: false, which keeps every record without a trace ID."),
+    ENDPOINT_HAS_SIGNAL_PATH(
+            Weight.INFO,
+            "The endpoint of an otlp_http exporter ends in a signal's path, and the exporter appends another.",
+            """
+            exporters:
+              otlp_http:
+                endpoint: https://otlp.example.com/v1/logs   # requests go to /v1/logs/v1/logs
+            """,
+            "Remove the path from endpoint. A full URL belongs in logs_endpoint, metrics_endpoint or traces_endpoint."),
     INVALID_LIST_EDIT(
             Weight.ERROR,
             "An entry of lists is incomplete, its path leads to no list, or the list lacks the element named by before or after.",
@@ -729,6 +748,15 @@ public enum IssueCode {
             """,
             "Nothing is known to be wrong. The message says what is missing, such as"
                     + " a version, or a machine with that operating system."),
+    COLLECTOR_CHECKED_NOTHING(
+            Weight.WARNING,
+            "The collector of myrctl validate --collector could not check any configuration.",
+            """
+            kind: Fleet
+            spec:
+              collector: {version: 0.149.0}        # the only fleet, and auto cannot download it
+            """,
+            "The remarks say what each fleet lacks. Pass --collector PATH, add a sample agent, or leave out --collector."),
     UNCHECKED_SETTINGS(
             Weight.INFO,
             "These components' settings were not checked: there is no schema for this collector version,"

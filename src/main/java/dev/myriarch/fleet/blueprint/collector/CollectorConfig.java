@@ -66,6 +66,8 @@ public final class CollectorConfig {
         check.findings.addAll(SupervisorSettingsCheck.check(tree));
         check.findings.addAll(PlaintextSecretCheck.check(tree));
         check.findings.addAll(WeakMaskingCheck.check(tree));
+        check.findings.addAll(LogSamplerCheck.check(tree));
+        check.findings.addAll(SignalPathCheck.check(tree));
         check.checkReferences(tree);
         check.findings.addAll(ReleaseSettingsCheck.check(tree, basis));
         return check.findings;

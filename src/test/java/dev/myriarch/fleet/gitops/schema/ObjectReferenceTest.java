@@ -65,6 +65,9 @@ final class ObjectReferenceTest {
                     "supervisor_setting",
                     "collector_rejects",
                     "collector_not_checked",
+                    "collector_checked_nothing",
+                    "sampler_drops_logs",
+                    "endpoint_has_signal_path",
                     "distribution_not_declared",
                     "unchecked_settings");
 

@@ -1,0 +1,95 @@
+package dev.myriarch.fleet.blueprint.collector;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.platform.domain.IssueCode;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Configurations that a collector accepts, and that lose all their data. */
+final class DataLossRemarksTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    file_log | | | probabilistic_sampler | | 1
+                    filelog/a | | fail_closed: true | batch, probabilistic_sampler, transform | | 1
+                    journald | | | batch | probabilistic_sampler | 1
+                    syslog | | | probabilistic_sampler | probabilistic_sampler | 1
+                    file_log | include: [/trace_id.log] | | probabilistic_sampler | | 1
+                    otlp | | | probabilistic_sampler | | 0
+                    file_log | | | batch | | 0
+                    file_log | | fail_closed: false | probabilistic_sampler | | 0
+                    file_log | | from_attribute: id | probabilistic_sampler | | 0
+                    file_log | | sampling_priority: keep | probabilistic_sampler | | 0
+                    file_log | | | transform | probabilistic_sampler | 0
+                    file_log | operators: [{type: trace_parser}] | | probabilistic_sampler | | 0
+                    file_log | operators: [{type: json_parser, trace: {}}] | | probabilistic_sampler | | 0
+                    """)
+    void samplerIsReportedOnlyWhenItsLinesHaveNoTraceId(ArgumentsAccessor row) {
+        String config =
+                """
+                receivers: {%1$s: {%2$s}}
+                connectors: {forward: {}}
+                processors:
+                  batch: {}
+                  probabilistic_sampler: {sampling_percentage: 20, %3$s}
+                  transform: {log_statements: ['set(log.trace_id.string, log.body)']}
+                service:
+                  pipelines:
+                    logs: {receivers: [%1$s], processors: [%4$s], exporters: [forward]}
+                    logs/next: {receivers: [forward], processors: [%5$s], exporters: [debug]}
+                """
+                        .formatted(
+                                row.toList().stream()
+                                        .map(each -> Objects.toString(each, ""))
+                                        .toArray());
+
+        assertThat(remarks(config, IssueCode.SAMPLER_DROPS_LOGS))
+                .hasSize(Objects.requireNonNull(row.getInteger(5)))
+                .allMatch(each -> each.contains("sample-logs"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "otlp_http, https://h/private/v1/logs, logs, /v1/logs/v1/logs",
+        "otlphttp/a, ${env:URL}/v1/traces/, logs/a, /v1/traces/v1/logs",
+        "otlp_http, https://h/v1/metrics, metrics, ''",
+        "otlp_http, https://h/v1/logs/otlp, logs, ''",
+        "splunk_hec, https://h/v1/logs, logs, ''"
+    })
+    void endpointIsReportedOnlyWhenTheExporterAppendsASecondPath(
+            String id, String url, String pipeline, String path) {
+        String config =
+                """
+                exporters: {%1$s: {endpoint: "%2$s", metrics_endpoint: "https://h/v1/metrics"}}
+                service: {pipelines: {%3$s: {receivers: [otlp], exporters: [%1$s]}}}
+                """
+                        .formatted(id, url, pipeline);
+
+        assertThat(remarks(config, IssueCode.ENDPOINT_HAS_SIGNAL_PATH))
+                .hasSize(path.isEmpty() ? 0 : 1)
+                .allMatch(each -> each.contains(path) && !each.contains("private"));
+    }
+
+    private static List<String> remarks(String config, IssueCode code) {
+        Optional<String> version = Optional.of("0.164.0");
+        List<Finding> found =
+                CollectorConfig.check(
+                                FieldCheckTest.read(config),
+                                Optional.empty(),
+                                version,
+                                ComponentFields.bundled().basis(version))
+                        .stream()
+                        .filter(each -> each.code() == code)
+                        .toList();
+        assertThat(found).allMatch(each -> each.equals(each.asRemark()));
+        return found.stream().map(Finding::message).toList();
+    }
+}
