@@ -2,6 +2,8 @@ package dev.myriarch.myrctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -111,5 +113,40 @@ final class TeamChecksScenarioTest {
                 .contains("exit code 1", "shop/samples/tests/mask failed", "1 of 2 as expected");
         assertThat(run("diff", "old", "new", "--data"))
                 .contains("shop/samples/tests/mask", "user x");
+    }
+
+    @Test
+    void fleetOfAnotherSystemIsCheckedWithoutTheComponentsThatNeedIt() throws IOException {
+        team(".", "office", "os.type: windows", "set(log.body, \"windows\")");
+        Path blueprint = folder.resolve("office/blueprint.yaml");
+        String config =
+                Files.readString(blueprint)
+                        .replace("include: [/log/a.log]", "channel: System")
+                        .replace("file_log", "windows_event_log");
+        Files.writeString(blueprint, config);
+        assertThat(run("validate", "--strict"))
+                .contains("exit code 0", "receivers::windows_event_log was not fully checked");
+
+        Files.writeString(blueprint, config.replace("set(", "sett("));
+        assertThat(run("validate", "--strict"))
+                .contains("exit code 1", "rejects processors::transform");
+    }
+
+    @Test
+    void commandsThatCheckNothingSaySoAndFailStrict() throws IOException {
+        team(".", "web", "team: web", MASK);
+        Path blueprint = folder.resolve("web/blueprint.yaml");
+        Files.writeString(
+                blueprint,
+                Files.readString(blueprint).replace("[debug]", "[debug, '${env:MORE}']"));
+
+        assertThat(run("validate"))
+                .contains("exit code 0", "is accepted, but no collector checked it");
+        assertThat(run("validate", "--strict"))
+                .contains("exit code 1", "collector_checked_nothing", "1 warning");
+        assertThat(run("test")).contains("exit code 0", "nothing was compared");
+        assertThat(run("test", "--strict")).contains("exit code 2", "nothing was compared");
+        assertThat(CommandRun.in(folder, "diff", ".", ".").transcript())
+                .contains("exit code 0", "nothing was compared");
     }
 }

@@ -63,7 +63,10 @@ public final class ServerAuditCommand {
             if (!findings.isEmpty()) {
                 return CHANGED;
             }
-            out.println("OK: intact entries: %d".formatted(check.count()));
+            out.println(
+                    check.count() == 0
+                            ? "nothing was checked: the hash chain has no entries"
+                            : "OK: intact entries: %d".formatted(check.count()));
             out.println("end: %d:%s".formatted(check.end().position(), check.end().hash()));
             return 0;
         }

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * to one call.
  */
 final class CollectorErrorParser {
+    static final String LACKS_COMPONENT = "this collector has no ";
+
     private static final Pattern PREAMBLE =
             Pattern.compile(
                     "^(Error: )?(invalid configuration: )?(failed to get config: )?(cannot unmarshal the configuration: )?(failed to build pipelines: )?");
@@ -86,8 +88,11 @@ final class CollectorErrorParser {
             add(
                     Kind.UNKNOWN_NAME,
                     SettingPath.of(unknown.group(1), unknown.group(3)),
-                    "this collector has no %s \"%s\""
-                            .formatted(unknown.group(1).replaceFirst("s$", ""), unknown.group(2)));
+                    LACKS_COMPONENT
+                            + "%s \"%s\""
+                                    .formatted(
+                                            unknown.group(1).replaceFirst("s$", ""),
+                                            unknown.group(2)));
         } else if (line.startsWith("'exporters' the logging exporter")) {
             SettingPath logging =
                     nodes.keySet().stream()

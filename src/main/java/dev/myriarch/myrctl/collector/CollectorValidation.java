@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -38,7 +37,6 @@ import java.util.stream.Collectors;
 public final class CollectorValidation {
     private static final int MAX_MESSAGE_LENGTH = 600;
     private static final String OS_TYPE = "os.type";
-    private static final Pattern NAMES_SYSTEM = Pattern.compile("(?i)windows|linux|darwin|macos");
 
     private final Snapshot snapshot;
     private final CollectorSource collectors;
@@ -51,8 +49,10 @@ public final class CollectorValidation {
     /**
      * @param summary a line that says how many configurations which collector was given
      * @param accepted the components that passed in every rendering, by {@link CheckCoverage#key}
+     * @param hasChecked whether a collector accepted or rejected any component
      */
-    public record Result(List<Issue> issues, String summary, Set<String> accepted) {}
+    public record Result(
+            List<Issue> issues, String summary, Set<String> accepted, boolean hasChecked) {}
 
     private record Distinct(CollectorProgram collector, ConfigHash hash) {}
 
@@ -66,12 +66,26 @@ public final class CollectorValidation {
             Fleet fleet,
             RenderRequest.AgentContext agent,
             Optional<String> version,
+            HostSystem system,
             String context,
             UnaryOperator<Finding> judge) {}
 
-    /** A configuration, with the first agent that gets it. */
+    /** A configuration, with the first of its agents for which the fewest errors are excused. */
     private record Rendering(
-            CollectorProgram collector, Value config, List<String> components, Subject subject) {}
+            CollectorProgram collector, Value config, List<String> components, Subject subject) {
+        List<RenderingValidator.Verdict> validate() {
+            return RenderingValidator.validate(collector, config, subject.system());
+        }
+
+        /** A verdict on the whole configuration means that the collector did not get through it. */
+        boolean isCheckedBy(List<RenderingValidator.Verdict> verdicts) {
+            List<String> parts =
+                    verdicts.stream().map(each -> each.path().prefix(2).toString()).toList();
+            return verdicts.stream().anyMatch(RenderingValidator.Verdict::isError)
+                    || (verdicts.stream().allMatch(each -> each.path().depth() > 0)
+                            && !parts.containsAll(components));
+        }
+    }
 
     private CollectorValidation(Snapshot snapshot, CollectorSource collectors) {
         this.snapshot = snapshot;
@@ -88,13 +102,13 @@ public final class CollectorValidation {
         List<List<RenderingValidator.Verdict>> verdicts =
                 ParallelRuns.all(
                         all.stream()
-                                .<Supplier<List<RenderingValidator.Verdict>>>map(each ->
-                                        () ->
-                                                RenderingValidator.validate(
-                                                        each.collector(), each.config()))
+                                .<Supplier<List<RenderingValidator.Verdict>>>map(
+                                        each -> each::validate)
                                 .toList());
+        boolean hasChecked = false;
         for (int index = 0; index < all.size(); index++) {
             validation.report(all.get(index), verdicts.get(index));
+            hasChecked |= all.get(index).isCheckedBy(verdicts.get(index));
         }
         String names =
                 all.stream()
@@ -108,11 +122,11 @@ public final class CollectorValidation {
                         ? "no configuration was checked by a collector"
                         : "ran %s on %s"
                                 .formatted(names, Plural.of(all.size(), "distinct configuration")),
-                Set.copyOf(validation.submitted));
+                Set.copyOf(validation.submitted),
+                hasChecked);
     }
 
     private void collect() {
-
         for (SampleAgent sample : snapshot.samples()) {
             if (BridgeLock.isBridge(sample.attributes(), Map.of())) {
                 continue;
@@ -125,6 +139,7 @@ public final class CollectorValidation {
                                 fleet,
                                 agent,
                                 sample.collectorVersion(),
+                                system(agent, HostSystem.SAME),
                                 Issue.context(sample.name(), fleet.name()),
                                 UnaryOperator.identity()));
             }
@@ -138,17 +153,19 @@ public final class CollectorValidation {
                                             fleet,
                                             agent.context(),
                                             agent.context().collectorVersion(),
+                                            system(agent.context(), HostSystem.UNKNOWN),
                                             agent.messageContext(),
-                                            finding -> judge(agent, finding))));
+                                            agent::judge)));
         }
     }
 
-    /** A selector without os.type may be for another system than this machine has. */
-    private static Finding judge(SelectorAgent agent, Finding finding) {
-        return !agent.context().attributes().containsKey(OS_TYPE)
-                        && NAMES_SYSTEM.matcher(finding.message()).find()
-                ? Finding.info(IssueCode.COLLECTOR_NOT_CHECKED, finding.origin(), finding.message())
-                : agent.judge(finding);
+    private static HostSystem system(RenderRequest.AgentContext agent, HostSystem ifUnstated) {
+        return Optional.ofNullable(agent.attributes().get(OS_TYPE))
+                .map(os ->
+                        os.equalsIgnoreCase(LocalPlatform.os())
+                                ? HostSystem.SAME
+                                : HostSystem.OTHER)
+                .orElse(ifUnstated);
     }
 
     private void collect(Subject subject) {
@@ -159,14 +176,7 @@ public final class CollectorValidation {
         }
         List<String> components = rendered.coverage().stream().map(CheckCoverage::key).toList();
         submitted.addAll(components);
-        String os = subject.agent().attributes().getOrDefault(OS_TYPE, LocalPlatform.os());
-        CollectorSource.Choice choice =
-                os.equalsIgnoreCase(LocalPlatform.os())
-                        ? collectors.choose(fleet, subject.version())
-                        : new CollectorSource.Choice.Unavailable(
-                                "the configuration is for %s; run this command there"
-                                        .formatted(os));
-        switch (choice) {
+        switch (collectors.choose(fleet, subject.version())) {
             case CollectorSource.Choice.Unavailable(String reason) -> {
                 skipped.addAll(components);
                 add(
@@ -176,18 +186,37 @@ public final class CollectorValidation {
                                 "not checked by the collector: " + reason),
                         subject);
             }
-            case CollectorSource.Choice.Found(CollectorProgram collector) ->
-                    renderings.computeIfAbsent(
-                            new Distinct(collector, rendered.hash()),
-                            _ ->
-                                    new Rendering(
-                                            collector,
-                                            YamlReader.read(rendered.body(), YamlLimits.defaults())
-                                                    .getFirst()
-                                                    .toValue(),
-                                            components,
-                                            subject));
+            case CollectorSource.Choice.Found(CollectorProgram collector) -> {
+                if (subject.system() == HostSystem.OTHER) {
+                    remarkOnOtherSystem(subject, components);
+                }
+                Distinct key = new Distinct(collector, rendered.hash());
+                Rendering known = renderings.get(key);
+                if (known == null || subject.system().compareTo(known.subject().system()) < 0) {
+                    Value config =
+                            YamlReader.read(rendered.body(), YamlLimits.defaults())
+                                    .getFirst()
+                                    .toValue();
+                    renderings.put(key, new Rendering(collector, config, components, subject));
+                }
+            }
         }
+    }
+
+    /** The hosts may reject what this collector accepts, such as journald in a Windows fleet. */
+    private void remarkOnOtherSystem(Subject subject, List<String> components) {
+        components.stream()
+                .filter(each -> each.startsWith("receivers::") || each.startsWith("extensions::"))
+                .forEach(skipped::add);
+        add(
+                Finding.info(
+                        IssueCode.COLLECTOR_NOT_CHECKED,
+                        subject.fleet().meta().origin(),
+                        "the configuration is for %s, and the collector ran on %s; run this command there too, to check that its receivers and extensions support that system"
+                                .formatted(
+                                        subject.agent().attributes().get(OS_TYPE),
+                                        LocalPlatform.os())),
+                subject);
     }
 
     private void report(Rendering rendering, List<RenderingValidator.Verdict> verdicts) {

@@ -34,6 +34,7 @@ final class RenderingValidator {
 
     private final CollectorProgram collector;
     private final Value config;
+    private final HostSystem system;
     private final ScratchDirectory scratch;
     private final StandIns standIns;
     private final PathConfinement confinement;
@@ -46,9 +47,11 @@ final class RenderingValidator {
      */
     record Verdict(boolean isError, SettingPath path, String message) {}
 
-    private RenderingValidator(CollectorProgram collector, Value config, ScratchDirectory scratch) {
+    private RenderingValidator(
+            CollectorProgram collector, Value config, HostSystem system, ScratchDirectory scratch) {
         this.collector = collector;
         this.config = config;
+        this.system = system;
         this.scratch = scratch;
         this.standIns =
                 new StandIns(config, scratch.path(), scratch.write("stand-in", new byte[0]));
@@ -56,9 +59,10 @@ final class RenderingValidator {
     }
 
     /** Empty when the collector accepts all of it. */
-    static List<Verdict> validate(CollectorProgram collector, Value config) {
+    static List<Verdict> validate(CollectorProgram collector, Value config, HostSystem system) {
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
-            RenderingValidator validator = new RenderingValidator(collector, config, scratch);
+            RenderingValidator validator =
+                    new RenderingValidator(collector, config, system, scratch);
             boolean again = validator.leaveOutWhatTheHostDefines();
             while (again) {
                 again = validator.runOnce();
@@ -135,6 +139,13 @@ final class RenderingValidator {
                     false,
                     SettingPath.ROOT,
                     "the collector cannot go on without the components reported here");
+        }
+        if (system.mayExplain(error)) {
+            return new Verdict(
+                    false,
+                    error.path(),
+                    "it needs a collector for the hosts' operating system (%s)"
+                            .formatted(error.message()));
         }
         boolean incomplete =
                 error.kind() == CollectorError.Kind.REJECTED

@@ -121,6 +121,10 @@ public final class DiffCommand implements Callable<Integer> {
         }
         FleetCounts counts = new FleetCounts();
         List<RenderingChange> changes = changes(before, after, known, counts);
+        if (changes.isEmpty() && counts.isEmpty() && !form.equals("json")) {
+            cli.out().print(RenderingChange.nothingCompared(form.equals("markdown")));
+            return 0;
+        }
         // A part of the sample agents would give a wrong order.
         List<Value> stages =
                 samples.isEmpty() && fleet == null ? counts.stages(before, after) : List.of();

@@ -40,6 +40,11 @@ final class FleetCounts {
                 PromotionOrder.of(before, after, changed, name -> !counts.containsKey(name)));
     }
 
+    /** Whether no sample agent is in a fleet, before or after the change. */
+    boolean isEmpty() {
+        return counts.isEmpty();
+    }
+
     /** A phrase for each fleet with a change. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();

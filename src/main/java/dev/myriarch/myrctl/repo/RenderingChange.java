@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param samples names
  */
 record RenderingChange(Kind kind, List<String> samples) {
+    private static final String MARKDOWN_START = "<!-- myrctl:diff -->\n### ";
+
     RenderingChange {
         samples = List.copyOf(samples);
     }
@@ -74,8 +76,14 @@ record RenderingChange(Kind kind, List<String> samples) {
                                 agents == 1 ? "" : "s");
     }
 
+    /** In place of "no change" when there was no configuration to compare. */
+    static String nothingCompared(boolean asMarkdown) {
+        return (asMarkdown ? MARKDOWN_START : "")
+                + "nothing was compared: add a sample agent that a compared fleet selects\n";
+    }
+
     static String markdown(List<RenderingChange> changes, List<String> summary, boolean isFull) {
-        StringBuilder out = new StringBuilder("<!-- myrctl:diff -->\n### ");
+        StringBuilder out = new StringBuilder(MARKDOWN_START);
         out.append(sum(changes)).append('\n');
         if (!changes.isEmpty()) {
             out.append('\n');

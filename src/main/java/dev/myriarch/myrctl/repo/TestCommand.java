@@ -42,6 +42,7 @@ import picocli.CommandLine.Option;
         versionProvider = MyrctlVersion.class)
 public final class TestCommand implements Callable<Integer> {
     private static final String MASKING = "masking";
+    private static final String NOTHING_COMPARED = "nothing was compared: there is no sample agent";
 
     private final CliContext cli;
 
@@ -111,6 +112,9 @@ public final class TestCommand implements Callable<Integer> {
                 throw CommandException.trouble(notRun + "; --strict needs them to run");
             }
             cli.err().println(notRun);
+        }
+        if (cases.isEmpty() && strict) {
+            throw CommandException.trouble(NOTHING_COMPARED + "; --strict needs one");
         }
         cases.replaceAll(new OutputRedaction(snapshot)::redact);
         Report report =
@@ -204,6 +208,10 @@ public final class TestCommand implements Callable<Integer> {
     }
 
     private void print(List<Report.Case> cases) {
+        if (cases.isEmpty()) {
+            cli.out().println(NOTHING_COMPARED);
+            return;
+        }
         long failed = 0;
         long skipped = 0;
         for (Report.Case each : cases) {

@@ -1,5 +1,8 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.validate.BuildComponentCheck;
 import dev.myriarch.fleet.gitops.validate.CheckCoverage;
 import dev.myriarch.lib.base.output.ShellWords;
@@ -13,6 +16,7 @@ import dev.myriarch.myrctl.collector.CollectorValidation;
 import dev.myriarch.myrctl.distribution.PackagedDistribution;
 import dev.myriarch.myrctl.report.CoverageSummary;
 import dev.myriarch.myrctl.report.Report;
+import dev.myriarch.platform.domain.IssueCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +39,12 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         versionProvider = MyrctlVersion.class)
 public final class ValidateCommand implements Callable<Integer> {
+    private static final Finding NOTHING_CHECKED =
+            Finding.warning(
+                    IssueCode.COLLECTOR_CHECKED_NOTHING,
+                    Origin.NONE,
+                    "the collector checked no configuration; follow the remarks, add a fleet or a sample agent, or leave out --collector");
+
     private final CliContext cli;
 
     @Mixin private final RepositoryOptions repository = new RepositoryOptions();
@@ -77,6 +87,10 @@ public final class ValidateCommand implements Callable<Integer> {
                     CollectorValidation.run(read.result().soundPart(), collectors.get());
             cli.err().println(checked.summary());
             read = read.with(checked.issues());
+            // Errors in the repository already explain why there was nothing to check.
+            if (!checked.hasChecked() && read.result().snapshot().isPresent()) {
+                read = read.with(List.of(Issue.of(NOTHING_CHECKED)));
+            }
             coverage = coverage.withAccepted(checked.accepted());
         }
         Optional<String> command =

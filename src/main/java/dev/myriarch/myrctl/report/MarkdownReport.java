@@ -38,7 +38,7 @@ final class MarkdownReport {
         if (!report.passed()) {
             return "❌";
         }
-        return report.warnsOfRejection() ? "⚠️" : "✅";
+        return report.warnsOfRejection() || report.isUnchecked() ? "⚠️" : "✅";
     }
 
     private static void appendTable(StringBuilder out, Report report) {

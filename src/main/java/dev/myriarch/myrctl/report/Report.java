@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.report;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.validate.DerivedFindings;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.platform.domain.IssueCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -86,12 +87,20 @@ public record Report(
         return issues.stream().anyMatch(DerivedFindings::warnsOfRejection);
     }
 
+    /** Whether a collector was requested, and checked nothing. */
+    boolean isUnchecked() {
+        return issues.stream().anyMatch(each -> each.is(IssueCode.COLLECTOR_CHECKED_NOTHING));
+    }
+
     /** What follows "the repository is". */
     String verdict() {
         if (!passed()) {
             return "not valid";
         }
-        return warnsOfRejection() ? "accepted, but a collector may reject it" : "valid";
+        if (warnsOfRejection()) {
+            return "accepted, but a collector may reject it";
+        }
+        return isUnchecked() ? "accepted, but no collector checked it" : "valid";
     }
 
     /** {@code 2 errors, 1 warning}. */

@@ -25,6 +25,8 @@ final class ServerAuditCommandPgTest {
                                     "database: {dsn: \"%s\"}\n"
                                             .formatted(MigrateCommandPgTest.dsn(database.url())))
                             .toString();
+            assertThat(CommandRun.of("audit", "verify", "--config", config).out().getFirst())
+                    .startsWith("nothing was checked");
             new AuditLogPg(database.database())
                     .record(
                             AuditAction.LOGIN.event(
