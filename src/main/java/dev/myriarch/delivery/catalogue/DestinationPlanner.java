@@ -241,6 +241,9 @@ final class DestinationPlanner {
         }
         requireInherited(into, "receivers");
         join(Condition.ALWAYS, into, "receivers", "forward/" + idName("metrics"));
+        notes.add(
+                "the exporters of %s get the new metric, so a pipeline test that counts their records can fail; run \"myrctl test\""
+                        .formatted(into));
     }
 
     private void noteFullQueue(List<String> pipelines) {

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.lib.base.names.SourceMark;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpSignal;
@@ -158,7 +159,12 @@ public final class ChangeCoverage {
         boolean onlyGroups =
                 SampleReplay.isTransparent(part.id())
                         || IsolationRules.type(part.id()).equals("groupbytrace");
+        // Some of a counter's processors change only times and grouping, which a replay ignores.
+        boolean preparesCounts =
+                part.id().endsWith(ExportNames.SUFFIX)
+                        && !IsolationRules.type(part.id()).equals("filter");
         return !part.isProcessor()
+                        || preparesCounts
                         || onlyGroups
                         || hasEffect(part, after)
                         || hasEffect(part, before)

@@ -176,6 +176,14 @@ public final class CatalogueHost implements AutoCloseable {
                         .formatted(key, value));
     }
 
+    /** Gives the fleet a child blueprint with this spec. Call it after {@link #add}. */
+    void override(String spec) throws IOException {
+        CommandRun.object(folder, "gitops/child.yaml", "Blueprint", "child", "extends: b\n" + spec);
+        Path fleet = folder.resolve("gitops/f.yaml");
+        Files.writeString(
+                fleet, Files.readString(fleet).replace("blueprint: b", "blueprint: child"));
+    }
+
     void variable(String name, String value) {
         environment.put(name, value);
     }

@@ -76,6 +76,7 @@ final class CatalogueScenarioTest {
                     Map.entry("remove-secrets", CatalogueScenarioTest::removeSecrets),
                     Map.entry("sample-traces", CatalogueScenarioTest::sampleTraces),
                     Map.entry("persistent-queue", CatalogueScenarioTest::persistentQueue),
+                    Map.entry("count-logs", RoutingScenarios::countAndCopy),
                     Map.entry("otlp-grpc", host -> otlp(host, "grpc")),
                     Map.entry("otlp-http", host -> otlp(host, "http")),
                     Map.entry("prometheus-remote-write", CatalogueScenarioTest::remoteWrite));
@@ -146,6 +147,14 @@ final class CatalogueScenarioTest {
             ProcessUnderTest validation = host.launch(List.of("validate"));
 
             assertThat(validation.awaitExit(LIMIT)).as("%s", validation.errors()).isZero();
+        }
+    }
+
+    @Test
+    void firstDestinationGetsEachLineOnceWhicheverQueueIsFull(@TempDir Path folder)
+            throws Exception {
+        try (CatalogueHost host = host("otlp-http", folder)) {
+            RoutingScenarios.fullQueues(host);
         }
     }
 

@@ -424,6 +424,7 @@ tested: end-to-end
 keywords: [logs to metrics, counter, rate, aggregate]
 needs:
   - Labels with few values. Each combination is a series, for each resource.
+  - All logs of a resource through one collector. The totals of two gateways would collide in one series.
 loses:
   - Records that the pipeline drops or samples away are not counted, and deduplicated records count once. A record that a source repeats, because a queue for logs is full, counts again.
   - A series has points only while records match. It starts again after a restart or an idle hour, and a crash loses the last interval.
