@@ -324,6 +324,14 @@ public enum IssueCode {
             blocked_values: ["\\b[0-9]{16}\\b"]
             """,
             "Put the regular expression in single quotes. If it masks data, search the backend for the values that it missed."),
+    EXCLUDE_MATCHES_NOTHING(
+            Weight.INFO,
+            "An exclude of a file receiver has no directory. The receiver compares it with the whole path, and reads the file.",
+            """
+            include: [/var/log/app/*]
+            exclude: ['*.gz']
+            """,
+            "Start the pattern with the file's directory."),
     WEAK_MASKING(
             Weight.INFO,
             "A processor from remove-secrets or mask-field lets values through, as these entries did up to release 03ced3f2.",

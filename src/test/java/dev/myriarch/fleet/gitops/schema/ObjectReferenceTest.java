@@ -45,6 +45,7 @@ final class ObjectReferenceTest {
                     "required_processor",
                     "inherited_component_dropped",
                     "weak_masking",
+                    "exclude_matches_nothing",
                     "backspace_in_pattern",
                     "not_regular_file",
                     "file_ignored",
