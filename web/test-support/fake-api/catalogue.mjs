@@ -13,6 +13,8 @@ export const fakeCatalogue = [
     signals: ['logs'],
     tested: 'end-to-end',
     needs: ['Read access to the files.'],
+    loses: [],
+    keywords: [],
     parameters: [
       {
         name: 'include',

@@ -45,6 +45,15 @@ export function EntryPreview({
           )}
         </ul>
       </Panel>
+      {entry.loses.length > 0 && (
+        <Panel title="What is lost">
+          <ul className={styles.needs}>
+            {entry.loses.map((loss) => (
+              <li key={loss}>{loss}</li>
+            ))}
+          </ul>
+        </Panel>
+      )}
       {helmValues && (
         <Panel title="Helm values" note="for the collector chart">
           <ScrollArea label="Helm values that the entry needs" className={styles.yaml}>
