@@ -149,7 +149,7 @@ final class ReduceVolumeScenarioTest {
         awaitSteadyFleet(server);
         double before = backendBytesPerDay();
 
-        run("add drop-debug-logs --blueprint web");
+        run("add step drop-debug-logs --blueprint web");
         String collector = " --collector " + RealCollectorScenarioTest.collector();
         run("test --strict" + collector);
         String diff = "diff main gitops --data --exit-code=false" + collector;
