@@ -158,6 +158,28 @@ final class CatalogueScenarioTest {
         }
     }
 
+    /** A script stands in for journalctl. */
+    @Test
+    void theJournalsPriorityBecomesTheSeverity(@TempDir Path folder) throws IOException {
+        Path script =
+                Files.writeString(
+                        folder.resolve("journalctl"),
+                        """
+                        #!/bin/sh
+                        for field in '"PRIORITY":"1"' '"PRIORITY":"3"' '"PRIORITY":["3"]' '"MESSAGE":"bare"'; do
+                          echo '{"__REALTIME_TIMESTAMP":"1","__CURSOR":"c",'"$field}"
+                        done
+                        """);
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        try (CatalogueHost host = host("journald", folder)) {
+            host.add("journald");
+            host.variable("PATH", folder.toString());
+
+            assertThat(await(host.start(), "SeverityText: FATAL", "Error(17)", "[\"3\"]", "bare"))
+                    .doesNotContain("Failed to process");
+        }
+    }
+
     /** OTLP stands in for the scraping receivers, so that no other host is needed. */
     @Test
     void scrapedDataIsNamedAfterItsTarget(@TempDir Path folder) throws Exception {
@@ -249,11 +271,13 @@ final class CatalogueScenarioTest {
     }
 
     private static void hostMetrics(CatalogueHost host) throws IOException {
-        host.add("host-metrics", "interval=1s");
+        host.add("host-metrics", "interval=1s", "extended=true");
         await(
                 host.start(),
                 "host.name: Str(" + hostName() + ")",
                 "system.cpu.time",
+                "system.cpu.utilization",
+                "system.processes.count",
                 "system.memory.usage",
                 "system.cpu.load_average.1m",
                 "system.network.io");
@@ -313,10 +337,16 @@ final class CatalogueScenarioTest {
 
     private static void logFiles(CatalogueHost host) throws IOException {
         Path file = Files.writeString(host.folder().resolve("app.log"), "first line\n");
-        host.add("log-files", "include=" + host.folder().resolve("*.log"), "startAt=beginning");
+        Files.writeString(host.folder().resolve("app.log.1.gz"), "compressed\n");
+        host.add(
+                "log-files",
+                "include=" + host.folder().resolve("app.*"),
+                "exclude=**/debug.log",
+                "startAt=beginning");
         ProcessUnderTest first = host.start();
         await(first, "Body: Str(first line)", "host.name: Str(" + hostName() + ")");
         first.terminate(LIMIT);
+        assertThat(first.errors()).noneMatch(line -> line.contains("app.log.1.gz"));
 
         Files.writeString(file, "second line\n", StandardOpenOption.APPEND);
 

@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Gatherers;
 
 /**
@@ -25,10 +27,11 @@ import java.util.stream.Gatherers;
  * and a control pipeline without the processors under test.
  */
 final class MaskingCollector implements AutoCloseable {
-    private static final Map<String, String> RESOURCES =
+    static final Map<String, String> RESOURCES =
             Map.of("logs", "resourceLogs", "traces", "resourceSpans", "metrics", "resourceMetrics");
 
-    private final Map<String, Value> exported = new ConcurrentHashMap<>();
+    private final Map<String, List<Value>> exported = new ConcurrentHashMap<>();
+    private final List<Value> rendered;
     private final List<Integer> ports = new ArrayList<>();
     private final HttpServer backend;
     private final ProcessUnderTest process;
@@ -38,18 +41,22 @@ final class MaskingCollector implements AutoCloseable {
 
     MaskingCollector(Path binary, Path folder, List<Value> rendered, String key)
             throws IOException {
+        this.rendered = List.copyOf(rendered);
         backend = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         backend.createContext(
                 "/",
                 exchange -> {
                     try (exchange) {
-                        exported.put(
-                                exchange.getRequestURI().getPath().split("/", -1)[1],
-                                Json.read(exchange.getRequestBody().readAllBytes()));
+                        List<Value> resources =
+                                exported(exchange.getRequestURI().getPath().split("/", -1)[1]);
+                        Json.read(exchange.getRequestBody().readAllBytes())
+                                .entriesOrEmpty()
+                                .values()
+                                .forEach(each -> resources.addAll(each.elementsOrEmpty()));
                         exchange.sendResponseHeaders(200, -1);
                     }
                 });
-        Path config = Files.writeString(folder.resolve("collector.json"), config(rendered));
+        Path config = Files.writeString(folder.resolve("collector.json"), config());
         process =
                 FailureLogs.add(
                         "collector",
@@ -60,7 +67,7 @@ final class MaskingCollector implements AutoCloseable {
         backend.start();
     }
 
-    private String config(List<Value> rendered) {
+    private String config() {
         Map<String, Value> receivers = new HashMap<>();
         Map<String, Value> processors = new HashMap<>();
         Map<String, Value> pipelines = new HashMap<>();
@@ -147,12 +154,25 @@ final class MaskingCollector implements AutoCloseable {
                     ports.get(number),
                     signal,
                     "{\"%s\":[%s]}".formatted(key, String.join(",", some)));
-            control.addAll(
-                    exported.getOrDefault("control", Value.ofNull()).at(key).elementsOrEmpty());
-            masked.addAll(
-                    exported.getOrDefault("masked", Value.ofNull()).at(key).elementsOrEmpty());
+            if (signal.equals("logs")
+                    && Json.write(rendered.get(number).at("service")).contains("dedup/")) {
+                awaitInOrder(exported("control"), some.size());
+                awaitInOrder(exported("masked"), some.size());
+            }
+            control.addAll(exported("control"));
+            masked.addAll(exported("masked"));
         }
         return new Result(control, masked);
+    }
+
+    private List<Value> exported(String role) {
+        return exported.computeIfAbsent(role, _ -> new CopyOnWriteArrayList<>());
+    }
+
+    /** Deduplication exports later, and in any order. */
+    private void awaitInOrder(List<Value> resources, int count) {
+        Await.patiently(this::log, Duration.ofMinutes(1), () -> resources.size() >= count);
+        resources.sort(Comparator.comparing(MaskingRecords::position));
     }
 
     @Override

@@ -105,7 +105,8 @@ final class MaskingJudge {
     /** The manual allows other types for the integers inside a map or list with a masked value. */
     private static boolean isSameNestedNumber(
             String path, String value, Map<String, String> actual) {
-        if (!path.matches(".*/(kvlistValue|arrayValue)/.*/intValue")) {
+        // extract-message moves the priority of a syslog line out of such a map.
+        if (!path.matches(".*/((kvlistValue|arrayValue)/.*|priority)/intValue")) {
             return false;
         }
         String other =

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
@@ -28,17 +29,30 @@ record MaskingPipeline(
     /** In the IDs of the mask's processors. */
     static final String NAME = "under-test";
 
+    /** The only test collector with logdedup. */
+    static final String OLDEST = "otelcol-0.149.0";
+
+    /** It lacks filter. */
+    private static final String NEWEST = "otelcol-0.166.0";
+
     private static final List<List<String>> OTHER_STEPS =
             List.of(
                     List.of("parse-json"),
                     List.of("parse-logfmt"),
+                    List.of("parse-access-log"),
+                    List.of("parse-syslog"),
+                    List.of("parse-trace-context"),
+                    List.of("extract-message"),
+                    List.of("deduplicate-logs", "interval=50ms"),
+                    List.of("drop-spans", "field=name", "value=plain"),
+                    List.of("drop-metric-labels", "names=*", "labels=ssn", "function=sum"),
                     List.of("delete-field", "field=ssn"),
                     List.of("mask-field", "field=owner"));
 
     /**
      * @param number of the pipeline; the first two have every choice and step
      */
-    static MaskingPipeline draw(String entry, int number, Random random) {
+    static MaskingPipeline draw(String entry, int number, String binary, Random random) {
         List<String> kinds = new ArrayList<>(ALL_KINDS);
         Collections.shuffle(kinds, random);
         kinds = number < 2 ? kinds : kinds.subList(0, 1 + random.nextInt(4));
@@ -64,9 +78,18 @@ record MaskingPipeline(
         }
         List<List<String>> steps = new ArrayList<>(OTHER_STEPS);
         steps.removeIf(_ -> number >= 2 && random.nextBoolean());
+        steps.removeIf(step -> !canRun(binary, step.getFirst()));
         steps.add(mask);
         Collections.shuffle(steps, random);
         return new MaskingPipeline(mask, kinds, steps, number % 2 == 1);
+    }
+
+    /** Whether the entry has only processors, and the test collector has them. */
+    static boolean canRun(String binary, String entry) {
+        String config = Catalogue.bundled().entry(entry).configuration().main();
+        return config.startsWith("processors:")
+                && (!config.contains("logdedup/") || binary.endsWith(OLDEST))
+                && !(config.contains("filter/") && binary.endsWith(NEWEST));
     }
 
     List<String> signals() {

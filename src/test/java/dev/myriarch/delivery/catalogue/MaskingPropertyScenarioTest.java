@@ -64,7 +64,16 @@ final class MaskingPropertyScenarioTest {
      */
     private record Case(MaskingPlace place, String resource, Planted planted, boolean isMasked) {}
 
+    /** The oldest collector always takes part, because no other can deduplicate. */
     static Stream<Arguments> runs() {
+        return collectors().anyMatch(each -> each.endsWith(MaskingPipeline.OLDEST))
+                ? chosenRuns()
+                : Stream.concat(
+                        chosenRuns(),
+                        Stream.of(Arguments.of("mask-field", 2, MaskingPipeline.OLDEST, 0)));
+    }
+
+    private static Stream<Arguments> chosenRuns() {
         return collectors()
                 .flatMap(collector ->
                         IntStream.range(0, Integer.getInteger("masking.rounds", 1))
@@ -103,7 +112,7 @@ final class MaskingPropertyScenarioTest {
         List<MaskingPipeline> pipelines = new ArrayList<>();
         List<Value> rendered = new ArrayList<>();
         for (int number = 0; number < count; number++) {
-            pipelines.add(MaskingPipeline.draw(entry, number, random));
+            pipelines.add(MaskingPipeline.draw(entry, number, binary, random));
             rendered.add(pipelines.getLast().render(folder.resolve("repository-" + number)));
         }
 

@@ -21,10 +21,20 @@ final class MaskingRecords {
 
     private static final List<String> AFTER = List.of("", " then", "\nnext", " <b> & \"q\"");
 
+    /** Starts of a line: none, one of a syslog file, and one of an access log. */
+    private static final List<String> HEADERS =
+            List.of(
+                    "",
+                    "<11>2026-01-01T00:00:00Z web shop[7]: ",
+                    "web - - [01/Jan/2026:00:00:00 +0000] \"GET /a?b=c HTTP/1.1\" 200 5 \"-\" \"curl\" ");
+
+    private static final String POSITION = "position";
+
     /** Every record has them. The steps of a team delete ssn and mask owner. */
     private static final String FIELDS =
             """
             {"level":"warn","n":3,"id":9007199254740993,"ratio":0.25,"ok":true,"ssn":"s","owner":"o",
+             "trace_id":"abcdefabcdefabcdefabcdefabcdefab",
              "more":{"list":[1,"two",[]],"text":"a \\"b\\" {[\\\\"}}
             """;
 
@@ -62,8 +72,20 @@ final class MaskingRecords {
                             "\"scopeMetrics\":[{\"scope\":%s,\"metrics\":[%s]}]"
                                     .formatted(scope, metric(id));
                 };
-        return "{\"resource\":{\"attributes\":%s},%s}"
-                .formatted(attributes(MaskingPlace.RESOURCE), records);
+        String resource = attributes(MaskingPlace.RESOURCE);
+        if (signal.equals("logs")) {
+            String position = pairs(Value.ofTexts(Map.of(POSITION, "p%04d".formatted(id))));
+            resource = "[" + position + "," + resource.substring(1);
+        }
+        return "{\"resource\":{\"attributes\":%s},%s}".formatted(resource, records);
+    }
+
+    /** Sorts exported logs as they were sent. */
+    static String position(Value resource) {
+        return resource.at("resource").at("attributes").elementsOrEmpty().stream()
+                .filter(each -> each.at("key").equals(Value.of(POSITION)))
+                .map(Json::write)
+                .collect(Collectors.joining());
     }
 
     private String log(int id) {
@@ -111,7 +133,7 @@ final class MaskingRecords {
 
     private Optional<String> body() {
         return switch (place) {
-            case TEXT_LINE -> Optional.of(any(Value.of(surrounded())));
+            case TEXT_LINE -> Optional.of(any(Value.of(pick(HEADERS) + surrounded())));
             case JSON_LINE -> Optional.of(any(Value.of(jsonLine())));
             case LOGFMT_LINE ->
                     Optional.of(
@@ -154,7 +176,9 @@ final class MaskingRecords {
     }
 
     private String attributes(MaskingPlace wanted) {
-        Value values = place == wanted ? fields() : Json.read("{\"n\":3}");
+        // extract-message skips a record with the attribute n, because the body has that field.
+        String other = place == MaskingPlace.JSON_LINE ? "{\"m\":3}" : "{\"n\":3}";
+        Value values = place == wanted ? fields() : Json.read(other);
         if (place == MaskingPlace.KEY && wanted.words().matches("Attributes of a (log.*|span)")) {
             values = Value.ofTexts(Map.of(text, "plain"));
         }

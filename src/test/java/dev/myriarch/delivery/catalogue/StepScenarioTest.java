@@ -111,6 +111,8 @@ final class StepScenarioTest {
                         Catalogue.bundled().entries().stream()
                                 .filter(entry -> entry.step().isPresent())
                                 .map(CatalogueEntry::name)
+                                // This collector lacks it; see StepCollectorsScenarioTest.
+                                .filter(name -> !name.equals("deduplicate-logs"))
                                 .toList());
     }
 

@@ -66,6 +66,37 @@ final class CatalogueUpdateTest {
     }
 
     @Test
+    void repairsTheLevelsAndTheDepthOfAParser() throws IOException {
+        assertThat(plan("parse-json", text -> text))
+                .isInstanceOfSatisfying(
+                        Outcome.Updated.class,
+                        update ->
+                                assertThat(new String(update.file().content(), UTF_8))
+                                        .contains("|alert|emerg|", "[\"brackets\"]"));
+    }
+
+    @Test
+    void recognizesAStepThatFoundNoKeyWithDotsInAPath() throws IOException {
+        Outcome outcome =
+                plan(
+                        "delete-field",
+                        text ->
+                                text.replace("request.headers", "a.request.headers")
+                                        .replaceAll(
+                                                "(log\\.\\w+)\\[\"request\"]",
+                                                "$1[\"a\"][\"request\"]")
+                                        .replaceAll(
+                                                "(IsMap\\(log\\.\\w+\\[\"a\"])\\[", "$1) and $1["));
+
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Updated.class,
+                        update ->
+                                assertThat(new String(update.file().content(), UTF_8))
+                                        .contains("[\"a.request\"][\"headers\"]"));
+    }
+
+    @Test
     void keepsAStepWhoseStatementsOrCommentWereEdited() throws IOException {
         assertThat(plan("card", text -> text.replace("[\"payment.card\"]", "[\"payment.pan\"]")))
                 .isInstanceOf(Outcome.Kept.class);

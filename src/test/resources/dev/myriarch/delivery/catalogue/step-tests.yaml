@@ -376,8 +376,8 @@ input:
                   histogram:
                     aggregationTemporality: 2
                     dataPoints:
-                      - {count: 1, explicitBounds: [1], bucketCounts: [1, 0], attributes: *ada}
-                      - {count: 2, explicitBounds: [1], bucketCounts: [1, 1], attributes: *bob}
+                      - {count: 1, sum: 1, explicitBounds: [1], bucketCounts: [1, 0], attributes: *ada}
+                      - {count: 2, sum: 3, explicitBounds: [1], bucketCounts: [1, 1], attributes: *bob}
                 - {name: http.summary, summary: {dataPoints: [{count: 1, attributes: *ada}, {count: 1, attributes: *bob}]}}
 expect:
   count: 7
