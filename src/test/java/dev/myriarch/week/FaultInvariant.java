@@ -37,7 +37,7 @@ final class FaultInvariant implements Invariant {
         FleetId fleet = request.fleet();
         if (request.skipsSoak()) {
             request.target(world.git).ifPresent(target -> allow(fleet, target));
-        } else if (request.kind() == Request.Kind.ACCEPT && !fleet.isProduction()) {
+        } else if (request.accepts() && !fleet.isProduction()) {
             world.hosts().stream()
                     .filter(host -> host.fleet == fleet)
                     .forEach(host -> allow(fleet, host.runs()));

@@ -1,6 +1,5 @@
 package dev.myriarch.week;
 
-import java.util.stream.Stream;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,6 +106,19 @@ final class PausesAndFreezesPgTest {
     }
 
     @Test
+    void pauseOutlastsTheReplacementOfAllHosts() {
+        run(PAUSE + "; push web-production.retry=v2; join web-production");
+        for (String host : List.of("web-production-1", "web-production-2")) {
+            run("die " + host);
+            myrctl("agent", "delete", host);
+        }
+        run("push web-production.retry=v3; wait 1; expect web-production.queue=v0");
+
+        assertThat(text(newest(), "toRef")).isEqualTo(world.git.head().sha());
+        assertThat(text(newest(), "status")).isEqualTo("paused");
+    }
+
+    @Test
     void pauseOutlastsAHotfixAndAPromotion() {
         run(PAUSE + "; push web.filter=v2; push web-production.retry=v3; hotfix web-production v3");
         assertThat(text(newest(), "toRef")).contains("-");
@@ -141,9 +153,9 @@ final class PausesAndFreezesPgTest {
     @Test
     void pauseOutlastsCommitsThatArriveWhileChangesAreStopped() {
         run(PAUSE);
-        system("stop-changes", "--reason", "test");
+        myrctl("system", "stop-changes", "--reason", "test");
         run("push web-production.retry=v2; rename web-production");
-        system("allow-changes");
+        myrctl("system", "allow-changes");
         run("wait 1");
 
         assertPaused();
@@ -185,10 +197,8 @@ final class PausesAndFreezesPgTest {
         List.of(steps.split("; ", -1)).forEach(week::run);
     }
 
-    private void system(String... arguments) {
-        var result =
-                world.leader()
-                        .myrctl(Stream.concat(Stream.of("system"), Stream.of(arguments)).toList());
+    private void myrctl(String... arguments) {
+        var result = world.leader().myrctl(List.of(arguments));
         assertThat(result.exitCode()).as(result::transcript).isZero();
         world.leader().run("read-only");
     }

@@ -47,8 +47,12 @@ record Plans(World world, Advice command, boolean isAdvised) {
                     one(
                             Kind.ROLLBACK,
                             read("/rollouts/" + latestRollout(fleet) + "/rollback-plan"));
-            case "fleet accept", "rollout accept-finding", "rollout resume" ->
-                    one(Kind.ACCEPT, NONE);
+            case "fleet accept", "rollout accept-finding" -> one(Kind.ACCEPT, NONE);
+            case "rollout pause" -> one(Kind.PAUSE, NONE);
+            case "rollout resume" -> one(Kind.RESUME, NONE);
+            case "rollout retry" -> one(Kind.RETRY, NONE);
+            case "rollout abort" -> one(Kind.ABORT, NONE);
+            case "rollout override-freeze" -> one(Kind.OVERRIDE_FREEZE, NONE);
             // Only a dead host of staging holds anything, and its failure ends with it.
             case "agent delete" ->
                     List.of(

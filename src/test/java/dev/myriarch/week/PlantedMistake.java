@@ -68,7 +68,22 @@ enum PlantedMistake {
             9,
             "operator needed",
             "start init web.redact=v1; push web.redact=; wait 3",
-            inFiles("effect: removed", "effect: new"));
+            inFiles("effect: removed", "effect: new")),
+    TAKES_AN_UNRELATED_COMMIT_FOR_AN_EDIT(
+            10,
+            "paused change spreads",
+            "start init; push pay-production.queue=v1; pause pay-production; push pay-production.retry=v2; wait 3",
+            inFiles("(?s)queue\\.v1(?=.*retry\\.v2)", "queue.v1.edited")),
+    IGNORES_AN_EXTENDED_FREEZE(
+            11,
+            "change in a freeze",
+            "freeze pay-production 1; push pay-production.queue=v1; freeze pay-production 3; wait 5",
+            inFiles("T08:03", "T08:01")),
+    IGNORES_A_SHORTENED_FREEZE(
+            11,
+            "wait without a freeze",
+            "freeze pay-production 3; push pay-production.queue=v1; freeze pay-production 0; wait 1",
+            inFiles("T08:00", "T08:03"));
 
     final int invariant;
     final String rule;

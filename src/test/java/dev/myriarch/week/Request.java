@@ -2,6 +2,7 @@ package dev.myriarch.week;
 
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
+import java.util.List;
 import dev.myriarch.lib.base.Value;
 import java.util.Optional;
 
@@ -23,11 +24,24 @@ record Request(
         HOTFIX,
         ACCEPT,
         OVERRIDE_BACKLOG,
+        OVERRIDE_FREEZE,
+        PAUSE,
+        RESUME,
+        RETRY,
+        ABORT,
         OTHER
     }
 
     boolean takesBack() {
         return kind == Kind.REVERT || kind == Kind.ROLLBACK;
+    }
+
+    boolean accepts() {
+        return kind == Kind.ACCEPT || kind == Kind.RESUME;
+    }
+
+    boolean endsPause() {
+        return List.of(Kind.RESUME, Kind.RETRY, Kind.ABORT, Kind.ROLLBACK).contains(kind);
     }
 
     boolean skipsSoak() {

@@ -23,6 +23,9 @@ final class Week {
     /** Enough for staging's rollout, the soak, and production's rollout. */
     private static final int MAX_TICKS_UNTIL = 40;
 
+    /** Enough for staging's rollout and the soak. */
+    private static final int MAX_TICKS_TO_PROMOTION = 12;
+
     private static final int BASELINE_TICKS = 2;
 
     private final World world;
@@ -36,7 +39,7 @@ final class Week {
     private int checkedDeliveries;
 
     /**
-     * @param numbers of the invariants to check, such as {@code 123}
+     * @param numbers of the invariants to check, such as {@code 1,2,10}
      */
     Week(World world, String numbers) {
         this.world = world;
@@ -61,8 +64,11 @@ final class Week {
                         new UndoneValueInvariant(world),
                         new SoakInvariant(world),
                         new BacklogInvariant(world),
+                        new PauseInvariant(world),
+                        new FreezeInvariant(world),
                         unattended)
-                .filter(each -> numbers.contains(Integer.toString(each.id())))
+                .filter(each ->
+                        List.of(numbers.split(",", -1)).contains(Integer.toString(each.id())))
                 .forEach(invariants::add);
     }
 
@@ -166,6 +172,7 @@ final class Week {
                                                     + " --only "
                                                     + commit.sha()));
             case "pipeline" -> commit(argument).ifPresent(commit -> views.checkWait(fleet, commit));
+            case "await-rollout" -> awaitRollout(fleet);
             case "label" -> expectLabel(fleet, argument);
             case "next" -> responder.respond(synced(), fleet, true);
             case "follow" -> follow(fleet, argument);
@@ -195,6 +202,15 @@ final class Week {
         if (!label.equals(expected)) {
             throw new Violation(
                     "expectation", "expected the label %s, not %s".formatted(expected, label));
+        }
+    }
+
+    private void awaitRollout(FleetId fleet) {
+        for (int ticks = 0; ticks < MAX_TICKS_TO_PROMOTION; ticks++) {
+            if (text(check().revisionStatus(fleet), "reason.code").equals("rollout")) {
+                return;
+            }
+            tick(1);
         }
     }
 

@@ -41,7 +41,9 @@ final class WeekGenerator {
     }
 
     static List<String> steps(long seed) {
-        return new WeekGenerator(seed).draw();
+        var generator = new WeekGenerator(seed);
+        return new PauseAndFreezeSteps(seed, generator.busyTeam, !generator.isHarmless)
+                .insertedInto(generator.draw());
     }
 
     private List<String> draw() {

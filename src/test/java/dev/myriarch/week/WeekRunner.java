@@ -21,7 +21,8 @@ final class WeekRunner implements AutoCloseable {
     private final WeekDatabase database = WeekDatabase.create();
     private final LogCapture log = LogCapture.of("dev.myriarch");
     private final Path directory;
-    private final String invariants = System.getProperty("week.invariants", "123456789");
+    private final String invariants =
+            System.getProperty("week.invariants", "1,2,3,4,5,6,7,8,9,10,11");
 
     /**
      * @param steps up to the one that failed
