@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.time.Instant;
-import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
@@ -142,10 +141,10 @@ record RolloutNotices(
             return about(
                     live,
                     Kind.FREEZE_HOLDS,
-                    "holds %s for the freeze %s%s"
+                    "holds %s for the freeze \"%s\"%s"
                             .formatted(
                                     agents(held),
-                                    Quote.of(last.freeze()),
+                                    last.freeze(),
                                     last.next().map(end -> " until " + end).orElse("")));
         }
         List<TargetGroup> released = frozen(view, waiting, view.policy().gates().freezes());
