@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -116,12 +117,23 @@ public record UpstreamObserver(
                 .toList();
     }
 
+    /**
+     * If another fleet has taken a name, only the recorded rollouts are known to be this fleet's.
+     */
     private List<Rollout> underFormerNames(AssignmentHistory history, FleetRevisions revisions) {
+        Set<RolloutId> recorded =
+                revisions.entries().stream()
+                        .flatMap(each -> each.rollout().map(RolloutId::new).stream())
+                        .collect(Collectors.toSet());
         return revisions.entries().stream()
                 .map(FleetRevisions.Entry::declaredAs)
                 .distinct()
-                .filter(name -> history.evaluated().fleet(name).isEmpty())
-                .flatMap(name -> recent.apply(name).stream())
+                .filter(name -> !name.equals(revisions.fleet()))
+                .flatMap(name ->
+                        recent.apply(name).stream()
+                                .filter(each ->
+                                        history.evaluated().fleet(name).isEmpty()
+                                                || recorded.contains(each.id())))
                 .toList();
     }
 
