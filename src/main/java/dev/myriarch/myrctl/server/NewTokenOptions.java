@@ -55,6 +55,10 @@ final class NewTokenOptions {
             description = "Makes the new enrollment token the successor of this one.")
     private @Nullable String replaces;
 
+    List<String> fleets() {
+        return fleets;
+    }
+
     /**
      * The body of the request that creates the token.
      *

@@ -6,12 +6,15 @@ import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.platform.gen.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,7 +85,31 @@ public final class TokenCommand {
                             "the token won't be shown again; it %s"
                                     .formatted(
                                             end.isEmpty() ? "never expires" : "expires at " + end));
+            warnOfUnknownFleets(server, token.fleets());
             return 0;
+        }
+    }
+
+    /** Only a warning, because a later commit may add the fleet. */
+    private void warnOfUnknownFleets(RestClient server, List<String> fleets) {
+        Set<String> unknown = new TreeSet<>(fleets);
+        unknown.remove("");
+        if (unknown.isEmpty()) {
+            return;
+        }
+        try {
+            ResponseFields.list(server.get(Operation.LIST_FLEETS, Map.of(), List.of()), "items")
+                    .forEach(each -> unknown.remove(ResponseFields.text(each, "fleet.name")));
+        } catch (RemoteException _) {
+            // The token exists, so the command must not fail.
+            cli.err().println("warning: could not check that the token's fleets exist");
+            return;
+        }
+        for (String name : unknown) {
+            cli.err()
+                    .println(
+                            "warning: no fleet is named \"%s\"; --fleet takes an exact name, not a pattern"
+                                    .formatted(OutputText.plain(name)));
         }
     }
 
