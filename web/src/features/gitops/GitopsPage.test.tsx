@@ -5,6 +5,7 @@ import { currentAddress, renderPage } from '../../../test-support/render';
 import { get } from '../../shared/api/client';
 import { rememberCsrfToken } from '../../shared/api/session';
 import GitopsPage from './GitopsPage';
+import { IssuesPanel } from './IssuesPanel';
 import { countsText, issuesText } from './issues';
 
 const HELD_BACK = {
@@ -38,6 +39,15 @@ describe('the page of GitOps', () => {
     ]);
     const link = screen.getByRole('link', { name: /blueprints\/edge-agent\.yaml:48/ });
     expect(link.getAttribute('href')).toMatch(/\/blob\/d4e5f6a7.*#L48$/);
+  });
+
+  it('names no location for an issue whose file the server leaves out', async () => {
+    await startApi();
+    const status = await get('/gitops/status');
+    const issues = status.issues.slice(0, 1).map((each) => ({ ...each, file: '', object: '' }));
+    renderPage(<IssuesPanel status={{ ...status, issues }} />, '/gitops');
+    const [, location] = await screen.findAllByRole('cell');
+    expect(location?.textContent).toBe('');
   });
 
   it('filters issues in the address and clears the filter', async () => {

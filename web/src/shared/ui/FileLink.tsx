@@ -17,7 +17,8 @@ export function FileLink({
   file: string;
   line: number;
 }) {
-  if (file === '') return <span className={styles.none}>whole repository</span>;
+  // The server also leaves out a file that the user may not see.
+  if (file === '') return null;
   const text = line > 0 ? `${file}:${line}` : file;
   const link = forgeLink(template, revision, file, line);
   if (!link) return <code className={styles.file}>{text}</code>;
