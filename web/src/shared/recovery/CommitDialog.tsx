@@ -107,9 +107,11 @@ function CommitPlan({
       <PlanView
         fleets={fleets.map(({ failures, rollbackRolloutId, ...fleet }) => ({
           ...fleet,
-          // The rest of the sentence has the commits and delays, which PlanView lists.
+          // The server's summary repeats the commits and delays, which PlanView lists.
           summary:
-            fleet.method === 'revert' ? fleet.summary.split('; it loses ')[0] : fleet.summary,
+            fleet.method === 'revert' && fleet.plan?.toLabel
+              ? `fleet ${fleet.fleet} gets ${fleet.plan.toLabel}`
+              : fleet.summary,
           more: (
             <>
               <Warnings texts={failures} />

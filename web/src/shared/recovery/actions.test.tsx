@@ -136,8 +136,11 @@ it('shows an equal diff once, and names the fleet in which the undo failed', asy
 
 it('asks for the reason of an undo above the diff, and lists the lost commits once', async () => {
   const plan = commitPlan('undo', [STAGING]);
-  const summary = `fleet ${STAGING} gets d539ee3; it loses 9f8e7d6 (${BAD.subject})`;
-  const fleets = plan.fleets.map((fleet) => ({ ...fleet, summary }));
+  const fleets = plan.fleets.map((fleet) => ({
+    ...fleet,
+    summary: `any wording that names ${BAD.subject}`,
+    plan: { ...fleet.plan, toLabel: 'd539ee3' },
+  }));
   await open({ kind: 'undo', ...COMMIT }, { [UNDO_PLAN]: { ...plan, fleets } });
   const diff = await screen.findByText('+compression: gzip');
   expect
