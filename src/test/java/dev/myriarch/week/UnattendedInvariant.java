@@ -1,5 +1,6 @@
 package dev.myriarch.week;
 
+import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import java.util.EnumMap;
@@ -254,7 +255,7 @@ final class UnattendedInvariant implements Invariant {
     @Override
     public void check(Views views) {
         for (FleetId fleet : FleetId.values()) {
-            if (!text(views.revisionStatus(fleet), "text").contains("the rollout")) {
+            if (list(views.status(fleet), "activeRollouts").isEmpty()) {
                 world.online(fleet).forEach(host -> completed.put(fleet, host.runs()));
             }
             NextStep next = views.next(fleet);
