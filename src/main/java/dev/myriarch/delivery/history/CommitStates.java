@@ -257,6 +257,13 @@ public final class CommitStates {
         return undos.contains(commit);
     }
 
+    /** Whether it has replaced the values of an earlier entry before that one completed. */
+    public boolean overwritesUnfinished(OwnCommit commit) {
+        return withReason(Code.UNDONE).stream()
+                .flatMap(each -> history.at(history.indexOf(each.sample().undoneBy())).stream())
+                .anyMatch(by -> of(by).contains(commit));
+    }
+
     /** Whether it reverts a commit that the hosts still have. */
     public boolean undoesCommitInEffect(OwnCommit commit) {
         return isUndo(commit)

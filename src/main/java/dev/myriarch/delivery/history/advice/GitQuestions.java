@@ -99,7 +99,10 @@ final class GitQuestions {
                 answers);
     }
 
-    /** Empty if the {@code git revert} may conflict, or would revert other commits or an undo. */
+    /**
+     * Empty if the {@code git revert} may conflict, would revert other commits or an undo, or would
+     * restore a commit that the question does not list.
+     */
     private static Optional<NextAnswer> revertAlone(Situation at, OwnCommit commit) {
         CommitStates commits = at.commits();
         return at.reason().circumstances().partialUndos().stream()
@@ -107,7 +110,7 @@ final class GitQuestions {
                         commits.standing(commits.entryOfRevision(part.revision()).stream().toList())
                                 .equals(List.of(commit)))
                 .findFirst()
-                .filter(_ -> !commits.isUndo(commit))
+                .filter(_ -> !commits.isUndo(commit) && !commits.overwritesUnfinished(commit))
                 .map(part -> at.of(part, Kind.GIT_REVERT));
     }
 
