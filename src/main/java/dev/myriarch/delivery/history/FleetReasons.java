@@ -128,6 +128,15 @@ final class FleetReasons {
                                                         history.entries().get(each).revision()))
                                 .filter(each -> each.kind() == Kind.GIT_REVERT)
                                 .toList();
+        List<String> details =
+                new ArrayList<>(List.of("reason of the revert: " + pin.request().reason()));
+        facts.revisions().revertedBefore(pin).stream()
+                .map(each -> history.indexOf(each.revision(), Instant.MAX, facts.syncs()))
+                .flatMap(each -> history.at(each).stream())
+                .forEach(each ->
+                        details.add(
+                                "an operator reverted %s earlier; unpin only if Git has a fix for that too"
+                                        .formatted(each.label())));
         String unpin =
                 "let fleet %s follow Git again, including the reverted change"
                         .formatted(pin.fleet());
@@ -138,7 +147,7 @@ final class FleetReasons {
                                 Set.of(),
                                 partialUndos,
                                 UndoReason.commitIn(pin.request().reason())))
-                .withDetails(List.of("reason of the revert: " + pin.request().reason()))
+                .withDetails(details)
                 .withActions(
                         List.of(
                                 facts.remedies().undo(pin.revision(), pin.reverted().revision()),

@@ -69,7 +69,7 @@ final class FleetRemedies implements FleetFacts.Remedies {
                             .restoresFailure(revert, logSince)) {
                         return edit(
                                 titles(revert.commits())
-                                        + ", except for what it fixes; git revert could restore a change that has failed"
+                                        + ", except for what it fixes; git revert could restore a change that has failed or was undone"
                                         + HistoryAction.KEEP_MASKING,
                                 to);
                     }

@@ -230,9 +230,9 @@ public final class FleetRenderer {
     }
 
     /**
-     * A pin withholds the reverted change, and that of a fix which an operator has reverted too. A
-     * fix that was rolled back is withheld only while it is unchanged, because the next one usually
-     * keeps a part of it.
+     * A pin withholds every change that an operator has reverted since the pinned revision, also
+     * that of a fix. A fix that was rolled back is withheld only while it is unchanged, because the
+     * next one usually keeps a part of it.
      *
      * <p>A withdrawn promotion is no fix: the earlier revision can have other values that the
      * operator has reverted too. During a withdrawal, the pin ends only if that changes no setting.
@@ -257,6 +257,14 @@ public final class FleetRenderer {
             return new Verdict.Stays(List.of());
         }
         List<FleetSource> withheld = new ArrayList<>(List.of(bad.get()));
+        for (FleetRevisions.Entry earlier : history.of(membersOf).revertedBefore(pin)) {
+            // The upstream fleet may have nothing against this change, so only the pin holds it.
+            if (pin.holds() && isWithdrawn.test(pin.fleet(), earlier.revision())) {
+                return new Verdict.Stays(List.of());
+            }
+            history.pinned(pin.reverted(), earlier.revision(), earlier.declaredAs())
+                    .ifPresent(withheld::add);
+        }
         for (FleetRevisions.Entry fix : history.of(membersOf).fixesOf(pin)) {
             boolean isReverted = fix.rollout().isEmpty();
             Predicate<FleetSource> isUnchanged =

@@ -70,6 +70,13 @@ public record FleetRevisions(
     /** A revision that the fleet ran, and the rollout or revert that came after it. */
     public record Replacement(Entry earlier, Entry by, boolean isKnownGood) {}
 
+    /**
+     * A revert, and the latest rollout that it took back.
+     *
+     * @param possibleFixes the rollouts after it, until a revision became good
+     */
+    record Undo(Entry change, Entry by, List<Entry> possibleFixes) {}
+
     public static FleetRevisions none(String fleet) {
         return new FleetRevisions(fleet, List.of(), Optional.empty(), List.of());
     }
@@ -203,6 +210,48 @@ public record FleetRevisions(
         Instant since = standing.reverted().at();
         Predicate<Entry> isFix = each -> !each.wasGood() && each.at().isAfter(since);
         return entries.stream().filter(isFix).toList();
+    }
+
+    /** The oldest first. A revert that only follows another one takes back no further change. */
+    List<Undo> undos() {
+        List<Undo> found = new ArrayList<>();
+        Optional<Entry> change = Optional.empty();
+        for (int index = 0; index < entries.size(); index++) {
+            Entry entry = entries.get(index);
+            if (entry.byRevert() && change.isPresent()) {
+                found.add(new Undo(change.get(), entry, untilNextGood(index)));
+            }
+            if (entry.rollout().isPresent()) {
+                change = Optional.of(entry).filter(each -> !each.byRevert());
+            }
+        }
+        return found;
+    }
+
+    private List<Entry> untilNextGood(int index) {
+        List<Entry> later =
+                entries.stream().skip(index + 1L).filter(each -> !each.byRevert()).toList();
+        long unfinished = later.stream().takeWhile(each -> !each.wasGood()).count();
+        return later.stream()
+                .limit(unfinished + 1)
+                .filter(each -> each.rollout().isPresent())
+                .toList();
+    }
+
+    /**
+     * What earlier pins took back since the fleet first ran the pinned revision. A fix has ended
+     * those pins, and the {@code git revert} of that fix has their change again.
+     */
+    public List<Entry> revertedBefore(Pin standing) {
+        List<Entry> since =
+                entries.stream().dropWhile(each -> !each.ran(standing.revision())).toList();
+        return undos().stream()
+                .filter(each ->
+                        since.contains(each.by())
+                                && each.by().at().isBefore(standing.reverted().at()))
+                .map(Undo::change)
+                .filter(each -> !each.revision().equals(standing.revision()))
+                .toList();
     }
 
     /** The fleet's name in a revision that it has run. */

@@ -8,7 +8,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Withholds a {@code git revert} that could restore a change that has failed in any fleet. Pure.
+ * Withholds a {@code git revert} that could restore a change that has failed or was undone in any
+ * fleet. Pure.
  */
 public record GitRevertGuard(RevisionStore.State state) {
     /** The revisions of the open failures, which the log for {@link #checked} must include. */
@@ -21,17 +22,24 @@ public record GitRevertGuard(RevisionStore.State state) {
     public GitRevert checked(GitRevert revert, CommitLog log) {
         return restoresFailure(revert, _ -> log)
                 ? GitRevert.withoutCommand(
-                        "reverting the commits could restore a change that has failed; undo them by editing the files, except for what they fix",
+                        "reverting the commits could restore a change that has failed or was undone; undo them by editing the files, except for what they fix",
                         revert.commits())
                 : revert;
     }
 
     /**
-     * Whether the commits may have fixed a failure in a fleet, or revert its latest failed change.
+     * Whether the commits may have fixed a failure or an undone change in a fleet, or revert its
+     * latest failed change.
      */
     public boolean restoresFailure(GitRevert revert, Function<String, CommitLog> logSince) {
         List<String> revisions = revert.commits().stream().map(FleetCommit::revision).toList();
         for (String fleet : revert.fleets()) {
+            if (state.of(fleet).undos().stream()
+                    .filter(undo -> !revisions.contains(undo.change().revision()))
+                    .flatMap(undo -> undo.possibleFixes().stream())
+                    .anyMatch(fix -> revisions.contains(fix.revision()))) {
+                return true;
+            }
             List<Mark> failures =
                     state.of(fleet).marks().stream()
                             .filter(mark -> mark.isOpen() || isFixed(mark.end().orElseThrow()))
