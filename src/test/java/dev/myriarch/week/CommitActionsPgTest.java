@@ -138,6 +138,53 @@ final class CommitActionsPgTest {
         assertThat(history(viewer)).contains("while a later commit awaits its promotion");
     }
 
+    @Test
+    void aGitRevertOfAnUndoneFixKeepsThePinAndNamesTheFirstCommit() {
+        String first = run("push pay.batch=v1; until pay-production.batch=v1; wait 3");
+        run("revert pay-production; wait 3; push pay.batch=v2; until pay-production.batch=v2");
+        run("wait 3; undo v2; wait 4");
+        assertThat(myrctl(0, "status pay-production")).doesNotContain("git revert --no-edit");
+        run("git-revert v2; wait 8; expect pay-production.batch=v0");
+        assertThat(myrctl(0, "status pay-production"))
+                .contains("reverted %s earlier".formatted(first.substring(0, 7)));
+
+        assertThat(myrctl(0, "fleet unpin pay-production --dry-run"))
+                .contains("brings back what was undone: " + first.substring(0, 7));
+    }
+
+    /** The failure of v2 restarts the soak of v1, whose loss is in every later baseline. */
+    @Test
+    void aRenameHoldsTheSoakAfterAnotherFleetTakesTheOldName() {
+        run("rename pay-staging; wait 2; push pay.filter=v1-filters-late; wait 4");
+        run("rename pay-staging; peak; wait 2");
+        push(files ->
+                files.put(
+                        "other",
+                        "{apiVersion: myriarch.dev/v1alpha1, kind: Fleet, metadata: {name: pay-staging-eu}, spec: {selector: {matchAttributes: {group: other}}, blueprint: web-staging}}"));
+        run("push pay.batch=v2-drops-late; wait 4; peak; wait 4; push pay.batch=v3; wait 24");
+
+        run("expect pay-production.filter=");
+        assertThat(history(token("--role viewer")))
+                .contains("renaming the fleet ended the analysis");
+    }
+
+    @Test
+    void aSoakWaitsForTheDestinationDuringAnOutage() {
+        run("wait 2; push pay.batch=v1; log-outages; outage; wait 6");
+
+        assertThat(history(token("--role viewer")))
+                .contains("wait for the destination of fleet pay-staging to recover");
+    }
+
+    @Test
+    void aTokenForAnUnknownFleetIsCreatedWithAWarning() {
+        assertThat(myrctl(0, "token create ci --role viewer --fleet pay-* --fleet web-staging"))
+                .contains("myra_", "warning: no fleet is named \"pay-*\"")
+                .doesNotContain("web-staging");
+        assertThat(myrctl(0, "token create hosts --enrollment --fleet shop"))
+                .contains("warning: no fleet is named \"shop\"");
+    }
+
     /** A later commit to the same file may conflict with the {@code git revert}. */
     @ParameterizedTest
     @CsvSource({"pay-staging.batch, fix", "pay.batch, git_revert"})
