@@ -33,6 +33,7 @@ import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
@@ -297,6 +298,7 @@ public final class AdditionPlanner {
     /** A stored queue is left alone: with other storage, the data in it would not be sent. */
     private void configureExporters(String settings) {
         Map<String, Condition> exporters = outline.keys("exporters");
+        exporters.remove(ExportNames.COPY_GUARD);
         if (exporters.keySet().stream().noneMatch(outline::canStoreQueue)) {
             throw invalid("the blueprint has no OTLP or Kafka exporter; add a destination first");
         }

@@ -112,7 +112,8 @@ public final class CatalogueHost implements AutoCloseable {
      * @param values each as KEY=VALUE, or a flag as --FLAG=VALUE
      */
     public void add(String entry, String... values) {
-        List<String> arguments = new ArrayList<>(List.of("add", entry, "--blueprint", "b"));
+        List<String> arguments =
+                new ArrayList<>(List.of(("add " + entry + " --blueprint b").split(" ")));
         for (String value : values) {
             arguments.add(value.startsWith("--") ? value : "--param=" + value);
         }

@@ -84,7 +84,7 @@ final class DestinationPlannerTest {
         repository.succeed("validate", "--strict");
         assertThat(repository.succeed("fix", "--check")).doesNotContain("batch", "edited");
         assertThat(repository.succeed("fix", "--check", "--only=batch")).doesNotContain(".export");
-        assertThat(repository.add("persistent-queue")).doesNotContain("batch/");
+        assertThat(repository.add("persistent-queue")).doesNotContain("batch/", "nop");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlReader;
@@ -177,6 +178,7 @@ final class GeneratedConfigurationTest {
     /** Returns the number of receivers and exporters that it checked. */
     private static int assertDurable(Value config) {
         assertThat(config.at("processors").entriesOrEmpty().keySet())
+                .filteredOn(id -> !id.equals("batch/count-logs.logs.export"))
                 .noneMatch(id -> BlueprintOutline.type(id).equals("batch"));
         assertThat(config.at("service").at("extensions").elementsOrEmpty()).contains(STATE);
         for (Value pipeline : pipelinesOf(config, "otlp").toList()) {
@@ -191,7 +193,11 @@ final class GeneratedConfigurationTest {
                         assertThat(receiver.at("retry_on_failure").at("enabled"))
                                 .as(id)
                                 .isEqualTo(Value.of(true));
-                        assertThat(processorsAfter(config, id))
+                        // A refusal behind the counter's batch does not reach the receiver.
+                        assertThat(
+                                        processorsAfter(config, id).stream()
+                                                .takeWhile(each ->
+                                                        !ExportNames.isIsolatingBatch(each)))
                                 .as(id)
                                 .contains("resource/host")
                                 .doesNotContain("memory_limiter");
@@ -201,8 +207,9 @@ final class GeneratedConfigurationTest {
         config.at("exporters")
                 .entriesOrEmpty()
                 .forEach((id, exporter) -> {
-                    // This exporter has no sending_queue.
-                    if (!id.contains("prometheus-remote-write")) {
+                    // These exporters have no sending_queue.
+                    if (!id.contains("prometheus-remote-write")
+                            && !id.equals(ExportNames.COPY_GUARD)) {
                         Value queue = exporter.at("sending_queue");
                         assertThat(queue.at("storage")).as(id).isEqualTo(STATE);
                         assertThat(queue.at("batch").at("sizer"))

@@ -7,6 +7,7 @@ import dev.myriarch.delivery.catalogue.MaskingTable.Form;
 import dev.myriarch.delivery.catalogue.MaskingTable.Planted;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
@@ -22,6 +23,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -152,6 +154,35 @@ final class MaskingPropertyScenarioTest {
                                         .flatMap(each -> each.stream().limit(MAX_EXAMPLES))
                                         .toList()))
                 .isEmpty();
+    }
+
+    @Test
+    void secondDestinationAndCounterGetOnlyMaskedValues() throws Exception {
+        List<Form> forms = table.masked(List.of("secrets", "emails"));
+        List<Case> cases = new ArrayList<>();
+        for (MaskingPlace place : MaskingPlace.values()) {
+            if (place.signals().contains("logs")
+                    && table.places().getOrDefault(place.words(), false)) {
+                IntStream.range(0, 5).forEach(_ -> plant(cases, "logs", place, pick(forms), true));
+            }
+        }
+        Path collector = Supervisor.folder().orElseThrow().resolve(Supervisor.COLLECTOR);
+
+        try (CatalogueHost host =
+                CatalogueHost.ofStarter(folder, collector, "a", ListenPorts.next())) {
+            RoutingScenarios.Exports exports =
+                    RoutingScenarios.behindMask(
+                            host, cases.stream().map(Case::resource).toList(), random);
+
+            List<String> needles =
+                    cases.stream().flatMap(each -> each.planted().needles().stream()).toList();
+            assertThat(exports.second())
+                    .isEqualTo(exports.first())
+                    .noneMatch(each -> MaskingJudge.has(each, needles));
+            assertThat(exports.counts())
+                    .anyMatch(each -> MaskingJudge.has(each.at("scopeMetrics"), List.of("****")))
+                    .noneMatch(each -> MaskingJudge.has(each, needles));
+        }
     }
 
     /** Each form and each place occurs at least once. */

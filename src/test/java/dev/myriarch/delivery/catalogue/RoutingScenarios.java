@@ -10,9 +10,12 @@ import dev.myriarch.testing.ProcessUnderTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.IntStream;
 
 /** Runs second destinations and counters on a real collector. */
@@ -128,6 +131,60 @@ final class RoutingScenarios {
                     .hasSize(1)
                     .allMatch(each -> each.contains("404"));
         }
+    }
+
+    /** The resources at both destinations, and those of the counter. */
+    record Exports(List<Value> first, List<Value> second, List<Value> counts) {}
+
+    /**
+     * Adds a mask, a source, two destinations and a counter to the starter in a drawn order.
+     *
+     * @param resources each with one log record
+     */
+    static Exports behindMask(CatalogueHost host, List<String> resources, Random random)
+            throws Exception {
+        JsonBackend first = host.own(new JsonBackend());
+        JsonBackend second = host.own(new JsonBackend());
+        List<Runnable> additions =
+                new ArrayList<>(
+                        List.of(
+                                () -> host.add("step mask", "find=secrets,emails"),
+                                () -> host.add("step parse-json"),
+                                () ->
+                                        host.add(
+                                                "log-files",
+                                                "include=" + host.folder().resolve("none.log")),
+                                () -> host.add("otlp-http", "--name=first", first.endpoint()),
+                                () ->
+                                        host.add(
+                                                "otlp-http",
+                                                "--name=second",
+                                                "--pipeline=logs",
+                                                second.endpoint(),
+                                                "where=n=3",
+                                                "whenFull=drop"),
+                                () ->
+                                        host.add(
+                                                "count-logs",
+                                                "metric=n",
+                                                "labels=msg,in,password",
+                                                "interval=200ms")));
+        Collections.shuffle(additions, random);
+        additions.forEach(Runnable::run);
+        host.override(
+                """
+                config: {exporters: {otlp_http/first: {%1$s}, otlp_http/second: {%1$s}}}
+                lists:
+                  - {path: "service::pipelines::logs::exporters", remove: [otlp_grpc]}
+                  - {path: "service::pipelines::metrics::exporters", remove: [otlp_grpc]}
+                """
+                        .formatted(JsonBackend.SETTINGS));
+        host.start();
+        host.send("logs", "{\"resourceLogs\":[%s]}".formatted(String.join(",", resources)));
+        return new Exports(
+                first.await(JsonBackend.RESOURCES, all -> all.size() == resources.size()),
+                second.await(JsonBackend.RESOURCES, all -> all.size() == resources.size()),
+                first.await("resourceMetrics", all -> !all.isEmpty()));
     }
 
     /** The latest value for each value of the only label. */

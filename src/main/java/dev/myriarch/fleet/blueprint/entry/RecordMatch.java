@@ -91,17 +91,14 @@ public record RecordMatch(String where, String matches, String minSeverity) {
     /** From the resource to the record. */
     static List<Location> locations(String signal, RecordField field) {
         List<Location> locations = new ArrayList<>(field.inResource());
-        if (signal.equals("logs")) {
-            locations.addAll(field.inRecord());
-            return locations;
-        }
-        boolean isSpan = signal.equals("traces");
-        locations.add(
-                new Location(
-                        isSpan ? "span.attributes" : "datapoint.attributes",
-                        List.of(field.name())));
-        if (field.name().equals("name")) {
-            locations.add(new Location(isSpan ? "span.name" : "metric.name", List.of()));
+        locations.addAll(
+                switch (signal) {
+                    case "logs" -> field.inRecord();
+                    case "traces" -> field.inSpan();
+                    default -> field.below("datapoint.attributes");
+                });
+        if (signal.equals("metrics") && field.name().equals("name")) {
+            locations.add(new Location("metric.name", List.of()));
         }
         return locations;
     }
