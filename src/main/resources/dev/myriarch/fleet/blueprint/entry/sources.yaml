@@ -94,7 +94,7 @@ config: |
       priority: "[[ .params.priority ]]"
       operators:
         - type: severity_parser
-          if: body.PRIORITY in ["0", "1", "2", "3", "4", "5", "6", "7"]
+          if: string(body.PRIORITY) matches "^[0-7]$"
           parse_from: body.PRIORITY
           preset: none
           mapping: {fatal: ["0", "1", "2"], error: "3", warn: "4", info: ["5", "6"], debug: "7"}
