@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * A change that reaches the agents of a fleet wave by wave.
@@ -78,9 +79,7 @@ public record Rollout(
                 statuses.add(TargetStatus.SKIPPED);
             }
         }
-        boolean isLookedAt =
-                waves.get(state.currentWave()).checks().stream()
-                        .anyMatch(check -> !check.result().endsWave());
+        boolean isLookedAt = awaitsChecks(checkedWave());
         boolean isFlowOpen =
                 analysis.filter(each -> each.progress().pending() > 0).isPresent()
                         || !DataFlowNotes.pausing(this).isEmpty();
@@ -88,6 +87,21 @@ public record Rollout(
             statuses.add(TargetStatus.SUCCEEDED);
         }
         return statuses;
+    }
+
+    /**
+     * The wave whose checks run or have failed: the current one, or an earlier one after a retry.
+     */
+    public int checkedWave() {
+        return IntStream.range(0, state.currentWave())
+                .filter(index -> waves.get(index).status() != WaveStatus.COMPLETED)
+                .filter(this::awaitsChecks)
+                .findFirst()
+                .orElse(state.currentWave());
+    }
+
+    private boolean awaitsChecks(int wave) {
+        return waves.get(wave).checks().stream().anyMatch(check -> !check.result().endsWave());
     }
 
     /**

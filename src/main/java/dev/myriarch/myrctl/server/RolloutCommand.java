@@ -167,7 +167,9 @@ public final class RolloutCommand {
         return control.run(cli, "abort", Operation.ABORT_ROLLOUT, _ -> Map.of());
     }
 
-    @Command(name = "retry", description = "Retries the agents that failed.")
+    @Command(
+            name = "retry",
+            description = "Retries the agents that failed, and resumes a paused rollout.")
     int retry(@Mixin RolloutControlOptions control) {
         return control.run(cli, "retry", Operation.RETRY_FAILED_ROLLOUT_TARGETS, _ -> Map.of());
     }

@@ -134,7 +134,7 @@ public final class CheckTexts {
     public static Value.Mapping details(Rollout rollout, WaveCheck check, CheckState state) {
         Map<String, Value> details = new LinkedHashMap<>();
         details.put("fleet", Value.of(rollout.change().fleet()));
-        details.put("wave", Value.of(rollout.waves().get(rollout.state().currentWave()).name()));
+        details.put("wave", Value.of(rollout.waves().get(rollout.checkedWave()).name()));
         details.put("check", Value.of(check.name()));
         if (!state.query().isEmpty()) {
             details.put("query", Value.of(state.query()));

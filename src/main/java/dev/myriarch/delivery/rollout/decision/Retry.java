@@ -11,19 +11,23 @@ import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * The targets that get another attempt. They may be a whole fleet, so only their IDs are kept.
  *
+ * @param waves those of {@code agents}
  * @param stillFailed by wave, the failed targets that the change no longer applies to
  */
-public record Retry(List<AgentId> agents, Map<Integer, Integer> stillFailed) {
+public record Retry(List<AgentId> agents, Set<Integer> waves, Map<Integer, Integer> stillFailed) {
     public Retry {
         agents = List.copyOf(agents);
+        waves = Set.copyOf(waves);
         stillFailed = Map.copyOf(stillFailed);
     }
 
@@ -32,6 +36,7 @@ public record Retry(List<AgentId> agents, Map<Integer, Integer> stillFailed) {
      */
     public static Retry among(Stream<RolloutView> parts) {
         List<AgentId> agents = new ArrayList<>();
+        Set<Integer> waves = new HashSet<>();
         Map<Integer, Integer> stillFailed = new HashMap<>();
         parts.forEachOrdered(part -> {
             for (TargetView each : part.targets()) {
@@ -39,12 +44,13 @@ public record Retry(List<AgentId> agents, Map<Integer, Integer> stillFailed) {
                 if (isDue(target, part.rollout().change().kind())
                         && stillApplies(part.rollout(), each)) {
                     agents.add(target.agent());
+                    waves.add(target.wave());
                 } else if (target.state().status() == TargetStatus.FAILED) {
                     stillFailed.merge(target.wave(), 1, Integer::sum);
                 }
             }
         });
-        return new Retry(agents, stillFailed);
+        return new Retry(agents, waves, stillFailed);
     }
 
     /** The target as it waits for its next attempt; empty when it is not one that gets another. */

@@ -57,8 +57,7 @@ public final class ActionRecord {
 
     /** The query and result of each check that the operator overrides. */
     private static List<Value> overridden(RolloutView view) {
-        int current = view.rollout().state().currentWave();
-        RolloutPolicy.Wave wave = view.policy().waves().get(current);
+        RolloutPolicy.Wave wave = view.policy().waves().get(view.rollout().checkedWave());
         return CheckSteps.stuck(view.rollout(), view.policy()).stream()
                 .flatMap(state ->
                         wave.checks().stream()

@@ -8,6 +8,7 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.delivery.rollout.decision.CheckTexts;
 import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.CheckAnswered;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
@@ -20,8 +21,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
-/** Asks the checks of a wave whose agents are through, and takes the answers. */
+/** Requests the checks of a wave once its targets have ended, and applies the results. */
 final class CheckSteps {
     /** An answer that is not there by then is lost, and somebody has to ask again. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -35,30 +40,33 @@ final class CheckSteps {
                         .skip(draft.currentWave() + 1L)
                         .flatMap(wave -> wave.checks().stream())
                         .anyMatch(check -> check.question() instanceof Question.Pipeline);
-        if (isCheckedLater || !declared(draft).isEmpty()) {
+        if (isCheckedLater || !declared(draft, draft.currentWave()).isEmpty()) {
             draft.change(new RolloutChange.NoteBefore(draft.currentWave()));
         }
     }
 
-    /** Asks the checks that are due in the current wave, whose agents are through. */
-    static void request(RolloutDraft draft) {
-        WaveDraft wave = draft.wave();
-        if (declared(draft).isEmpty() || !wave.isTried()) {
+    /** Requests the checks that are due in a wave without open targets. */
+    static void request(RolloutDraft draft, int index) {
+        WaveDraft wave = draft.waves().get(index);
+        if (declared(draft, index).isEmpty() || !wave.isTried()) {
             return;
         }
         Instant now = draft.context().now();
         ServerAvailability server = draft.context().availability();
         if (wave.checks().isEmpty()) {
             draft.setChecks(
-                    declared(draft).stream().map(check -> CheckState.begin(check, now)).toList());
+                    index,
+                    declared(draft, index).stream()
+                            .map(check -> CheckState.begin(check, now))
+                            .toList());
         }
         for (CheckState check : wave.checks()) {
             if (!check.isOpen()) {
                 continue;
             }
-            if (!check.isDue(declared(draft, check.name()), now)) {
+            if (!check.isDue(declared(draft, index, check.name()), now)) {
                 draft.wake(check.nextAt());
-            } else if (declared(draft, check.name()).question() instanceof Question.Pipeline
+            } else if (declared(draft, index, check.name()).question() instanceof Question.Pipeline
                     && server.isRecovering(wave.startedAt(), now)) {
                 // The stored health of agents that have not returned would pass it.
                 draft.wake(server.expectedUntil(wave.startedAt()));
@@ -66,7 +74,7 @@ final class CheckSteps {
                 draft.effect(
                         new Effect.AskCheck(
                                 draft.context().rollout().id(),
-                                draft.currentWave(),
+                                index,
                                 check.name(),
                                 check.nextAt()));
                 draft.wake(askedAgain(check.nextAt(), now));
@@ -80,12 +88,12 @@ final class CheckSteps {
         return due.plus(PATIENCE.multipliedBy(rounds));
     }
 
-    private static List<WaveCheck> declared(RolloutDraft draft) {
-        return declared(draft.context().policy(), draft.currentWave());
+    private static List<WaveCheck> declared(RolloutDraft draft, int index) {
+        return declared(draft.context().policy(), index);
     }
 
-    private static WaveCheck declared(RolloutDraft draft, String name) {
-        return declared(draft).stream()
+    private static WaveCheck declared(RolloutDraft draft, int index, String name) {
+        return declared(draft, index).stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
@@ -102,7 +110,8 @@ final class CheckSteps {
         if (asked.isEmpty()) {
             return Decision.nothing(view.rollout().state().wakeAt(), "");
         }
-        WaveCheck check = declared(draft, answer.check());
+        int index = answer.wave();
+        WaveCheck check = declared(draft, index, answer.check());
         CheckState next =
                 asked.get().answered(check, answer.reply(), answer.before(), answer.query(), now);
         replace(draft, next);
@@ -111,9 +120,9 @@ final class CheckSteps {
             case PASSED ->
                     event(draft, check, next, CheckTexts.PASSED, "info", CheckTexts.passed(next));
             case FAILED -> {
-                String text = CheckTexts.failed(WaveSteps.label(draft), next);
+                String text = CheckTexts.failed(WaveSteps.label(draft, index), next);
                 event(draft, check, next, CheckTexts.FAILED, "error", text);
-                draft.set(draft.currentWave(), WaveStatus.FAILED);
+                draft.set(index, WaveStatus.FAILED);
                 ForwardPass.stop(draft, text);
             }
         }
@@ -122,14 +131,15 @@ final class CheckSteps {
     }
 
     private static Optional<CheckState> awaited(RolloutDraft draft, CheckAnswered answer) {
+        int index = draft.context().rollout().checkedWave();
         boolean isAtChecks =
                 draft.status() == RolloutStatus.RUNNING
                         && !draft.context().surroundings().readOnly()
-                        && draft.currentWave() == answer.wave()
-                        && draft.wave().status() == WaveStatus.RUNNING
+                        && index == answer.wave()
+                        && draft.waves().get(index).status() == WaveStatus.RUNNING
                         && draft.waves().subList(0, answer.wave() + 1).stream()
                                 .allMatch(wave -> wave.open() == 0);
-        return draft.wave().checks().stream()
+        return draft.waves().get(index).checks().stream()
                 .filter(_ -> isAtChecks)
                 .filter(CheckState::isOpen)
                 .filter(check -> check.name().equals(answer.check()))
@@ -138,8 +148,10 @@ final class CheckSteps {
     }
 
     private static void replace(RolloutDraft draft, CheckState next) {
+        int index = draft.context().rollout().checkedWave();
         draft.setChecks(
-                draft.wave().checks().stream()
+                index,
+                draft.waves().get(index).checks().stream()
                         .map(each -> each.name().equals(next.name()) ? next : each)
                         .toList());
     }
@@ -154,18 +166,18 @@ final class CheckSteps {
         draft.event(
                 type,
                 severity,
-                Optional.of(draft.currentWave()),
+                Optional.of(draft.context().rollout().checkedWave()),
                 Optional.empty(),
                 text,
                 CheckTexts.details(draft.context().rollout(), check, state));
     }
 
-    /** Checks of the current wave that a rollout cannot pass without a person. */
+    /** The checks that a rollout cannot pass without a person. */
     static List<CheckState> stuck(Rollout rollout, PolicySnapshot policy) {
-        int current = rollout.state().currentWave();
+        int index = rollout.checkedWave();
         List<CheckState> stuck = new ArrayList<>();
-        for (WaveCheck check : declared(policy, current)) {
-            rollout.waves().get(current).checks().stream()
+        for (WaveCheck check : declared(policy, index)) {
+            rollout.waves().get(index).checks().stream()
                     .filter(state -> state.name().equals(check.name()))
                     .filter(state ->
                             state.standing() == Standing.FAILED || state.isUnanswered(check))
@@ -180,10 +192,11 @@ final class CheckSteps {
      * @param reason may be empty
      */
     static void override(RolloutDraft draft, String reason) {
+        int index = draft.context().rollout().checkedWave();
         for (CheckState state : stuck(draft.context().rollout(), draft.context().policy())) {
             CheckState next = state.overridden();
             replace(draft, next);
-            declared(draft).stream()
+            declared(draft, index).stream()
                     .filter(check -> check.name().equals(next.name()))
                     .forEach(check ->
                             event(
@@ -196,18 +209,48 @@ final class CheckSteps {
         }
     }
 
-    /** The current wave gets another attempt, and its checks are asked from the beginning. */
-    static void reset(RolloutDraft draft) {
-        if (!draft.wave().checks().isEmpty()) {
-            draft.setChecks(List.of());
-        }
-        if (!declared(draft).isEmpty() && draft.wave().status() == WaveStatus.COMPLETED) {
-            draft.set(draft.currentWave(), WaveStatus.RUNNING);
+    /** Restarts the checks of the current wave, of the retried waves, and those in progress. */
+    static void reset(RolloutDraft draft, Set<Integer> retried) {
+        int checked = draft.context().rollout().checkedWave();
+        for (int index = 0; index <= draft.currentWave(); index++) {
+            if (index != draft.currentWave() && index != checked && !retried.contains(index)) {
+                continue;
+            }
+            WaveDraft wave = draft.waves().get(index);
+            if (!wave.checks().isEmpty()) {
+                draft.setChecks(index, List.of());
+            }
+            if (!declared(draft, index).isEmpty() && wave.status() == WaveStatus.COMPLETED) {
+                draft.set(index, WaveStatus.RUNNING);
+            }
         }
     }
 
+    /** The first wave with checks before the current one that an operator has reopened. */
+    static OptionalInt reopened(RolloutDraft draft) {
+        return reopened(
+                draft.context(), draft.currentWave(), index -> draft.waves().get(index).status());
+    }
+
+    /** The same before this decision. */
+    static OptionalInt reopened(DecisionContext context) {
+        Rollout rollout = context.rollout();
+        return reopened(
+                context,
+                rollout.state().currentWave(),
+                index -> rollout.waves().get(index).status());
+    }
+
+    private static OptionalInt reopened(
+            DecisionContext context, int current, IntFunction<WaveStatus> status) {
+        return IntStream.range(0, current)
+                .filter(index -> status.apply(index) == WaveStatus.RUNNING)
+                .filter(index -> !declared(context.policy(), index).isEmpty())
+                .findFirst();
+    }
+
     static boolean hasFailed(Rollout rollout) {
-        return rollout.waves().get(rollout.state().currentWave()).checks().stream()
+        return rollout.waves().get(rollout.checkedWave()).checks().stream()
                 .anyMatch(check -> check.standing() == Standing.FAILED);
     }
 }

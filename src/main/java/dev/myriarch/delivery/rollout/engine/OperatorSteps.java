@@ -198,7 +198,7 @@ public final class OperatorSteps {
         if (again.isEmpty() && !CheckSteps.hasFailed(draft.context().rollout())) {
             return false;
         }
-        CheckSteps.reset(draft);
+        CheckSteps.reset(draft, retry.waves());
         AnalysisSteps.noteReopening(draft);
         AnalysisSteps.restart(
                 draft, each -> each.severity() == CheckFinding.Severity.FAIL && !again.isEmpty());

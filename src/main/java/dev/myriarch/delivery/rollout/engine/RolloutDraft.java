@@ -140,10 +140,9 @@ public final class RolloutDraft {
         waves.get(wave).set(next);
     }
 
-    /** Of the current wave. */
-    void setChecks(List<CheckState> next) {
-        changes.add(new RolloutChange.SetChecks(currentWave, next));
-        wave().set(next);
+    void setChecks(int wave, List<CheckState> next) {
+        changes.add(new RolloutChange.SetChecks(wave, next));
+        waves.get(wave).set(next);
     }
 
     /** The checks of the current wave, whatever they measure. */

@@ -60,6 +60,10 @@ final class StartRules {
         if (!agent.link().online() && !givesWay) {
             return offline(context, target, agent);
         }
+        if (!target.hasSlot()
+                && CheckSteps.reopened(context).orElse(target.wave()) < target.wave()) {
+            return Hold.open(Code.WAVE, since);
+        }
         // Its baseline and its queues are unknown. A revert needs neither.
         Optional<Verdict> unconfirmed =
                 GapRules.unconfirmed(context, agent, since)

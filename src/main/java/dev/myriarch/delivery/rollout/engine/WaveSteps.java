@@ -7,12 +7,14 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.lib.base.Plural;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** From wave to wave: the next one begins when nothing is open in those before it. */
 public final class WaveSteps {
     private WaveSteps() {}
 
     static void advance(RolloutDraft draft) {
+        settledAfterRetry(draft).ifPresent(index -> checkAgain(draft, index));
         while (draft.status().isLive() && !isBusyBefore(draft) && step(draft)) {
             // Waves without targets are passed in one go.
         }
@@ -21,8 +23,30 @@ public final class WaveSteps {
         }
     }
 
-    /** Whether the current wave is over, or nothing stands before its approval any more. */
+    /** A reopened wave whose checks can run, because no target up to it is open. */
+    private static OptionalInt settledAfterRetry(RolloutDraft draft) {
+        return CheckSteps.reopened(draft).stream()
+                .filter(index ->
+                        draft.waves().subList(0, index + 1).stream().allMatch(WaveDraft::isSettled))
+                .findFirst();
+    }
+
+    private static void checkAgain(RolloutDraft draft, int index) {
+        CheckSteps.request(draft, index);
+        if (draft.waves().get(index).checks().stream().allMatch(each -> each.result().endsWave())) {
+            draft.set(index, WaveStatus.COMPLETED);
+            // Later targets wait until this status is stored.
+            draft.wake(draft.context().now());
+        }
+    }
+
+    /** Whether a wave is over, or nothing stands before the current one's approval any more. */
     static boolean isDue(RolloutDraft draft) {
+        OptionalInt retried = settledAfterRetry(draft);
+        if (retried.isPresent()) {
+            return draft.waves().get(retried.getAsInt()).checks().stream()
+                    .allMatch(each -> each.result().endsWave());
+        }
         WaveDraft wave = draft.wave();
         boolean isOver = wave.isSettled() && draft.checksEndWave();
         // A wave without agents never begins, but may wait for the analysis of earlier ones.
@@ -50,10 +74,11 @@ public final class WaveSteps {
                         TargetStarter.isWaiting(each.target()) && TargetStarter.isConnected(each));
     }
 
-    /** Targets of earlier waves may have got another attempt. */
+    /** After a retry, earlier waves can have open targets and checks. */
     private static boolean isBusyBefore(RolloutDraft draft) {
-        return draft.waves().subList(0, draft.currentWave()).stream()
-                .anyMatch(wave -> !wave.isSettled());
+        return CheckSteps.reopened(draft).isPresent()
+                || draft.waves().subList(0, draft.currentWave()).stream()
+                        .anyMatch(wave -> !wave.isSettled());
     }
 
     /** False when there is nothing to do before something happens. */
@@ -70,7 +95,7 @@ public final class WaveSteps {
                     run(draft);
                     yield false;
                 }
-                CheckSteps.request(draft);
+                CheckSteps.request(draft, draft.currentWave());
                 if (!draft.checksEndWave()) {
                     run(draft);
                     yield false;

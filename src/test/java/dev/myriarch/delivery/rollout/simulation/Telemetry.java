@@ -97,11 +97,8 @@ final class Telemetry {
         for (int index = 0; index < declared.size(); index++) {
             Rollout.Wave was = before.rollout().waves().get(index);
             Rollout.Wave wave = after.rollout().waves().get(index);
-            // A retry can reopen an earlier wave, and only the current wave runs its checks.
             boolean ends =
-                    index >= before.rollout().state().currentWave()
-                            && wave.status() == WaveStatus.COMPLETED
-                            && was.status() != WaveStatus.COMPLETED;
+                    wave.status() == WaveStatus.COMPLETED && was.status() != WaveStatus.COMPLETED;
             for (WaveCheck check : declared.get(index)) {
                 boolean isOverridden = stands(wave, check, Standing.OVERRIDDEN);
                 unless(
