@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.controller;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
@@ -164,15 +165,22 @@ public final class RolloutExpectations implements AnalysisSource.Intents {
         } else {
             agents(targets)
                     .forEach((configs, agent) ->
-                            known.put(
-                                    configs,
-                                    ExpectationRules.of(
-                                            change(configs),
-                                            basis,
-                                            history.renderedFor(agent),
-                                            history.upstreamFor(agent),
-                                            isRevert())));
+                            known.put(configs, expected(configs, agent, history)));
         }
+    }
+
+    /**
+     * An agent that catches up may be so far behind that the fleet no longer keeps its revision.
+     */
+    private Expectations expected(Configs configs, Agent agent, DeclarationHistory history) {
+        Expectations expected =
+                ExpectationRules.of(
+                        change(configs),
+                        basis,
+                        history.renderedFor(agent),
+                        history.upstreamFor(agent),
+                        isRevert());
+        return RolloutFlag.CATCH_UP.isOn(rollout) ? expected.lenient() : expected;
     }
 
     private List<Declaration> corrected(

@@ -39,7 +39,9 @@ public final class ExpectationRules {
                 isRevert || missed.stream().anyMatch(each -> each.hash().equals(change.to()));
         List<Supplier<RenderedRevision>> older = history.subList(newer.size(), history.size());
         if (older.isEmpty()) {
-            return new Expectations(List.of(), touched(change, declared), List.of(), isLenient);
+            // The agent may come from another fleet. That this one runs the new configuration says
+            // nothing about what the agent loses.
+            return new Expectations(List.of(), touched(change, declared), List.of(), isRevert);
         }
         List<Declaration> ran = older.getFirst().get().declarations();
         Optional<RenderedRevision> restored = restored(change, older, isRevert);

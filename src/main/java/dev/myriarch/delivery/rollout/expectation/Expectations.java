@@ -58,6 +58,10 @@ public record Expectations(
                 false);
     }
 
+    public Expectations lenient() {
+        return new Expectations(required, possible, undone, reverted, true);
+    }
+
     /**
      * The factors of several changes multiply, and a reverted one divides a required one. Empty if
      * none is declared.

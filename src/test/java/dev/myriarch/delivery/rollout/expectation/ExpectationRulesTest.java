@@ -198,6 +198,12 @@ final class ExpectationRulesTest {
     }
 
     @Test
+    void aMoveToTheGoodConfigurationOfAFleetStaysStrict() {
+        rollOut("b x");
+        assertThat(change("other x", "b x", false).isLenient()).isFalse();
+    }
+
+    @Test
     void anUnknownEarlierRevisionRequiresNothingAndStaysStrict() {
         Expectations unknown = change("old x", "b x", false, HALF);
         assertThat(unknown.isLenient()).isFalse();
