@@ -30,6 +30,7 @@ import dev.myriarch.delivery.rollout.api.WindowHandlers;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.DeclarationHistory;
+import dev.myriarch.delivery.rollout.controller.JoinedTargets;
 import dev.myriarch.delivery.rollout.controller.RolloutExpectations;
 import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.controller.RolloutScheduler;
@@ -56,6 +57,7 @@ import dev.myriarch.distribution.artifact.pg.PackageOfferStorePg;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.JoinedAgents;
 import dev.myriarch.fleet.assignment.KnownRejections;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.StoppedChanges;
@@ -240,7 +242,8 @@ public final class RolloutCapability implements Capability {
                                         new RolloutViewsPg(core.database()),
                                         new FlowStorePg(core.database()),
                                         rendered),
-                                new WithdrawnPromotions(PromotionWiring.store(core))),
+                                new WithdrawnPromotions(PromotionWiring.store(core)),
+                                joiners(core)),
                         core.bus(),
                         core.clock(),
                         () -> around(true),
@@ -637,5 +640,16 @@ public final class RolloutCapability implements Capability {
                 new FleetRenderer(agents, revisions),
                 new RolloutStorePg(core.database()),
                 core.stores().repository().rendered()::find);
+    }
+
+    private static RolloutRunner.Joiners joiners(Core core) {
+        RevisionCache revisions = core.repository().revisions();
+        var agents =
+                new JoinedAgents(
+                        new FleetRenderer(core.stores().inventory().agents(), revisions),
+                        revisions);
+        return (active, rollout) ->
+                JoinedTargets.find(agents, active, rollout)
+                        .stored(core.stores().repository().rendered(), core.clock().instant());
     }
 }

@@ -44,7 +44,7 @@ public final class FleetRenderer {
         return load(revisions.store().members(fleet));
     }
 
-    private Stream<Agent> load(List<AgentId> all) {
+    Stream<Agent> load(List<AgentId> all) {
         return all.stream()
                 .gather(Gatherers.windowFixed(CHUNK))
                 .flatMap(ids -> agents.findBriefly(ids).stream())

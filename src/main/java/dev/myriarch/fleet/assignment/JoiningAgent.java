@@ -12,6 +12,7 @@ import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -56,13 +57,18 @@ record JoiningAgent(
 
     private RevisionChoice choice(Membership membership) {
         Snapshot active = history.evaluated();
+        FleetRevisions origin = origin();
         RevisionChoice choice =
                 RevisionChoice.of(
                         active.revision(),
                         active.joining(fleet),
                         membership,
                         history.of(fleet.name()),
-                        origin());
+                        origin);
+        Set<String> paused = history.state().get().paused();
+        if (paused.contains(fleet.name()) || paused.contains(origin.fleet())) {
+            choice = choice.whilePaused(membership, fleet.name(), origin);
+        }
         return choice.source() == RevisionChoice.Source.ACTIVE
                         && active.promoted(fleet.name()).isPresent()
                 ? new RevisionChoice(

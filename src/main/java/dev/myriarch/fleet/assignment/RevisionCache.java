@@ -128,8 +128,10 @@ public final class RevisionCache {
 
     /** The history of a revision that is not applied: every agent enrolled before it. */
     AssignmentHistory beforePreview(Snapshot candidate, Map<String, Pin> pinsThen) {
+        RevisionStore.State now = store.read();
         var then =
-                new RevisionStore.State(candidate.revision(), Instant.MAX, store.read().fleets());
+                new RevisionStore.State(
+                        candidate.revision(), Instant.MAX, now.fleets(), now.paused());
         return history(candidate, () -> then, pinsThen);
     }
 

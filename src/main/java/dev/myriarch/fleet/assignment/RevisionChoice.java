@@ -81,15 +81,26 @@ public record RevisionChoice(
         String why = doubt.orElseGet(() -> reason(agent, joining).formatted(fleet.fleet()));
         boolean getsGood =
                 agent == Membership.ON_LAST_GOOD || (agent != Membership.WAITING && !needsRollout);
-        return getsGood
-                ? new RevisionChoice(
-                        Source.LAST_GOOD,
-                        origin.good().map(FleetRevisions.Entry::revision),
-                        why,
-                        origin.good()
-                                .filter(each -> !origin.marksOn(each.revision()).isEmpty())
-                                .isPresent())
-                : none(why);
+        return getsGood ? lastGood(origin, why) : none(why);
+    }
+
+    /** The same while the fleet's rollout is paused, whose change no further agent gets. */
+    RevisionChoice whilePaused(Membership agent, String fleet, FleetRevisions origin) {
+        if (source != Source.ACTIVE || agent == Membership.CURRENT) {
+            return this;
+        }
+        String paused = "the rollout of a change to fleet %s is paused".formatted(fleet);
+        return agent == Membership.WAITING ? none(paused) : lastGood(origin, paused);
+    }
+
+    private static RevisionChoice lastGood(FleetRevisions origin, String why) {
+        return new RevisionChoice(
+                Source.LAST_GOOD,
+                origin.good().map(FleetRevisions.Entry::revision),
+                why,
+                origin.good()
+                        .filter(each -> !origin.marksOn(each.revision()).isEmpty())
+                        .isPresent());
     }
 
     /**

@@ -17,8 +17,17 @@ public interface RevisionStore {
      * @param revision the applied one; empty before the first
      * @param fleets with their {@link #pins}; a deleted fleet stays while another may take its
      *     place
+     * @param paused the fleets in which the rollout of a commit is paused
      */
-    record State(String revision, Instant appliedAt, Map<String, FleetRevisions> fleets) {
+    record State(
+            String revision,
+            Instant appliedAt,
+            Map<String, FleetRevisions> fleets,
+            Set<String> paused) {
+        public State(String revision, Instant appliedAt, Map<String, FleetRevisions> fleets) {
+            this(revision, appliedAt, fleets, Set.of());
+        }
+
         public FleetRevisions of(String fleet) {
             return fleets.getOrDefault(fleet, FleetRevisions.none(fleet));
         }
@@ -76,6 +85,9 @@ public interface RevisionStore {
     List<AgentId> members(String fleet);
 
     boolean hasMembers(String fleet);
+
+    /** The members that got an offer since the rollout was created, and are not its targets. */
+    List<AgentId> offeredOutside(UUID rollout);
 
     /** The agents that have left the fleet and still have its configuration. */
     List<AgentId> formerMembers(String fleet);

@@ -6,23 +6,28 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.controller.JoinedTargets;
 import dev.myriarch.delivery.rollout.controller.OwnCommits;
 import dev.myriarch.delivery.rollout.controller.RolloutCommits;
 import dev.myriarch.delivery.rollout.engine.RollbackRules;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.JoinedAgents;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Plans the rollback of a rollout, in which each agent returns to what it had before. Thread-safe.
@@ -32,14 +37,22 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
      * @param isOver ends the comparison of a large fleet
      */
     public ActionPlan plan(Snapshot active, Rollout rollout, BooleanSupplier isOver) {
+        JoinedTargets joined =
+                JoinedTargets.find(
+                        new JoinedAgents(
+                                planner.context().renderer(), planner.context().revisions()),
+                        active,
+                        rollout);
         List<RolloutTarget> due =
-                planner.context().rollouts().outcomes(rollout.id()).stream()
+                Stream.concat(
+                                planner.context().rollouts().outcomes(rollout.id()).stream(),
+                                joined.targets().stream())
                         .filter(each -> RollbackRules.isDue(each) || RollbackRules.isLost(each))
                         .toList();
         return planner.plan(
                 active,
                 rollout.change().kind() == RolloutKind.CONFIG && !rollout.isRestart()
-                        ? ofConfiguration(active, rollout, due, isOver)
+                        ? ofConfiguration(active, rollout, due, joined, isOver)
                         : ofOtherKind(rollout, due));
     }
 
@@ -50,14 +63,18 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                 rollout.change().fleet(),
                 Optional.empty(),
                 new CommitDelta(own.reversed(), List.of(), List.of(), true),
-                diff(rollout, due.size(), List.of()),
+                diff(rollout, due.size(), List.of(), JoinedTargets.NONE),
                 List.of(),
                 List.of(),
                 List.of());
     }
 
     private ActionTarget ofConfiguration(
-            Snapshot active, Rollout rollout, List<RolloutTarget> due, BooleanSupplier isOver) {
+            Snapshot active,
+            Rollout rollout,
+            List<RolloutTarget> due,
+            JoinedTargets joined,
+            BooleanSupplier isOver) {
         String fleet = rollout.change().fleet();
         List<RolloutTarget> returning =
                 due.stream().filter(each -> !each.refs().from().isEmpty()).toList();
@@ -79,7 +96,7 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                                         .from(from)
                                         .to(each))
                         .orElse(CommitDelta.UNKNOWN),
-                diff(rollout, returning.size(), changes(returning)),
+                diff(rollout, returning.size(), changes(returning), joined),
                 source.flatMap(each -> active.fleet(fleet).map(now -> each.unenforced(active, now)))
                         .orElse(List.of()),
                 List.of(),
@@ -129,8 +146,20 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
     }
 
     private static FleetDiff diff(
-            Rollout rollout, int changed, List<RolloutStore.RefChange> changes) {
+            Rollout rollout,
+            int changed,
+            List<RolloutStore.RefChange> changes,
+            JoinedTargets joined) {
+        Map<ConfigHash, byte[]> texts = new HashMap<>();
+        joined.previous().forEach((hash, config) -> texts.put(hash, config.body()));
         return new FleetDiff(
-                rollout.counts().total(), true, changed, true, 0, "", changes, Map.of());
+                rollout.counts().total() + joined.targets().size(),
+                true,
+                changed,
+                true,
+                0,
+                "",
+                changes,
+                texts);
     }
 }

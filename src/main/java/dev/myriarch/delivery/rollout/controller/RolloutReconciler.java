@@ -2,6 +2,8 @@ package dev.myriarch.delivery.rollout.controller;
 
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.decision.Decision;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
@@ -15,12 +17,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -48,6 +52,7 @@ final class RolloutReconciler {
     private final Function<RolloutId, Surroundings> surroundings;
     private final Predicate<Rollout> awaitsPlan;
     private final Predicate<RolloutView> updateFreezes;
+    private final Function<Rollout, List<RolloutTarget>> joined;
     private final Predicate<Decision> write;
     private final BoundedCycle<RolloutId> cycle;
 
@@ -61,6 +66,9 @@ final class RolloutReconciler {
 
     /** Guarded by {@link #starts}. */
     private final Map<RolloutId, TargetWorkQueue> workQueues = new HashMap<>();
+
+    /** The rollbacks whose {@link JoinedTargets} were looked for. Guarded by {@link #starts}. */
+    private final Set<RolloutId> searched = new HashSet<>();
 
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private Optional<String> mark = Optional.empty();
@@ -83,12 +91,14 @@ final class RolloutReconciler {
             Function<RolloutId, Surroundings> surroundings,
             Predicate<Rollout> awaitsPlan,
             Predicate<RolloutView> updateFreezes,
+            Function<Rollout, List<RolloutTarget>> joined,
             Predicate<Decision> write) {
         this.views = views;
         this.clock = clock;
         this.surroundings = surroundings;
         this.awaitsPlan = awaitsPlan;
         this.updateFreezes = updateFreezes;
+        this.joined = joined;
         this.write = write;
         this.cycle = new BoundedCycle<>("the rollout tick", clock);
     }
@@ -164,6 +174,7 @@ final class RolloutReconciler {
             hasEnded.set(true);
         }
         workQueues.keySet().retainAll(ids);
+        searched.retainAll(ids);
         for (Moving rollout : moving) {
             if (!rollout.news().isEmpty()) {
                 quiet.remove(rollout.id());
@@ -216,10 +227,30 @@ final class RolloutReconciler {
         if (around.readOnly() && bare.rollout().change().kind().isVersioned()) {
             return Optional.of(RolloutDecider.decide(bare, new EngineEvent.Tick(), begin));
         }
+        if (addsJoinedTargets(bare.rollout())) {
+            return Optional.empty();
+        }
         TargetWorkQueue workQueue = workQueueOf(id);
         return workQueue.divides(bare)
                 ? new PartialTick(workQueue, new Stored(views, write), clock).decide(bare, begin)
                 : decideWhole(bare);
+    }
+
+    /**
+     * Once for each rollback: the search reads the whole fleet, and no agent joins with the change
+     * any more.
+     */
+    private boolean addsJoinedTargets(Rollout rollout) {
+        if (rollout.state().status() != RolloutStatus.ROLLING_BACK
+                || searched.contains(rollout.id())) {
+            return false;
+        }
+        List<RolloutTarget> targets = joined.apply(rollout);
+        if (targets.isEmpty()
+                || write.test(JoinedTargets.addition(rollout, targets, clock.instant()))) {
+            searched.add(rollout.id());
+        }
+        return !targets.isEmpty();
     }
 
     private record Stored(RolloutViews views, Predicate<Decision> writer)

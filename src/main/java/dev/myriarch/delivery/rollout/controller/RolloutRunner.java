@@ -115,7 +115,14 @@ public final class RolloutRunner {
             RevisionCache revisions,
             Rejections rejections,
             Canaries canaries,
-            Withdrawals withdrawals) {}
+            Withdrawals withdrawals,
+            Joiners joiners) {}
+
+    /** Prepares the {@link JoinedTargets} of a rollback. */
+    @FunctionalInterface
+    public interface Joiners {
+        List<RolloutTarget> of(Snapshot active, Rollout rollout);
+    }
 
     /** The revisions that were promoted and wait again, although no commit has reverted them. */
     @FunctionalInterface
@@ -168,6 +175,7 @@ public final class RolloutRunner {
                         this::around,
                         this::hasLostItsFleet,
                         this::updateFreezes,
+                        this::joinedTargets,
                         decision -> write(decision, SYSTEM));
     }
 
@@ -541,6 +549,12 @@ public final class RolloutRunner {
                         .flatMap(active -> FreezeUpdates.decide(view, active, clock.instant()));
         update.ifPresent(decision -> write(decision, GITOPS));
         return update.isPresent();
+    }
+
+    private List<RolloutTarget> joinedTargets(Rollout rollout) {
+        return snapshot.current()
+                .map(active -> stores.joiners().of(active, rollout))
+                .orElse(List.of());
     }
 
     private Surroundings around(RolloutId id) {

@@ -100,6 +100,17 @@ public final class RevisionStorePg implements RevisionStore {
 
     private static final String MEMBERS = "SELECT id FROM agents WHERE fleet_name = ? ORDER BY id";
 
+    /** An offer sets {@code failures_count_from} to its time. */
+    private static final String OFFERED_OUTSIDE =
+            """
+            SELECT a.id FROM rollouts r JOIN agents a ON a.fleet_name = r.fleet
+            WHERE r.id = ? AND a.desired_fleet = r.fleet AND a.failures_count_from >= r.created_at
+              AND (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id) IS NULL
+            """;
+
+    private static final String PAUSED =
+            "SELECT fleet FROM rollouts WHERE kind = 'config' AND status = 'paused' AND purpose = 'change'";
+
     private static final String ANY_MEMBER = "SELECT id FROM agents WHERE fleet_name = ? LIMIT 1";
 
     private static final String FORMER_MEMBERS =
@@ -137,7 +148,10 @@ public final class RevisionStorePg implements RevisionStore {
     public State read() {
         Status status = recordedStatus();
         return new State(
-                status.revision(), status.appliedAt(), FleetRevisionsPg.read(database, entries));
+                status.revision(),
+                status.appliedAt(),
+                FleetRevisionsPg.read(database, entries),
+                Set.copyOf(database.list(PAUSED, Jdbc.Binder.NONE, row -> row.text("fleet"))));
     }
 
     @Override
@@ -235,6 +249,14 @@ public final class RevisionStorePg implements RevisionStore {
     @Override
     public List<AgentId> members(String fleet) {
         return agents(MEMBERS, fleet);
+    }
+
+    @Override
+    public List<AgentId> offeredOutside(UUID rollout) {
+        return database.list(
+                OFFERED_OUTSIDE,
+                parameters -> parameters.uuid(rollout),
+                row -> new AgentId(row.uuid("id")));
     }
 
     @Override

@@ -249,6 +249,11 @@ final class SimulatedRevisions implements RevisionStore {
     }
 
     @Override
+    public List<AgentId> offeredOutside(UUID rollout) {
+        throw new UnsupportedOperationException("a simulated rollback has only its targets");
+    }
+
+    @Override
     public boolean hasMembers(String fleet) {
         return !members(fleet).isEmpty();
     }
