@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -167,10 +166,11 @@ final class InitCiScenarioTest {
     void changeThatWouldBlockTheSyncFailsWithoutTheLabelAlsoInAMergeQueue() throws Exception {
         Skip.unlessInstalled("jq", InitCiScenarioTest.class);
         List.of("none", "github", "gitlab").forEach(this::init);
-        Files.writeString(
-                folder.resolve("none/gitops/fleets/linux-hosts.yaml"),
-                "  requireMoveApproval: true\n",
-                StandardOpenOption.APPEND);
+        for (String ci : List.of("github", "gitlab")) {
+            Path fleet = folder.resolve(ci).resolve("gitops/fleets/linux-hosts.yaml");
+            Files.writeString(
+                    fleet, Files.readString(fleet).replace("  requireMoveApproval: true\n", ""));
+        }
         try (FakeForge forge = new FakeForge();
                 DevServer server =
                         DevServer.withFleet(

@@ -13,6 +13,8 @@ spec:
   rollout:
     configPolicy: kubernetes-agents
     versionPolicy: kubernetes-agents
+  # A commit that takes agents from this fleet, renames it or deletes it waits for "myrctl gitops approve-moves".
+  requireMoveApproval: true
   # Collectors report their throughput and errors to the server, which checks each wave against them.
   selfTelemetry: {enabled: true, bytes: true}
   # The agent of a node that was removed never returns.
