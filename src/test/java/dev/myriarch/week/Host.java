@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -25,8 +26,8 @@ import java.util.stream.Collectors;
  * invariants.
  */
 final class Host {
-    /** Reports status, health and the status of remote configuration, which it accepts. */
-    private static final long CAPABILITIES = 0x1 | 0x2 | 0x800 | 0x1000;
+    /** Accepts remote configuration and restarts, and reports its status and health. */
+    private static final long CAPABILITIES = 0x1 | 0x2 | 0x400 | 0x800 | 0x1000;
 
     private static final int RECORDS_PER_SECOND = 100;
 
@@ -42,6 +43,8 @@ final class Host {
     private long sequence;
     private Instant startedAt = Instant.EPOCH;
     private long received;
+    private int restartCommands;
+    private Optional<Fault> ownFault = Optional.empty();
 
     Host(World world, FleetId fleet, int number) {
         this.world = world;
@@ -82,8 +85,21 @@ final class Host {
                 .toList();
     }
 
+    /** A fault of the host, whatever it runs. It shows at the next offer or start. */
+    void breakWith(Fault fault) {
+        ownFault = Optional.of(fault);
+    }
+
+    void repair() {
+        ownFault = Optional.empty();
+    }
+
+    int restartCommands() {
+        return restartCommands;
+    }
+
     private boolean suffers(Fault fault) {
-        return faults().stream().anyMatch(fault::isIn);
+        return ownFault.equals(Optional.of(fault)) || faults().stream().anyMatch(fault::isIn);
     }
 
     void boot() {
@@ -178,6 +194,10 @@ final class Host {
         if (response.hasRemoteConfig()) {
             apply(response.getRemoteConfig());
             send(state.build());
+        } else if (response.hasCommand()) {
+            restartCommands++;
+            startCollector();
+            send(state.build());
         } else if (response.getFlags() != 0 && !report.hasAgentDescription()) {
             send(state.build());
         }
@@ -190,7 +210,9 @@ final class Host {
                                 .map(file -> file.getBody().toStringUtf8())
                                 .collect(Collectors.joining()));
         world.received(new World.Delivery(this, runs, offered, world.ticks(), exporter.backlog()));
-        boolean isRejected = offered.faulty().stream().anyMatch(Fault.REJECTED::isIn);
+        boolean isRejected =
+                ownFault.equals(Optional.of(Fault.REJECTED))
+                        || offered.faulty().stream().anyMatch(Fault.REJECTED::isIn);
         state.getRemoteConfigStatusBuilder()
                 .setLastRemoteConfigHash(offer.getConfigHash())
                 .setStatus(

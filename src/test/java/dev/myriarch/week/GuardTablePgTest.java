@@ -1,0 +1,148 @@
+package dev.myriarch.week;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs every cell of the table in docs/reference/guards.md against a server. {@code
+ * -Dguards.only=REGEX} selects cells, such as {@code RETRY/.*}.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class GuardTablePgTest {
+    private static final Path PAGE = Path.of("docs/reference/guards.md");
+    private static final String HOLDS = "holds";
+
+    /** Shorter than the freeze, and long enough for every way without a guard. */
+    private static final int OBSERVED_TICKS = 11;
+
+    private final WeekDatabase database = WeekDatabase.create();
+
+    @AfterAll
+    void closeDatabase() {
+        database.close();
+    }
+
+    @TestFactory
+    Stream<DynamicTest> everyGuardHoldsUnlessThePageGivesAReason(@TempDir Path directory)
+            throws IOException {
+        List<List<String>> rows = table("| Way | Pause |");
+        List<String> reasons = table("| Exemption |").stream().skip(1).map(List::getFirst).toList();
+        assertThat(rows.getFirst().stream().skip(1).map(each -> Guard.valueOf(constant(each))))
+                .containsExactly(Guard.values());
+        assertThat(rows.stream().skip(1).map(row -> GuardedWay.valueOf(constant(row.getFirst()))))
+                .containsExactly(GuardedWay.values());
+        assertThat(
+                        rows.stream()
+                                .skip(1)
+                                .flatMap(row -> row.stream().skip(1))
+                                .filter(cell -> !cell.equals(HOLDS)))
+                .hasSameElementsAs(reasons);
+
+        List<DynamicTest> tests = new ArrayList<>();
+        for (List<String> row : rows.subList(1, rows.size())) {
+            GuardedWay way = GuardedWay.valueOf(constant(row.getFirst()));
+            // An exempt cell also shows that the way changes the host within the observed time.
+            if (row.stream().skip(1).allMatch(HOLDS::equals)) {
+                tests.add(cell(directory, way, Optional.empty(), false));
+            }
+            Iterator<String> cells = row.listIterator(1);
+            for (Guard guard : Guard.values()) {
+                tests.add(cell(directory, way, Optional.of(guard), cells.next().equals(HOLDS)));
+            }
+        }
+        return tests.stream()
+                .filter(each ->
+                        each.getDisplayName().matches(System.getProperty("guards.only", ".*")));
+    }
+
+    private DynamicTest cell(Path directory, GuardedWay way, Optional<Guard> guard, boolean holds) {
+        String name = way + "/" + guard.map(Guard::name).orElse("NONE");
+        return DynamicTest.dynamicTest(
+                name,
+                () -> {
+                    try (World world = new World(directory, database.emptied(), _ -> {})) {
+                        var fleet = new GuardedFleet(world, guard);
+                        BooleanSupplier changed = way.begin(fleet);
+                        assertThat(fleet.within(OBSERVED_TICKS, changed))
+                                .as(() -> name + " changes the host; " + fleet.describe())
+                                .isEqualTo(!holds);
+                        if (holds) {
+                            fleet.lift();
+                            fleet.until(changed);
+                        }
+                    }
+                });
+    }
+
+    @Test
+    void moveThatLosesAProcessorPausesAtItsFirstHost(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            var fleet = new GuardedFleet(world, Optional.empty());
+            fleet.addFleet("masked", 2, "service.name: otelcol-contrib");
+            fleet.edit("shop", ", attributes/mask]", "]");
+            fleet.edit("shop", "batch.v0", "batch.v1");
+            fleet.start(2);
+            fleet.delete("masked");
+            fleet.push();
+
+            BooleanSupplier moved = () -> !fleet.host(2).runs().get("batch").equals("v0");
+            assertThat(fleet.within(OBSERVED_TICKS, moved)).isFalse();
+            assertThat(fleet.describe()).contains("paused", "attributes/mask", "leavesPath");
+
+            fleet.run("commit accept " + world.git.head().sha());
+            fleet.until(moved);
+        }
+    }
+
+    @Test
+    void rollbackIncludesAHostThatJoinedWithTheChange(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = GuardedWay.immediate(new GuardedFleet(world, Optional.empty()));
+            // No other host has had the configuration that the new one returns to.
+            fleet.edit("shop", "batch.v0", "'[[ attr \"host.name\" ]]'");
+            fleet.start(1);
+            GuardedWay.pushChange(fleet);
+            fleet.join();
+            assertThat(fleet.host(2).runs().get("queue")).isEqualTo("v1");
+            assertThat(fleet.attempt("rollout rollback shop --dry-run").transcript())
+                    .containsSubsequence(
+                            "--- now: 1 agent", "--- now: 1 agent", "+        value: queue.v0");
+
+            fleet.run("rollout rollback shop");
+
+            fleet.until(GuardedWay.runs(fleet, "v0"));
+            assertThat(fleet.within(OBSERVED_TICKS, GuardedWay.runs(fleet, "v1"))).isFalse();
+            assertThat(fleet.status()).isEqualTo("rolled_back");
+        }
+    }
+
+    /** With its header. */
+    private static List<List<String>> table(String header) throws IOException {
+        return Files.readAllLines(PAGE).stream()
+                .dropWhile(line -> !line.startsWith(header))
+                .takeWhile(line -> line.startsWith("|"))
+                .filter(line -> !line.startsWith("| ---"))
+                .map(line -> List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))
+                .toList();
+    }
+
+    private static String constant(String title) {
+        return title.replace("`", "").replaceAll("[ -]", "_").toUpperCase(Locale.ROOT);
+    }
+}
