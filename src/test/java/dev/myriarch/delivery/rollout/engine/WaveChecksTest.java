@@ -388,6 +388,23 @@ final class WaveChecksTest {
     }
 
     @Test
+    void retryOfAnEarlierWaveRunsItsChecksAlthoughTheLastWaveHasNone() {
+        var policy = policy(refused(NoData.WAIT)).policy();
+        RolloutLab lab = RolloutLab.config(policy, 1);
+        lab.agent(0, agent -> agent.offline(DisconnectCause.AGENT, lab.now));
+        lab.tick().after(policy.timing().offlineGracePeriod());
+        assertThat(lab.status()).isEqualTo(RolloutStatus.COMPLETED);
+
+        lab.agent(0, agent -> agent.online(lab.now)).request(OperatorAction.RETRY_FAILED);
+        lab.tick().allApply().after(policy.timing().healthWait());
+        for (int time = 0; time < 3; time++) {
+            assertThat(lab.status()).isEqualTo(RolloutStatus.RUNNING);
+            answer(lab, GOOD).after(MINUTE);
+        }
+        assertThat(lab.status()).isEqualTo(RolloutStatus.COMPLETED);
+    }
+
+    @Test
     void anotherAttemptAfterTheEndIsCheckedToo() {
         Wave all =
                 new Wave(
