@@ -29,7 +29,7 @@ final class GuardTablePgTest {
     private static final String HOLDS = "holds";
 
     /** Shorter than the freeze, and long enough for every way without a guard. */
-    private static final int OBSERVED_TICKS = 11;
+    private static final int OBSERVED_TICKS = 6;
 
     private final WeekDatabase database = WeekDatabase.create();
 

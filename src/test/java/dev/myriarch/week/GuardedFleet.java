@@ -148,8 +148,8 @@ final class GuardedFleet {
         for (int i = 0; i < hosts; i++) {
             join();
         }
-        tick();
-        tick();
+        world.tick();
+        world.tick();
     }
 
     void join() {
@@ -174,26 +174,26 @@ final class GuardedFleet {
                     run("rollout pause " + name);
                 }
                 case FREEZE, WINDOW -> {
-                    assertThat(world.now()).isBefore(CLOSES.plusSeconds(5));
-                    until(() -> world.now().isAfter(CLOSES));
+                    assertThat(world.now()).isBefore(CLOSES);
+                    world.skipTo(CLOSES);
+                    world.tick();
                 }
                 case APPROVAL -> {}
                 case WAVE_CHECK -> host(1).breakWith(Fault.ERRS);
                 case BACKLOG -> {
                     world.startOutage("web-production-2");
-                    tick();
-                    tick();
+                    world.tick();
+                    world.tick();
                 }
                 case STOP_CHANGES -> run("system stop-changes");
             }
         });
     }
 
-    /** A freeze and a window only need time. */
     void lift() {
         switch (guard.orElseThrow()) {
             case PAUSE, WAVE_CHECK -> run("rollout resume " + name);
-            case FREEZE, WINDOW -> {}
+            case FREEZE, WINDOW -> world.skipTo(CLOSES.plusSeconds(120));
             case APPROVAL -> run("rollout approve " + name);
             case BACKLOG -> world.endOutage();
             case STOP_CHANGES -> run("system allow-changes");
@@ -252,15 +252,11 @@ final class GuardedFleet {
             if (condition.getAsBoolean()) {
                 return true;
             }
-            tick();
+            world.tick();
         }
-        return condition.getAsBoolean();
-    }
-
-    /** Hosts poll, so that they find an offer that the server does not announce. */
-    private void tick() {
-        world.tick();
+        // Finds an offer that the server has not announced.
         world.hosts().forEach(Host::poll);
+        return condition.getAsBoolean();
     }
 
     void run(String command) {

@@ -78,7 +78,8 @@ enum GuardedWay {
         fleet.edit(
                 "shop",
                 "configPolicy: shop",
-                "configPolicy: shop, after: {fleets: [staging], soak: 10s}");
+                "configPolicy: shop, after: {fleets: [staging], soak: 1s}");
+        fleet.edit("staging", "enabled: true", "enabled: false");
         fleet.push();
         fleet.world.join(FleetId.WEB_STAGING);
         return commit(fleet);

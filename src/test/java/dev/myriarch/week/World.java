@@ -219,6 +219,11 @@ final class World implements AutoCloseable {
         hosts.forEach(Host::poll);
     }
 
+    /** Without reports and leader rounds meanwhile. */
+    void skipTo(Instant later) {
+        clock.advance(Duration.between(now(), later));
+    }
+
     void tick() {
         for (int report = 0; report < 2; report++) {
             clock.advance(TICK.dividedBy(2));
