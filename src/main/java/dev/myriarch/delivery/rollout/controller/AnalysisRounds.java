@@ -14,6 +14,7 @@ import dev.myriarch.delivery.rollout.analysis.RoundResult;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
+import dev.myriarch.delivery.rollout.engine.CheckSteps;
 import dev.myriarch.delivery.rollout.engine.WaveDraft;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
@@ -200,7 +201,8 @@ public final class AnalysisRounds {
                             new RoundInput(
                                     settings,
                                     onTime.accepting(source.acceptedInAdvance(now)),
-                                    lastBegunWave(rollout),
+                                    CheckSteps.reopened(rollout, PolicyJson.read(rollout.policy()))
+                                            .orElse(lastBegunWave(rollout)),
                                     discardedAt.get(),
                                     now,
                                     server));

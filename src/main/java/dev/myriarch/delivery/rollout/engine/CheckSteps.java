@@ -8,7 +8,6 @@ import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.delivery.rollout.decision.CheckTexts;
 import dev.myriarch.delivery.rollout.decision.Decision;
-import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent.CheckAnswered;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
@@ -27,7 +26,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Requests the checks of a wave once its targets have ended, and applies the results. */
-final class CheckSteps {
+public final class CheckSteps {
     /** An answer that is not there by then is lost, and somebody has to ask again. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -229,23 +228,24 @@ final class CheckSteps {
     /** The first wave with checks before the current one that an operator has reopened. */
     static OptionalInt reopened(RolloutDraft draft) {
         return reopened(
-                draft.context(), draft.currentWave(), index -> draft.waves().get(index).status());
+                draft.context().policy(),
+                draft.currentWave(),
+                index -> draft.waves().get(index).status());
     }
 
-    /** The same before this decision. */
-    static OptionalInt reopened(DecisionContext context) {
-        Rollout rollout = context.rollout();
+    /** The same in a stored rollout. Targets of later waves do not start. */
+    public static OptionalInt reopened(Rollout rollout, PolicySnapshot policy) {
         return reopened(
-                context,
+                policy,
                 rollout.state().currentWave(),
                 index -> rollout.waves().get(index).status());
     }
 
     private static OptionalInt reopened(
-            DecisionContext context, int current, IntFunction<WaveStatus> status) {
+            PolicySnapshot policy, int current, IntFunction<WaveStatus> status) {
         return IntStream.range(0, current)
                 .filter(index -> status.apply(index) == WaveStatus.RUNNING)
-                .filter(index -> !declared(context.policy(), index).isEmpty())
+                .filter(index -> !declared(policy, index).isEmpty())
                 .findFirst();
     }
 

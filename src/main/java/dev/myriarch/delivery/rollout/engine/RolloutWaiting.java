@@ -69,7 +69,9 @@ public record RolloutWaiting(
         return switch (state.status()) {
             case PAUSED, FAILED -> Optional.of(WaitingTexts.operator(context.rollout()));
             case PENDING, RUNNING, WAITING_APPROVAL ->
-                    waves.get(CheckSteps.reopened(context).orElse(state.currentWave()));
+                    waves.get(
+                            CheckSteps.reopened(context.rollout(), context.policy())
+                                    .orElse(state.currentWave()));
             case ROLLING_BACK ->
                     targets.values().stream()
                             .filter(each -> each.code() == Waiting.Code.MERGE)

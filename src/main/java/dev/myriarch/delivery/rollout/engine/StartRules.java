@@ -61,7 +61,8 @@ final class StartRules {
             return offline(context, target, agent);
         }
         if (!target.hasSlot()
-                && CheckSteps.reopened(context).orElse(target.wave()) < target.wave()) {
+                && CheckSteps.reopened(context.rollout(), context.policy()).orElse(target.wave())
+                        < target.wave()) {
             return Hold.open(Code.WAVE, since);
         }
         // Its baseline and its queues are unknown. A revert needs neither.
