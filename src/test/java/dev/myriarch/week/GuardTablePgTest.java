@@ -83,6 +83,11 @@ final class GuardTablePgTest {
                                 .as(() -> name + " changes the host; " + fleet.describe())
                                 .isEqualTo(!holds);
                         if (holds) {
+                            if (fleet.has(Guard.WAVE_CHECK)) {
+                                fleet.until(() -> fleet.status().equals("paused"));
+                                assertThat(fleet.describe()).contains("errors");
+                                assertThat(changed.getAsBoolean()).isFalse();
+                            }
                             fleet.lift();
                             fleet.until(changed);
                         }

@@ -137,6 +137,7 @@ enum GuardedWay {
         fleet.world.hosts().forEach(Host::repair);
         BooleanSupplier changed = engage(fleet, "v1");
         fleet.run("rollout retry shop");
+
         return changed;
     }
 
