@@ -6807,7 +6807,21 @@ components:
         fragments:
           type: array
           items: {$ref: "#/components/schemas/BlueprintFragment"}
+        steps:
+          type: array
+          description: In the order of the file; missing if it has none
+          items: {$ref: "#/components/schemas/BlueprintStep"}
         remove: {type: array, items: {type: string}, description: Paths that it deletes}
+        source: {$ref: "#/components/schemas/SourceRef"}
+    BlueprintStep:
+      type: object
+      required: [pipeline, name, conditional, source]
+      properties:
+        pipeline: {type: string, description: ID of the pipeline}
+        name: {type: string, description: "Without use, the ID of the processor that it runs"}
+        use: {type: string, description: "Catalogue entry and version, such as mask@1"}
+        conditional: {type: boolean, description: Whether it has a condition}
+        before: {type: string, description: The inherited step that it runs in front of}
         source: {$ref: "#/components/schemas/SourceRef"}
     BlueprintFragment:
       type: object
@@ -6922,6 +6936,7 @@ components:
         needs: {type: array, items: {type: string}, description: What the host or backend must provide}
         loses: {type: array, items: {type: string}, description: What data or guarantee is given up}
         keywords: {type: array, items: {type: string}, description: Further words for a search}
+        step: {type: string, description: "Its latest version as a step, such as mask@1; missing if it is no step"}
         documentation: {type: string, description: URL of the vendor's instructions}
         helmValues: {type: string, description: "What the collector chart needs for the entry with its defaults, as YAML"}
         parameters:
@@ -6949,6 +6964,7 @@ components:
           description: Values as for myrctl add --param
           additionalProperties: {type: string, maxLength: 4096}
         pipelines: {type: array, items: {type: string}, description: As for myrctl add --pipeline}
+        asStep: {type: boolean, description: Previews myrctl add step instead of a fragment}
     CataloguePreview:
       type: object
       required: [command, blueprint, file, fleets, pipelines, needs, notes, yaml, issues]

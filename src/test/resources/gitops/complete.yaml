@@ -30,6 +30,10 @@ spec:
         - {path: "service::extensions", add: [f], after: e}
       remove: ["receivers::nop"]
   remove: ["exporters::debug"]
+  steps:
+    logs:
+      - {use: parse-json@1, name: inner, when: "[[ true ]]", before: mask, source: app, where: a=b, with: {field: msg}}
+      - {processor: transform/ours}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Fleet
@@ -268,6 +272,7 @@ spec:
   executors: [hook]
   requiredProcessors:
     - {id: batch, blueprint: complete, signals: [logs], allowHostReferences: true}
+    - {step: mask, name: pii, blueprint: complete}
 ---
 apiVersion: myriarch.dev/v1alpha1
 kind: Change

@@ -112,6 +112,22 @@ function Chain({ detail }: { detail: BlueprintDetail }) {
                 </li>
               )}
             </ul>
+            {layer.steps && (
+              <ul className={styles.fragments} aria-label={`Steps of ${layer.name}`}>
+                {layer.steps.map(({ pipeline, name, use, conditional, before }) => (
+                  <li key={`${pipeline} ${name}`}>
+                    <span>
+                      {name}{' '}
+                      <span className={styles.muted}>
+                        {conditional ? 'conditional step' : 'step'} in {pipeline}
+                      </span>
+                    </span>
+                    {use && <code>{use}</code>}
+                    {before && <code>before {before}</code>}
+                  </li>
+                ))}
+              </ul>
+            )}
           </li>
         ))}
       </ol>

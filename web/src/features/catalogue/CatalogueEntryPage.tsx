@@ -64,6 +64,7 @@ function Entry({ entry, fleets }: { entry: CatalogueEntry; fleets: string[] }) {
     const timer = setTimeout(() => setSettled(draft), TYPING_PAUSE_MS);
     return () => clearTimeout(timer);
   }, [draft]);
+  const parameters = entry.parameters.filter(({ name }) => !entry.step || name !== 'enabled');
   return (
     <div className={styles.grid}>
       <Panel title="Settings" note="nothing is saved">
@@ -75,7 +76,7 @@ function Entry({ entry, fleets }: { entry: CatalogueEntry; fleets: string[] }) {
             choices={['', ...fleets]}
             onChange={(chosen) => setSearch(chosen ? { fleet: chosen } : {}, { replace: true })}
           />
-          {entry.parameters.map(({ name, type, description, value, allowed }) => (
+          {parameters.map(({ name, type, description, value, allowed }) => (
             <FormField
               key={name}
               label={name}
@@ -86,7 +87,7 @@ function Entry({ entry, fleets }: { entry: CatalogueEntry; fleets: string[] }) {
             />
           ))}
           <FormField
-            label="Fragment name (--name)"
+            label="Name (--name)"
             hint="Optional. Lets you add the entry a second time."
             value={draft.name}
             onChange={(name) => setDraft({ ...draft, name })}
@@ -117,6 +118,7 @@ function requestOf(entry: CatalogueEntry, fleet: string, { name, pipelines, valu
     fleet,
     parameters,
     pipelines: pipelines.split(/[\s,]+/).filter(Boolean),
+    ...(entry.step && { asStep: true }),
     ...(name.trim() && { name: name.trim() }),
   };
 }

@@ -20,7 +20,7 @@ export default function CataloguePage() {
   const catalogue = useQuery(catalogueQuery);
   return (
     <>
-      <PageHeader title="Catalogue" note="Ready-made fragments to add to a blueprint in Git" />
+      <PageHeader title="Catalogue" note="Sources, steps and destinations for a blueprint in Git" />
       <BlueprintTabs current="catalogue" />
       <QueryState query={catalogue} what="the catalogue" skeleton={<Skeleton lines={8} />}>
         {({ items }) => (

@@ -2,7 +2,6 @@ package dev.myriarch.delivery.catalogue;
 
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
-import dev.myriarch.fleet.gitops.model.Snapshot;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,7 +20,8 @@ public record Addition(
         String fragments,
         Blueprint parsed,
         List<String> pipelines,
-        List<String> notes) {
+        List<String> notes)
+        implements PlannedAddition {
     /** The file in the origins of {@link #parsed}. No repository can have it. */
     public static final String FILE = "/catalogue.yaml";
 
@@ -31,6 +31,7 @@ public record Addition(
     }
 
     /** Both lists below their keys, as they are added to the blueprint's {@code spec}. */
+    @Override
     public String yaml() {
         return yaml(parameters, fragments);
     }
@@ -39,30 +40,18 @@ public record Addition(
         return "parameters:\n" + parameters.indent(2) + "fragments:\n" + fragments.indent(2);
     }
 
-    /** The revision as it would render with this addition. */
-    public Snapshot applyTo(Snapshot snapshot) {
+    @Override
+    public Blueprint extended() {
         Blueprint old = target.blueprint();
-        Blueprint extended =
-                new Blueprint(
-                        old.name(),
-                        old.parent(),
-                        Stream.concat(old.parameters().stream(), parsed.parameters().stream())
-                                .toList(),
-                        old.config(),
-                        old.lists(),
-                        Stream.concat(old.fragments().stream(), parsed.fragments().stream())
-                                .toList(),
-                        old.remove(),
-                        old.steps(),
-                        old.origin());
-        BlueprintObject changed =
-                new BlueprintObject(
-                        target.meta(), target.displayName(), target.description(), extended);
-        return new Snapshot(
-                        snapshot.revision(),
-                        snapshot.objects().stream()
-                                .map(each -> each.equals(target) ? changed : each)
-                                .toList())
-                .withPublicUrl(snapshot.publicUrl());
+        return new Blueprint(
+                old.name(),
+                old.parent(),
+                Stream.concat(old.parameters().stream(), parsed.parameters().stream()).toList(),
+                old.config(),
+                old.lists(),
+                Stream.concat(old.fragments().stream(), parsed.fragments().stream()).toList(),
+                old.remove(),
+                old.steps(),
+                old.origin());
     }
 }

@@ -136,7 +136,7 @@ public final class AdditionPlanner {
         notes.addAll(masking.notes());
         step.ifPresent(each -> completeStep(each, config));
         String fragments = writer.fragments(config, values);
-        Blueprint parsed = parse(Addition.yaml(parameters, fragments));
+        Blueprint parsed = parse(request.blueprint(), Addition.yaml(parameters, fragments));
         requireFreeNames(parsed);
         return new Addition(
                 object(snapshot, request.blueprint()),
@@ -386,10 +386,10 @@ public final class AdditionPlanner {
         return YamlReader.read(config, YamlLimits.defaults()).getFirst().toValue();
     }
 
-    private Blueprint parse(String spec) {
+    static Blueprint parse(String name, String spec) {
         String document =
                 "apiVersion: myriarch.dev/v1alpha1\nkind: Blueprint\nmetadata: {name: \"%s\"}\nspec:\n%s"
-                        .formatted(request.blueprint(), spec.indent(2));
+                        .formatted(name, spec.indent(2));
         ParsedRepository parsed =
                 RepositoryParser.parse(
                         List.of(

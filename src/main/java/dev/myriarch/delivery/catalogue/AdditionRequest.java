@@ -48,9 +48,14 @@ public record AdditionRequest(
     }
 
     /** The command that makes this addition, for a POSIX shell. */
-    public String command() {
+    public String command(boolean asStep) {
         List<String> words =
-                new ArrayList<>(List.of("myrctl add", entry.name(), "--blueprint", blueprint));
+                new ArrayList<>(
+                        List.of(
+                                asStep ? "myrctl add step" : "myrctl add",
+                                entry.name(),
+                                "--blueprint",
+                                blueprint));
         if (!name.text().equals(entry.name())) {
             words.add("--name " + name.text());
         }

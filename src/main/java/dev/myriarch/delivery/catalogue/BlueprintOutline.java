@@ -222,6 +222,35 @@ final class BlueprintOutline {
                                         && mayRemove(edit, receiver));
     }
 
+    /**
+     * Whether a blueprint can leave a defined processor out of a pipeline, for some or all agents.
+     */
+    static boolean mayOmit(Blueprint blueprint, List<String> path, String id) {
+        Predicate<ListEdit> removes = edit -> edit.path().equals(path) && mayRemove(edit, id);
+        Predicate<ListEdit> adds =
+                edit ->
+                        edit.path().equals(path)
+                                && edit.add()
+                                        .filter(node -> literals(node).contains(id))
+                                        .isPresent();
+        return blueprint.lists().stream().anyMatch(removes)
+                || (blueprint.parent().isPresent()
+                        && blueprint
+                                .config()
+                                .find(path)
+                                .filter(node -> !literals(node).contains(id))
+                                .isPresent())
+                || blueprint.fragments().stream()
+                        .anyMatch(each ->
+                                each.lists().stream().anyMatch(removes)
+                                        || (each.when().isPresent()
+                                                && each.config()
+                                                        .find(List.of("processors", id))
+                                                        .isEmpty()
+                                                && (each.config().find(path).isPresent()
+                                                        || each.lists().stream().anyMatch(adds))));
+    }
+
     private static boolean marksSource(ListEdit edit) {
         return edit.add().stream()
                 .flatMap(node -> literals(node).stream())

@@ -1,8 +1,10 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.gen.CatalogueEntryDto;
 import dev.myriarch.platform.gen.CatalogueEntryListDto;
@@ -33,6 +35,7 @@ public final class CatalogueBodies {
                 description.needs().stream().map(name::expand).toList(),
                 description.loses().stream().map(name::expand).toList(),
                 description.keywords(),
+                StepEntries.bundled().latest(entry.name()).map(Step.Use::toString),
                 description.documentation(),
                 ChartValues.of(entry, name),
                 entry.parameters().stream().map(each -> parameter(each, name)).toList());

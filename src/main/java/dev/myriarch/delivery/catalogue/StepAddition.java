@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.catalogue;
 
+import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.Step;
@@ -28,7 +29,8 @@ public record StepAddition(
         String name,
         Map<String, Value> arguments,
         List<Place> places,
-        List<String> notes) {
+        List<String> notes)
+        implements PlannedAddition {
     /**
      * @param next the step to run in front of; empty for the end
      * @param followers processors of fragments that become steps, to run after the new one
@@ -49,14 +51,43 @@ public record StepAddition(
                                         snapshot.blueprints()
                                                 .notFound(request.blueprint(), Origin.NONE)
                                                 .message()));
-        return new StepAdditionPlanner(snapshot, request, chain).plan();
+        StepAddition addition = new StepAdditionPlanner(snapshot, request, chain).plan();
+        // Parsing the new lines checks the arguments.
+        Blueprint _ = addition.extended();
+        return addition;
     }
 
+    @Override
+    public Blueprint extended() {
+        Blueprint old = target.blueprint();
+        List<Step> added = AdditionPlanner.parse(old.name(), yaml()).steps();
+        List<Step> steps = new ArrayList<>(old.steps());
+        for (Place place : places) {
+            steps.addAll(
+                    place.next().filter(steps::contains).map(steps::indexOf).orElse(steps.size()),
+                    added.stream()
+                            .filter(each -> each.pipeline().equals(place.pipeline()))
+                            .toList());
+        }
+        return new Blueprint(
+                old.name(),
+                old.parent(),
+                old.parameters(),
+                old.config(),
+                old.lists(),
+                old.fragments(),
+                old.remove(),
+                steps,
+                old.origin());
+    }
+
+    @Override
     public List<String> pipelines() {
         return places.stream().map(Place::pipeline).toList();
     }
 
     /** The new lines below their keys in the blueprint's {@code spec}. */
+    @Override
     public String yaml() {
         StringBuilder out = new StringBuilder("steps:\n");
         for (Place place : places) {

@@ -163,12 +163,29 @@ final class StepAdditionPlanner {
                         .skip(first)
                         .dropWhile(id -> !isLater(StepOrder.stage(outline, id)))
                         .toList();
+        followers.forEach(id -> requireAlwaysListed(pipeline, id));
         if (!followers.isEmpty()) {
             notes.add(
                     "the steps of %s now also list %s, to run after the new step"
                             .formatted(pipeline, String.join(", ", followers)));
         }
         return followers;
+    }
+
+    /** As a step, a processor runs wherever it is defined. */
+    private void requireAlwaysListed(String pipeline, String id) {
+        List<String> path = List.of("service", "pipelines", pipeline, "processors");
+        snapshot.blueprints().all().stream()
+                .flatMap(each -> snapshot.blueprints().chain(each.name()).stream())
+                .filter(each -> each.layers().contains(chain.leaf()))
+                .flatMap(each -> each.layers().stream())
+                .filter(each -> BlueprintOutline.mayOmit(each, path, id))
+                .findFirst()
+                .ifPresent(each -> {
+                    throw invalid(
+                            "%s must run after the new step, but blueprint %s may leave it out of the pipeline; first list it under steps as \"- processor: %1$s\" with a fitting when, or add a fragment with \"myrctl add %3$s\""
+                                    .formatted(id, each.name(), request.entry().name()));
+                });
     }
 
     /** A mask fits anywhere, but a parser's pattern may not match a masked line. */

@@ -117,6 +117,25 @@ final class ComponentMentions {
         for (String[] keys : List.of(new String[] {"spec"}, new String[] {"spec", "fragments"})) {
             document.all(keys).forEach(layer -> addLayer(scope, layer));
         }
+        YamlLocation.of(document)
+                .below("spec", "steps")
+                .flatMap(YamlLocation::children)
+                .flatMap(YamlLocation::children)
+                .forEach(step -> addStep(scope, step));
+    }
+
+    /** A source matches both names of a renamed receiver, and without a slash it may be no ID. */
+    private void addStep(Scope scope, YamlLocation step) {
+        addAll(scope, Documents.all(step.node(), "processor"), ComponentKind.PROCESSOR);
+        addAll(scope, Documents.all(step.node(), "before"), ComponentKind.PROCESSOR);
+        addAll(
+                scope,
+                step.below("source")
+                        .filter(each -> each.text().contains("/"))
+                        .map(YamlLocation::node)
+                        .toList(),
+                ComponentKind.RECEIVER);
+        step.at("with").ifPresent(with -> addOtherUse(scope, with.node()));
     }
 
     private void addTest(String blueprint, PipelineTestFiles test) {

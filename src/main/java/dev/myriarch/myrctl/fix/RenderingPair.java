@@ -5,6 +5,7 @@ import dev.myriarch.fleet.blueprint.collector.RestartCost;
 import dev.myriarch.fleet.blueprint.render.RenderRequest.AgentContext;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.blueprint.render.RenderResult.Rendered;
+import dev.myriarch.fleet.blueprint.render.RenderedStep;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
@@ -70,7 +71,7 @@ public record RenderingPair(String fleet, String subject, Rendered before, Rende
                 : Optional.empty();
     }
 
-    /** An error, or a warning of a kind that has become more frequent. */
+    /** An error, a warning of a kind that has become more frequent, or a step that has moved. */
     public Optional<String> newProblem() {
         return switch (after) {
             case RenderResult.Failed failed -> Optional.of(failed.summary());
@@ -79,8 +80,32 @@ public record RenderingPair(String fleet, String subject, Rendered before, Rende
                             .filter(each -> each.severity() == Finding.Severity.WARNING)
                             .filter(each -> count(rendered, each) > count(before, each))
                             .map(Finding::message)
-                            .findFirst();
+                            .findFirst()
+                            .or(() -> movedStep(rendered));
         };
+    }
+
+    /** Steps stand before the first batch processor, so removing that one can move them. */
+    private Optional<String> movedStep(Rendered rendered) {
+        if (before.steps().isEmpty()) {
+            return Optional.empty();
+        }
+        Value old = value(before).at("service").at("pipelines");
+        Value next = value(rendered).at("service").at("pipelines");
+        for (RenderedStep each : before.steps()) {
+            List<String> was = old.at(each.step().pipeline()).at("processors").textsOrEmpty();
+            List<String> now = next.at(each.step().pipeline()).at("processors").textsOrEmpty();
+            for (String id : each.processors()) {
+                for (String later : was.subList(was.indexOf(id) + 1, was.size())) {
+                    if (now.contains(later) && now.indexOf(later) < now.indexOf(id)) {
+                        return Optional.of(
+                                "%s would run before the step %s; list it under steps first"
+                                        .formatted(later, each.step().name()));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private static long count(Rendered rendered, Finding like) {

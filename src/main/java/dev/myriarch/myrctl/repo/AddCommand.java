@@ -1,10 +1,10 @@
 package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.delivery.catalogue.Addition;
-import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.CatalogueBodies;
 import dev.myriarch.delivery.catalogue.ChartValues;
+import dev.myriarch.delivery.catalogue.PlannedAddition;
 import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.fleet.blueprint.BlueprintParameter;
@@ -12,7 +12,6 @@ import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.entry.StepEntries;
-import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -28,7 +27,6 @@ import dev.myriarch.myrctl.declare.ChangeFiles;
 import dev.myriarch.myrctl.declare.MissingFactor;
 import dev.myriarch.myrctl.fix.StepFileEdit;
 import dev.myriarch.myrctl.report.ReportFormat;
-import dev.myriarch.platform.domain.IssueCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -197,7 +194,7 @@ public final class AddCommand implements Callable<Integer> {
                 cli.out()
                         .println(OutputText.json(CatalogueBodies.entry(entry, instance).toValue()));
             } else {
-                cli.out().print(CatalogueText.describe(entry, instance));
+                cli.out().print(CatalogueText.describe(entry, instance, isStep()));
             }
             return 0;
         } catch (MyriarchException e) {
@@ -209,45 +206,13 @@ public final class AddCommand implements Callable<Integer> {
         return "step".equals(entryName);
     }
 
-    /** What is added, as a step or as fragments. */
-    private record Edit(
-            BlueprintObject target,
-            String yaml,
-            List<String> pipelines,
-            List<String> parameters,
-            List<String> notes,
-            UnaryOperator<RepositoryFile> write) {
-        static Edit of(StepAddition step) {
-            return new Edit(
-                    step.target(),
-                    step.yaml(),
-                    step.pipelines(),
-                    List.of(),
-                    step.notes(),
-                    file -> StepFileEdit.add(file, step));
-        }
-
-        static Edit of(Addition pasted) {
-            return new Edit(
-                    pasted.target(),
-                    pasted.yaml(),
-                    pasted.pipelines(),
-                    pasted.parsed().parameters().stream().map(BlueprintParameter::name).toList(),
-                    pasted.notes(),
-                    file -> BlueprintFileEdit.apply(file, pasted));
-        }
-    }
-
     private void add(AdditionRequest typed) {
         Path root = directory == null ? cli.repository() : directory;
         Content content = RepositoryFiles.read(cli, root);
         Repository before = Repository.of(cli.shown(root), content, Optional.empty());
         Snapshot snapshot = before.snapshot("add");
         AdditionRequest request = typed.fittedTo(snapshot);
-        Edit addition =
-                isStep()
-                        ? Edit.of(StepAddition.plan(snapshot, request))
-                        : Edit.of(AdditionPlanner.plan(snapshot, request));
+        PlannedAddition addition = PlannedAddition.plan(snapshot, request, isStep());
         String helmValues =
                 ChartValues.of(snapshot, request).map(CatalogueText::helmValues).orElse("");
         if (usesHostSecrets && !helmValues.isEmpty()) {
@@ -266,7 +231,12 @@ public final class AddCommand implements Callable<Integer> {
         List<RepositoryFile> files = new ArrayList<>(content.files());
         int index = files.stream().map(RepositoryFile::path).toList().indexOf(path);
         try {
-            files.set(index, addition.write().apply(files.get(index)));
+            files.set(
+                    index,
+                    switch (addition) {
+                        case Addition pasted -> BlueprintFileEdit.apply(files.get(index), pasted);
+                        case StepAddition step -> StepFileEdit.add(files.get(index), step);
+                    });
         } catch (FormatException e) {
             throw CommandException.negative(
                     "%s:%d: %s. Nothing was written; --dry-run prints the YAML to paste"
@@ -287,11 +257,6 @@ public final class AddCommand implements Callable<Integer> {
                                             .stripTrailing()));
         }
         List<Issue> warnings = newWarnings(before, after);
-        if (!isStep() && warnings.stream().anyMatch(each -> each.is(IssueCode.STEP_ORDER))) {
-            throw CommandException.negative(
-                    "nothing was written, because a fragment would run before the steps whose result it needs; use \"myrctl add step %s\""
-                            .formatted(request.entry().name()));
-        }
         Snapshot next = after.snapshot("add");
         List<String> users =
                 snapshot.fleetsByBlueprint().getOrDefault(request.blueprint(), List.of());
@@ -311,7 +276,11 @@ public final class AddCommand implements Callable<Integer> {
                                         request.name().text(),
                                         shown));
         line("pipelines", addition.pipelines());
-        line("parameters", addition.parameters());
+        if (addition instanceof Addition pasted) {
+            line(
+                    "parameters",
+                    pasted.parsed().parameters().stream().map(BlueprintParameter::name).toList());
+        }
         line("fleets", users);
         cli.out().print("\n" + CatalogueText.needs(request.entry(), request.name()) + helmValues);
         addition.notes().forEach(note -> cli.out().println("note: " + OutputText.plain(note)));

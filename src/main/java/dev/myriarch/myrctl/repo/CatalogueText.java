@@ -2,8 +2,10 @@ package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.CatalogueBodies;
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.myrctl.view.TextTable;
 import dev.myriarch.platform.gen.CatalogueEntryDto;
@@ -31,7 +33,9 @@ final class CatalogueText {
                                             entry.name(),
                                             entry.tested().text(),
                                             entry.description().summary())));
-            out.append(TextTable.of(rows).stripTrailing()).append("\n\n");
+            if (rows.size() > 1) {
+                out.append(TextTable.of(rows).stripTrailing()).append("\n\n");
+            }
         }
         for (CatalogueEntry.Tested tested : CatalogueEntry.Tested.values()) {
             out.append(tested.text()).append(": ").append(tested.meaning()).append('\n');
@@ -39,12 +43,15 @@ final class CatalogueText {
         return out + "\"myrctl add ENTRY\" describes an entry\n";
     }
 
-    static String describe(CatalogueEntry entry, InstanceName name) {
+    static String describe(CatalogueEntry entry, InstanceName name, boolean asStep) {
         CatalogueEntryDto shown = CatalogueBodies.entry(entry, name);
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("PARAMETER", "TYPE", "DEFAULT", "DESCRIPTION"));
         Map<String, String> examples = new HashMap<>();
         for (CatalogueParameterDto parameter : shown.parameters()) {
+            if (asStep && parameter.name().equals(Catalogue.ENABLED.name())) {
+                continue;
+            }
             rows.add(
                     List.of(
                             parameter.name(),
@@ -67,7 +74,7 @@ final class CatalogueText {
                         needs(entry, name)
                                 + shown.helmValues().map(CatalogueText::helmValues).orElse(""),
                         new AdditionRequest(entry, "BLUEPRINT", name, examples, List.of())
-                                .command());
+                                .command(StepEntries.isStep(entry) && !name.usesHostSecrets()));
     }
 
     static String helmValues(String yaml) {

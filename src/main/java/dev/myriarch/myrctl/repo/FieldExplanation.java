@@ -41,7 +41,8 @@ record FieldExplanation(ObjectKind kind, String path, List<ObjectReference.Entry
 
     private static FieldExplanation of(ObjectKind kind, String written) {
         List<ObjectReference.Entry> all = ObjectReference.entries(kind);
-        String wanted = plain(written);
+        // An issue names the pipeline of a step, for which the reference has a star.
+        String wanted = plain(written.replaceFirst("steps\\.[^\\[]+\\[", "steps["));
         if (wanted.isEmpty()) {
             return new FieldExplanation(kind, "", all);
         }
@@ -77,7 +78,7 @@ record FieldExplanation(ObjectKind kind, String path, List<ObjectReference.Entry
     }
 
     private static String plain(String path) {
-        return path.replaceAll("\\[[0-9]*\\]", "");
+        return path.replaceAll("\\[[0-9]*\\]", "").replace(".*", "");
     }
 
     String text() {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "fix",
         description = {
-            "Replaces deprecated component names, and updates catalogue fragments that you have not"
+            "Replaces deprecated component names, and updates steps and the catalogue fragments that you have not"
                     + " edited. Comments and formatting are preserved. Says when a change abandons stored data,"
                     + " and where an old name remains.",
             "Exit codes: 0 done or nothing to do, 1 nothing was written because of an error, or"
@@ -83,6 +83,7 @@ public final class FixCommand implements Callable<Integer> {
         RepositoryFix fix =
                 new RepositoryFix(cli, root, RepositoryFiles.read(cli, root), collectors);
         if (only == null || only.equals(CATALOGUE)) {
+            fix.upgradeSteps();
             fix.updateCatalogueFragments();
         }
         if (only == null || only.equals(NAMES)) {

@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.fleet.blueprint.Step;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
@@ -7,6 +9,7 @@ import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.SamplePaths;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.RepositorySource.Fetch.Content;
+import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.lib.base.TextException;
 import dev.myriarch.lib.yaml.YamlException;
@@ -26,13 +29,16 @@ import dev.myriarch.myrctl.fix.RemoveSecretsUpdate;
 import dev.myriarch.myrctl.fix.RenderingPair;
 import dev.myriarch.myrctl.fix.SourceFile;
 import dev.myriarch.myrctl.fix.StarterCorrection;
+import dev.myriarch.myrctl.fix.StepFileEdit;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.SampleDirectories;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -87,6 +93,51 @@ final class RepositoryFix {
 
     List<Line> report() {
         return List.copyOf(report);
+    }
+
+    /** All steps of an entry together, because they can share processors. */
+    void upgradeSteps() {
+        Map<Step.Use, List<Step>> outdated = new LinkedHashMap<>();
+        snapshot.blueprints().all().stream()
+                .flatMap(each -> each.steps().stream())
+                .forEach(step ->
+                        StepEntries.bundled()
+                                .upgrade(step)
+                                .ifPresent(use ->
+                                        outdated.computeIfAbsent(use, _ -> new ArrayList<>())
+                                                .add(step)));
+        outdated.forEach((use, steps) ->
+                upgrade(use, steps)
+                        .ifPresentOrElse(
+                                problem ->
+                                        say(
+                                                Kind.KEPT,
+                                                "the steps %s: with %s, %s"
+                                                        .formatted(use.entry(), use, problem)),
+                                () -> {
+                                    say(
+                                            Kind.UPDATED,
+                                            "the steps %s to %s".formatted(use.entry(), use));
+                                    say(
+                                            Kind.NOTE,
+                                            "upgrade all server replicas before you commit; older ones reject a new version of a step");
+                                }));
+    }
+
+    private Optional<String> upgrade(Step.Use use, List<Step> steps) {
+        Map<String, RepositoryFile> changed = new LinkedHashMap<>();
+        try {
+            for (Step step : steps) {
+                String path = step.origin().file();
+                changed.put(
+                        path,
+                        StepFileEdit.upgrade(
+                                changed.getOrDefault(path, files.get(path)), step, use));
+            }
+        } catch (MyriarchException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+        return apply(List.copyOf(changed.values()));
     }
 
     /** An update that causes an error or a warning is left out. */

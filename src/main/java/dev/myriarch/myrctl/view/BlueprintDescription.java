@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.view;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.remote.ResponseFields;
+import java.util.List;
 
 /** {@code myrctl describe blueprint}. */
 public final class BlueprintDescription {
@@ -36,6 +37,20 @@ public final class BlueprintDescription {
                         .toList(),
                 Column.of("NAME", "name"),
                 Column.of("WHEN", "when"));
+        List<Value> steps =
+                out.list("chain").stream()
+                        .flatMap(layer -> ResponseFields.list(layer, "steps").stream())
+                        .toList();
+        if (!steps.isEmpty()) {
+            out.table(
+                    "Steps",
+                    steps,
+                    Column.of("PIPELINE", "pipeline"),
+                    Column.of("NAME", "name"),
+                    Column.of("USE", "use"),
+                    Column.of("BEFORE", "before"),
+                    Column.of("CONDITIONAL", "conditional"));
+        }
         out.lines("Spec", out.text("yaml").lines().toList());
         out.issues("issues");
         return out.toString();

@@ -301,7 +301,7 @@ public enum IssueCode {
                     + " need the right type: \"5\" in quotes is not an int."),
     WHEN_NOT_BOOL(
             Weight.ERROR,
-            "A fragment's condition is not a single expression that returns true or false.",
+            "The condition of a fragment or step is not a single expression that returns true or false.",
             """
             fragments:
               - name: logs
@@ -340,7 +340,7 @@ public enum IssueCode {
               logs:
                 processors: [redaction/remove-secrets]   # lacks transform/remove-secrets
             """,
-            "Run myrctl fix. Replace an edited fragment with the entry mask, and rotate the secrets that may have reached the backend."),
+            "Run myrctl fix. Replace an edited fragment with myrctl add step mask, and rotate the secrets that may have reached the backend."),
     SAMPLER_DROPS_LOGS(
             Weight.INFO,
             "A probabilistic_sampler gets log records without a trace ID, and drops all of them whatever its percentage.",

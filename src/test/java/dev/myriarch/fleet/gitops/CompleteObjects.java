@@ -72,7 +72,7 @@ final class CompleteObjects {
 
     /** The path of an entry as keys and {@code []}. */
     static List<String> steps(String path) {
-        return List.of(path.replace("[]", ".[]").split("\\.", -1));
+        return List.of(path.replace("steps.*", "steps.logs").replace("[]", ".[]").split("\\.", -1));
     }
 
     /** Whether something is at a path. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public final class JsonSchemaCheck {
     private static final Set<String> NOTES =
-            Set.of("$schema", "title", "description", "default", "definitions");
+            Set.of("$schema", "title", "description", "default", "examples", "then", "definitions");
 
     private final Value.Mapping root;
 
@@ -61,6 +61,14 @@ public final class JsonSchemaCheck {
             case "minimum" -> unless(!isNumber(value) || number(value) >= number(rule), path, rule);
             case "maximum" -> unless(!isNumber(value) || number(value) <= number(rule), path, rule);
             case "not" -> unless(!check(rule, value, path).isEmpty(), path, rule);
+            case "allOf" ->
+                    elements(rule).stream()
+                            .flatMap(each -> check(each, value, path).stream())
+                            .toList();
+            case "if" ->
+                    check(rule, value, path).isEmpty()
+                            ? check(rules.getOrDefault("then", Value.emptyMapping()), value, path)
+                            : List.of();
             case "oneOf" -> oneOf(elements(rule), value, path);
             case "items" -> items(rule, value, path);
             case "required" -> required(rule, value, path);

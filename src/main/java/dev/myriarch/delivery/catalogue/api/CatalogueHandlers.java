@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.catalogue.api;
 
 import dev.myriarch.delivery.catalogue.Addition;
-import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.CatalogueBodies;
 import dev.myriarch.delivery.catalogue.ChartValues;
+import dev.myriarch.delivery.catalogue.PlannedAddition;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
@@ -89,17 +89,26 @@ public final class CatalogueHandlers {
         VisibleBlueprints visible = new VisibleBlueprints(snapshot, scope);
         Optional<AgentContext> member = members.apply(snapshot, fleet.name());
         return limiter.take(timedOut ->
-                ApiResponse.json(preview(visible, fleet, wanted, member, timedOut).toValue()));
+                ApiResponse.json(
+                        preview(
+                                        visible,
+                                        fleet,
+                                        wanted,
+                                        body.asStep().orElse(false),
+                                        member,
+                                        timedOut)
+                                .toValue()));
     }
 
     private CataloguePreviewDto preview(
             VisibleBlueprints visible,
             Fleet fleet,
             AdditionRequest wanted,
+            boolean asStep,
             Optional<AgentContext> member,
             BooleanSupplier timedOut) {
         Snapshot snapshot = visible.snapshot();
-        Addition addition = AdditionPlanner.plan(snapshot, wanted);
+        PlannedAddition addition = PlannedAddition.plan(snapshot, wanted, asStep);
         // Without members, a new host that has the attributes which the selector requires.
         AgentContext agent =
                 member.orElseGet(() ->
@@ -118,7 +127,7 @@ public final class CatalogueHandlers {
                     case RenderResult.Failed failed -> failed.findings();
                 };
         return new CataloguePreviewDto(
-                wanted.command(),
+                wanted.command(asStep),
                 wanted.blueprint(),
                 addition.target().meta().origin().file(),
                 visible.fleetsBelow(wanted.blueprint()),

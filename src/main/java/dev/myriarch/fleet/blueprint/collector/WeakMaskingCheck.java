@@ -69,7 +69,7 @@ final class WeakMaskingCheck {
                 .filter(each -> processorIds(each.getValue()).contains(id))
                 .anyMatch(each -> !masksSecrets(each.getKey(), each.getValue(), processors))) {
             return Optional.of(
-                    "alone lets secrets through in nested attributes, span names, URLs and Basic credentials; run \"myrctl fix\", and list the entry's transform processor before it in each pipeline, or add the entry mask");
+                    "alone lets secrets through in nested attributes, span names, URLs and Basic credentials; run \"myrctl fix\", and list the entry's transform processor before it in each pipeline, or add the step mask");
         }
         return breaksJson
                 ? Optional.of(

@@ -9,7 +9,9 @@ import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
 import dev.myriarch.fleet.blueprint.ConfigNode.ScalarLeaf;
 import dev.myriarch.fleet.blueprint.ConfigNode.TemplateLeaf;
 import dev.myriarch.fleet.blueprint.ListEdit;
+import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.blueprint.render.SecretInputs.Use;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.ConfigLocation;
@@ -51,6 +53,12 @@ public final class BlueprintSecrets {
         this.blueprint = blueprint;
         layer(blueprint.config(), blueprint.lists());
         blueprint.fragments().forEach(fragment -> layer(fragment.config(), fragment.lists()));
+        for (Step step : blueprint.steps()) {
+            keys.addAll(StepEntries.bundled().processors(step));
+            step.inputs()
+                    .values()
+                    .forEach(each -> walk(each.node(), SettingSecrets.detector().root()));
+        }
     }
 
     static SecretInputs inputs(Chain chain) {

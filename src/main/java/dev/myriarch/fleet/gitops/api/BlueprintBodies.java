@@ -4,6 +4,7 @@ import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.BlueprintParameter;
 import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Origin;
+import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.TextPattern;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Inventory;
@@ -16,6 +17,7 @@ import dev.myriarch.platform.gen.BlueprintDto;
 import dev.myriarch.platform.gen.BlueprintFragmentDto;
 import dev.myriarch.platform.gen.BlueprintLayerDto;
 import dev.myriarch.platform.gen.BlueprintParameterDto;
+import dev.myriarch.platform.gen.BlueprintStepDto;
 import dev.myriarch.platform.gen.InventoryEntryDto;
 import dev.myriarch.platform.gen.SourceRefDto;
 import java.math.BigDecimal;
@@ -77,7 +79,7 @@ final class BlueprintBodies {
                 shown.put(
                         key,
                         switch (key) {
-                            case "config" -> REDACTOR.redactTree(value);
+                            case "config", "steps" -> REDACTOR.redactTree(value);
                             case "fragments", "parameters", "lists" -> redacted(value, parameter);
                             case "add", "remove", "before", "after" ->
                                     entries.get("path") instanceof Value.Text(String path)
@@ -118,9 +120,24 @@ final class BlueprintBodies {
                         new BlueprintLayerDto(
                                 layer.name(),
                                 fragments(snapshot, layer),
+                                Optional.of(
+                                                layer.steps().stream()
+                                                        .map(step -> step(snapshot, step))
+                                                        .toList())
+                                        .filter(steps -> !steps.isEmpty()),
                                 layer.remove(),
                                 source(snapshot, layer.origin())))
                 .toList();
+    }
+
+    private static BlueprintStepDto step(Snapshot snapshot, Step step) {
+        return new BlueprintStepDto(
+                step.pipeline(),
+                step.name(),
+                step.use().map(Step.Use::toString),
+                step.when().isPresent(),
+                step.before(),
+                source(snapshot, step.origin()));
     }
 
     private static List<BlueprintFragmentDto> fragments(Snapshot snapshot, Blueprint layer) {

@@ -1,5 +1,8 @@
 package dev.myriarch.fleet.gitops.parse;
 
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.fleet.gitops.model.Boundary;
 import dev.myriarch.fleet.gitops.model.Fleet;
@@ -68,17 +71,58 @@ final class BoundaryDecoder {
                         entry.at("signals"),
                         "must have at least one signal; omit it to require the processor for all");
             }
+            Optional<String> id = processorId(entry, issues);
+            if (id.isEmpty()) {
+                continue;
+            }
             required.add(
                     new RequiredProcessor(
                             boundary,
                             directory,
-                            entry.text("id", ""),
+                            id.get(),
                             entry.text("blueprint", ""),
                             Set.copyOf(signals),
                             entry.flag("allowHostReferences", false),
                             entry.origin()));
         }
         return required;
+    }
+
+    /** A step is required through its last processor, because data has then passed all of them. */
+    private static Optional<String> processorId(ObjectView entry, Issues issues) {
+        if (entry.has("id") == entry.has("step") || (entry.has("id") && entry.has("name"))) {
+            issues.error(
+                    entry.has("id") ? IssueCode.INVALID_FIELD : IssueCode.MISSING_FIELD,
+                    entry.at("id"),
+                    "needs either id, or step with an optional name");
+            return Optional.empty();
+        }
+        if (entry.has("id")) {
+            return entry.text("id");
+        }
+        StepEntries entries = StepEntries.bundled();
+        String step = entry.text("step", "");
+        String name = entry.text("name", step);
+        Optional<CatalogueEntry> found = entries.latest(step).map(entries.versions()::get);
+        if (found.isEmpty()) {
+            issues.error(
+                    IssueCode.INVALID_FIELD,
+                    entry.at("step"),
+                    step.contains("@")
+                            ? "write the entry without a version; the blueprint decides that"
+                            : entries.notFound(step));
+        } else if (!InstanceName.isValid(name)) {
+            issues.error(IssueCode.INVALID_FIELD, entry.at("name"), StepDecoder.NAME_RULE);
+        } else if (StepEntries.runsInReceiver(found.get())) {
+            issues.error(
+                    IssueCode.INVALID_FIELD,
+                    entry.at("step"),
+                    "%s runs in receivers, so it cannot be required".formatted(step));
+        } else {
+            return Optional.of(
+                    StepEntries.processors(found.get(), new InstanceName(name)).getLast());
+        }
+        return Optional.empty();
     }
 
     /** Accepts the slashes with which CODEOWNERS writes a directory. */

@@ -122,10 +122,9 @@ final class BlueprintFields {
     static final ObjectType STEP =
             object(
                             optional(
-                                            "use",
-                                            TEXT,
-                                            "Catalogue entry and its version, such as parse-json@1; myrctl add step lists them.")
-                                    .raises(IssueCode.STEP_OUTDATED),
+                                    "use",
+                                    TEXT,
+                                    "Catalogue entry and its version, such as parse-json@1; myrctl add step lists them."),
                             optional(
                                     "processor",
                                     TEXT,

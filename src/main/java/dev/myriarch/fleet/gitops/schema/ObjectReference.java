@@ -76,6 +76,8 @@ public final class ObjectReference {
             addFields(entries, object, path);
         } else if (type instanceof FieldType.ListType(FieldType element)) {
             addBelow(entries, element, path + "[]");
+        } else if (type instanceof FieldType.MapType(_, FieldType value)) {
+            addBelow(entries, value, path + ".*");
         }
     }
 

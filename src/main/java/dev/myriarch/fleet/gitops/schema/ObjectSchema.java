@@ -181,6 +181,9 @@ public final class ObjectSchema {
         }
         schema.put("properties", new Value.Mapping(properties));
         schema.put("additionalProperties", Value.of(false));
+        if (type.equals(BlueprintFields.STEP)) {
+            schema.put("allOf", StepSchema.rules());
+        }
         if (!type.alternatives().isEmpty()) {
             List<Value> present = new ArrayList<>();
             if (nullable) {

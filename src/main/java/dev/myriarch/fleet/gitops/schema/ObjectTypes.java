@@ -70,20 +70,29 @@ public final class ObjectTypes {
 
     private static final ObjectType REQUIRED_PROCESSOR =
             object(
-                    required("id", TEXT, "ID of the processor, such as redaction/secrets."),
-                    required(
-                            "blueprint",
-                            NAME,
-                            "The blueprint that defines its settings, with the defaults of its parameters. It must be outside all limited directories."),
-                    optional(
-                            "signals",
-                            list(choice(RequiredProcessor.SIGNALS.toArray(String[]::new))),
-                            "The signals that must pass it; all if omitted."),
-                    optional(
-                                    "allowHostReferences",
-                                    SchemaFields.BOOL,
-                                    "Accepts references to variables and files in that blueprint's settings, although the host decides their values.")
-                            .or(SchemaFields.NO));
+                            optional("id", TEXT, "ID of the processor, such as redaction/secrets."),
+                            optional(
+                                    "step",
+                                    TEXT,
+                                    "Instead of id: the entry of a step of that blueprint, such as mask."),
+                            optional(
+                                    "name",
+                                    TEXT,
+                                    "With step: the step's name; defaults to the entry's."),
+                            required(
+                                    "blueprint",
+                                    NAME,
+                                    "The blueprint that defines its settings, with the defaults of its parameters. It must be outside all limited directories."),
+                            optional(
+                                    "signals",
+                                    list(choice(RequiredProcessor.SIGNALS.toArray(String[]::new))),
+                                    "The signals that must pass it; all if omitted."),
+                            optional(
+                                            "allowHostReferences",
+                                            SchemaFields.BOOL,
+                                            "Accepts references to variables and files in that blueprint's settings, although the host decides their values.")
+                                    .or(SchemaFields.NO))
+                    .exactlyOne("id", "step");
 
     private static final ObjectType BOUNDARY =
             object(

@@ -124,7 +124,13 @@ final class BoundaryCheck {
                                 .formatted(layer.name()));
             }
         }
-        if (RequiredSettings.of(required, library, budget::isExceeded)
+        if (boundary.meta().positions().containsKey(required.origin().path() + ".step")
+                && chain.get().steps().stream().noneMatch(required::isDefinedBy)) {
+            violation(
+                    required.origin(),
+                    "requires a step that blueprint %s does not have; check step and name, or use id for a fragment's processor"
+                            .formatted(required.blueprint()));
+        } else if (RequiredSettings.of(required, library, budget::isExceeded)
                 instanceof RequiredSettings.Invalid(Finding error)) {
             issues.add(error);
         }

@@ -1,10 +1,15 @@
 package dev.myriarch.fleet.gitops.validate;
 
+import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.ConfigNode;
 import dev.myriarch.fleet.blueprint.Fragment;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.fleet.blueprint.Step;
+import dev.myriarch.fleet.blueprint.entry.SourceMarkConfig;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.gitops.model.ChangeObject;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.fleet.gitops.model.Fleet;
@@ -93,13 +98,22 @@ final class ChangeCheck {
     }
 
     private void checkComponents(ChangeObject change) {
-        List<ConfigNode.MapNode> configs =
+        List<Blueprint> layers =
                 change.fleets().stream()
                         .flatMap(name -> snapshot.fleet(name).stream())
                         .map(Fleet::blueprint)
                         .distinct()
                         .flatMap(name -> snapshot.blueprints().chain(name).stream())
                         .flatMap(chain -> chain.layers().stream())
+                        .toList();
+        List<Step> steps = layers.stream().flatMap(layer -> layer.steps().stream()).toList();
+        List<String> ofSteps =
+                steps.stream()
+                        .flatMap(step -> StepEntries.bundled().processors(step).stream())
+                        .toList();
+        boolean marksSources = steps.stream().anyMatch(step -> step.inputs().containsKey("source"));
+        List<ConfigNode.MapNode> configs =
+                layers.stream()
                         .flatMap(layer ->
                                 Stream.concat(
                                         Stream.of(layer.config()),
@@ -108,7 +122,11 @@ final class ChangeCheck {
         for (int index = 0; index < change.effects().size() && !configs.isEmpty(); index++) {
             ComponentRef component = change.effects().get(index).component();
             Optional<Set<String>> known = ids(configs, component.kind().text() + "s");
+            if (component.kind() == FlowComponentKind.PROCESSOR) {
+                known.ifPresent(ids -> ids.addAll(ofSteps));
+            }
             if (known.isPresent()
+                    && !(marksSources && component.id().endsWith(SourceMarkConfig.SUFFIX))
                     && !known.get().contains(component.id())
                     && !removed.contains(component)) {
                 String hint = Nearest.hint(component.id(), known.get());
