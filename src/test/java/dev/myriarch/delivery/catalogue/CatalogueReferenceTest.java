@@ -15,7 +15,7 @@ final class CatalogueReferenceTest {
                         # Catalogue entries
 
                         `myrctl add ENTRY` shows an entry's parameters and what it needs; [the guide](../operate/catalogue.md)
-                        explains the rest. `CatalogueReferenceTest` writes this page.
+                        explains the rest. Most processing entries are [steps](steps.md). `CatalogueReferenceTest` writes this page.
 
                         The expensive ways to mask are `remove-secrets`, the `patterns` of `mask`, and any [choice](../operate/mask-data.md#choices)
                         that most records match, such as `find=ipv4` on an access log. Each `mask` or `remove-secrets` also takes up to about one CPU second

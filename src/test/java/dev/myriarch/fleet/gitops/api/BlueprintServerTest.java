@@ -111,6 +111,7 @@ final class BlueprintServerTest {
                                         parameters: [{name: password, type: string, default: hunter189}]
                                         config: {receivers: {postgresql: {password: hunter190, endpoint: "[[ .fleet.name ]]"}}}
                                         fragments: [{name: more, config: {receivers: {mysql: {password: hunter191}}}}]
+                                        steps: {logs: [{use: drop-logs-by-text@1, with: {text: "https://bob:hunter193@db/x"}}]}
                                         lists:
                                           - {path: "exporters::otlp_http::headers", add: {name: authorization, value: hunter192}}
                                           - {path: "service::extensions", add: [zpages]}
@@ -119,6 +120,8 @@ final class BlueprintServerTest {
         assertThat(blueprint("db").yaml())
                 .contains("[[ .fleet.name ]]", "name: password", "mysql", "zpages")
                 .doesNotContain("hunter");
+        assertThat(blueprint("db").chain().getFirst().steps().orElseThrow().getFirst().use())
+                .contains("drop-logs-by-text@1");
     }
 
     @Test

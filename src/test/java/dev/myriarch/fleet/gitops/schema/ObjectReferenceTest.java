@@ -36,6 +36,7 @@ final class ObjectReferenceTest {
                     "yaml_syntax",
                     "ambiguous_value",
                     "unknown_time_zone",
+                    "step_outdated",
                     "unknown_api_version",
                     "unknown_kind",
                     "sync_failed",
@@ -137,7 +138,8 @@ final class ObjectReferenceTest {
                         .orElseThrow();
         List<String> paths =
                 ObjectReference.entries(kind).stream().map(ObjectReference.Entry::path).toList();
-        String path = issue.path().replaceAll("\\[[0-9]+\\]", "[]");
+        String path =
+                issue.path().replace("steps.logs", "steps.*").replaceAll("\\[[0-9]+\\]", "[]");
         Optional<String> around = Optional.empty();
         for (String each : paths) {
             boolean holds =

@@ -1,0 +1,158 @@
+package dev.myriarch.myrctl.repo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.myrctl.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class AddStepTest {
+    @TempDir private Path folder;
+
+    private String run(String command) {
+        CommandRun run = CommandRun.in(folder, command.split(" "));
+        assertThat(run.exitCode()).as("%s", run.transcript()).isZero();
+        return run.out();
+    }
+
+    private String add(String words) {
+        return run("add " + words + " --blueprint linux-host");
+    }
+
+    private String refused(String words) {
+        CommandRun run =
+                CommandRun.in(folder, ("add " + words + " --blueprint linux-host").split(" "));
+        assertThat(run.exitCode()).as("%s", run.transcript()).isEqualTo(1);
+        return run.transcript();
+    }
+
+    private Path start() {
+        run("init");
+        add("log-files --name shop --param include=/var/log/shop/*.log");
+        return folder.resolve("gitops/blueprints/linux-host.yaml");
+    }
+
+    private List<String> processors(String options) {
+        return YamlReader.read(run("render --sample linux" + options), YamlLimits.defaults())
+                .getFirst()
+                .toValue()
+                .at("service")
+                .at("pipelines")
+                .at("logs")
+                .at("processors")
+                .textsOrEmpty();
+    }
+
+    @Test
+    void sixStepsAddAtMostThirtyLinesInTheOrderOfTheirStages() throws IOException {
+        Path blueprint = start();
+        int before = Files.readAllLines(blueprint).size();
+        assertThat(add("step mask --param find=emails --param fields=user.name"))
+                .contains("added the step mask", "does not search for passwords");
+        add("step drop-logs-by-field --name health --param field=path --param value=/health");
+        add("step sample-logs --param percent=20 --param source=shop");
+        add("step parse-timestamp --param field=ts");
+        add("step parse-json --param source=shop");
+        add("step join-multiline --param firstLine=^\\S");
+        List<String> lines = Files.readAllLines(blueprint);
+        assertThat(lines).hasSizeLessThanOrEqualTo(before + 30);
+        assertThat(processors(""))
+                .endsWith(
+                        "transform/parse-json",
+                        "transform/parse-timestamp",
+                        "transform/mask",
+                        "filter/drop-logs-by-field.health",
+                        "filter/sample-logs",
+                        "resource/unmark.source");
+        assertThat(run("validate")).doesNotContain("step_order", "declaration_unmatched");
+        assertThat(run("explain --sample linux processors::filter/sample-logs"))
+                .contains(
+                        "linux-host.yaml:" + (lines.indexOf("      - use: sample-logs@1") + 1),
+                        "linux-host#logs:sample-logs");
+        assertThat(run("explain Blueprint.spec.steps.logs[0].before")).contains("inherited step");
+        run("fmt --check");
+        assertThat(refused("step mask")).contains("--name");
+        assertThat(refused("step drop-debug-logs --param minSeverity=LOUD --dry-run"))
+                .contains("must be one of");
+    }
+
+    /** The IDs, their order and the parameters are those of release 03ced3f2. */
+    @Test
+    void scriptForTheReleasedInitAndAddStillWorks() throws IOException {
+        Path blueprint = start();
+        add("drop-debug-logs");
+        add("parse-json --param source=shop");
+        assertThat(add("drop-logs-by-field --name health --param field=path --param value=/health"))
+                .contains(
+                        "added the fragment health",
+                        "parameters: healthEnabled, healthValue, healthMatch");
+        add("remove-secrets");
+        assertThat(processors(" --param healthValue=/ping --param dropDebugLogsMinSeverity=WARN"))
+                .containsSubsequence(
+                        "transform/parse-json",
+                        "filter/drop-debug-logs",
+                        "filter/drop-logs-by-field.health",
+                        "redaction/remove-secrets");
+        assertThat(processors(" --param healthEnabled=false"))
+                .doesNotContain("filter/drop-logs-by-field.health");
+        assertThat(Files.readString(blueprint)).doesNotContain("steps:");
+    }
+
+    @Test
+    void parserRunsBeforePastedFragmentsThatNeedItsFields() {
+        start();
+        add("mask-field --param field=user --param source=shop");
+        assertThat(add("step parse-json --param source=shop"))
+                .contains("now also list transform/mask-field");
+        assertThat(processors(""))
+                .endsWith("transform/parse-json", "transform/mask-field", "resource/unmark.source");
+        assertThat(processors(" --param maskFieldEnabled=false"))
+                .endsWith("transform/parse-json", "resource/unmark.source");
+        assertThat(refused("delete-field --param field=a"))
+                .contains("myrctl add step delete-field");
+        assertThat(add("remove-secrets")).contains("the fragment runs before the steps");
+    }
+
+    @Test
+    void processorThatAChildLeavesOutDoesNotBecomeAStep() throws IOException {
+        Path blueprint = start();
+        add("drop-debug-logs");
+        Files.writeString(
+                blueprint.resolveSibling("child.yaml"),
+                """
+                apiVersion: myriarch.dev/v1alpha1
+                kind: Blueprint
+                metadata: {name: child}
+                spec:
+                  extends: linux-host
+                  lists: [{path: "service::pipelines::logs::processors", remove: filter/drop-debug-logs}]
+                """);
+        assertThat(refused("step parse-json")).contains("blueprint child may leave it out");
+    }
+
+    @Test
+    void fixRenamesTheComponentsThatStepsName() throws IOException {
+        Path blueprint = start();
+        Files.writeString(
+                blueprint,
+                Files.readString(blueprint).replace("file_log/", "filelog/")
+                        + """
+                          - name: detect
+                            config: {processors: {resourcedetection/x: {detectors: [env]}}}
+                        steps:
+                          logs:
+                            - {use: parse-json@1, source: filelog/shop}
+                            - processor: resourcedetection/x
+                        """
+                                .indent(2));
+        run("fix --only names");
+        assertThat(Files.readString(blueprint))
+                .contains("source: file_log/shop", "processor: resource_detection/x");
+    }
+}
