@@ -18,7 +18,10 @@ public final class FlowYaml {
                     .collect(Collectors.joining(", ", "[", "]"));
         }
         String text = new String(CanonicalYaml.write(value), StandardCharsets.UTF_8).strip();
-        return text.matches("(?s).*\\R.*") ? Json.write(value) : text;
+        // The reader reports wrong columns behind YAML's own escapes for line separators.
+        return (text + (value instanceof Value.Text(String own) ? own : "")).matches("(?s).*\\R.*")
+                ? Json.write(value)
+                : text;
     }
 
     public static String flowElement(String text) {

@@ -37,7 +37,10 @@ final class ConfigMerge {
                 tree.entries()
                         .getOrDefault(
                                 keys.getFirst(),
-                                new Entry(value.origin(), Optional.empty(), value));
+                                new Entry(
+                                        value.origin(),
+                                        Optional.empty(),
+                                        ConfigNode.emptyMap(value.origin())));
         ConfigNode child = value;
         if (keys.size() > 1) {
             MapNode parent =

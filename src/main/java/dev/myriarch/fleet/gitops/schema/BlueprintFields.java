@@ -137,10 +137,7 @@ final class BlueprintFields {
                                             "when",
                                             TEXT,
                                             "A single template expression that returns true or false; if empty, the step always applies.")
-                                    .raises(
-                                            IssueCode.WHEN_NOT_BOOL,
-                                            IssueCode.TEMPLATE_SYNTAX,
-                                            IssueCode.TEMPLATE_ERROR),
+                                    .raises(IssueCode.TEMPLATE_SYNTAX),
                             optional(
                                     "before",
                                     TEXT,
@@ -181,7 +178,12 @@ final class BlueprintFields {
                                     "steps",
                                     new FieldType.MapType(FieldType.KeyForm.WORD, list(STEP)),
                                     "Processing steps by pipeline ID, in running order. They follow those of the parents, before the first batch processor or else last.")
-                            .raises(IssueCode.INVALID_STEP, IssueCode.STEP_ORDER));
+                            .raises(
+                                    IssueCode.INVALID_STEP,
+                                    IssueCode.STEP_ORDER,
+                                    IssueCode.WHEN_NOT_BOOL,
+                                    IssueCode.TEMPLATE_ERROR,
+                                    IssueCode.UNKNOWN_COMPONENT));
 
     private BlueprintFields() {}
 }

@@ -258,4 +258,15 @@ final class StepExpansionTest {
                                 .toString())
                 .contains("in one piece");
     }
+
+    @Test
+    void stepCreatesAMissingSectionOfProcessors() {
+        Snapshot snapshot =
+                StepBlueprints.of(
+                                logs("{use: sample-logs@1}"),
+                                "remove: [processors, 'service::pipelines::logs::processors']")
+                        .snapshot();
+        assertThat(StepBlueprints.config(snapshot, Map.of()).at("processors").entriesOrEmpty())
+                .containsOnlyKeys("filter/sample-logs");
+    }
 }
