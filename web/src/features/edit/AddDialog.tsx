@@ -37,7 +37,7 @@ export function AddDialog({
     <Dialog
       title={entry?.title ?? 'Add a step'}
       open={addition !== undefined}
-      wide={!entry}
+      wide
       onClose={close}
     >
       <QueryState query={catalogue} what="the catalogue" skeleton={<Skeleton lines={6} />}>
@@ -65,9 +65,8 @@ export function AddDialog({
 function EntryList({ entries, onChoose }: { entries: Entry[]; onChoose: (name: string) => void }) {
   const [search, setSearch] = useState('');
   const list = useFirstInputFocus();
-  const found = entries.filter(({ name, title, summary }) =>
-    `${name} ${title} ${summary}`.toLowerCase().includes(search.trim().toLowerCase()),
-  );
+  const words = search.toLowerCase().split(/\s+/);
+const found = entries.filter(({ name, title, summary, keywords }) => words.every((word) => `${name} ${title} ${summary} ${keywords}`.toLowerCase().includes(word)));
   return (
     <div ref={list} className={styles.catalogue}>
       <FormField label="Search the catalogue" value={search} onChange={setSearch} />
@@ -118,7 +117,7 @@ function EntryForm({
     >
       <div>
         <p>{entry.summary}</p>
-        <Notes texts={entry.needs.map((need) => `Needs: ${need}`)} />
+        <Notes texts={entry.needs} />
       </div>
       <div ref={fields} className={styles.stack}>
         <ParameterFields parameters={entry.fields} values={values} onChange={setValues} />

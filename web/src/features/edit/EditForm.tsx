@@ -1,7 +1,8 @@
-import { type ComponentProps, useEffect, useRef } from 'react';
+import { type ComponentProps, Fragment, useEffect, useRef } from 'react';
 import { DialogForm } from '../../shared/ui/FormDialog';
 import { FormField } from '../../shared/ui/FormField';
 import { Refusal } from './Notice';
+import { PatternMatches } from './PatternMatches';
 import type { Parameter, Values } from './types';
 
 /** A form whose refusal names files and lines. */
@@ -22,17 +23,17 @@ export function useFirstInputFocus() {
 
 /** `values` has only what differs from the parameters' own values. */
 export function ParameterFields({
-  parameters,
-  values,
-  onChange,
-}: {
+  step, parameters, values, onChange, }: {
+/** Absent for a new one. */
+step?: string;
   parameters: readonly Parameter[];
   values: Values;
   onChange: (values: Values) => void;
 }) {
-  return parameters.map(({ name, type, description, required, value, example, choices }) => (
-    <FormField
-      key={name}
+  const current = (name: string) => values[name] ?? parameters.find((each) => each.name === name)?.value;
+const isPattern = (syntax = '') => syntax.startsWith('REGEX') || (syntax === 'SEARCH' && current('match') === 'regex');
+return parameters.map(({ name, type, description, required, value, example, choices, syntax }) => (
+<Fragment key={name}><FormField code={isPattern(syntax)}
       label={name}
       hint={type === 'list' ? `${description} Separate them by commas.` : description}
       value={values[name] ?? value}
@@ -41,5 +42,6 @@ export function ParameterFields({
       choices={type === 'bool' ? ['true', 'false'] : choices}
       onChange={(text) => onChange({ ...values, [name]: text })}
     />
+{isPattern(syntax) && current(name) && <PatternMatches pattern={values[name] ?? value} field={current('field')} step={step} />}</Fragment>
   ));
 }

@@ -13,7 +13,7 @@ const STEP = {
   file: 'web.yaml',
   line: 1,
   fields: [],
-  isNew: false,
+  isNew: false, needs: [],
   locked: 'a boundary requires it',
 };
 const STATE: EditState = {
@@ -67,7 +67,7 @@ const STATE: EditState = {
 };
 const ROWS: Rows = {
   version: 1,
-  total: 1,
+  total: 1, metrics: [],
   rows: [
     {
       index: 0,
@@ -81,7 +81,7 @@ const PLAN: SavePlan = {
   fleets: [{ name: 'web', note: '' }],
   findings: [`no longer masked: ${MARKUP}`],
   notes: [],
-  uncommitted: [],
+  uncommitted: [], volume: [],
   testUnavailable: '',
   commitUnavailable: 'not a Git repository',
   branch: 'edit',

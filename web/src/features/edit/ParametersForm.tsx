@@ -26,7 +26,7 @@ export function ParametersForm({
       onSubmit={() => run.mutate({ type: 'parameters', step, values })}
     >
       <div ref={fields} className={styles.stack}>
-        <ParameterFields parameters={parameters} values={values} onChange={setValues} />
+        <ParameterFields step={step} parameters={parameters} values={values} onChange={setValues} />
       </div>
     </EditForm>
   );

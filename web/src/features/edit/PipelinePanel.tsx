@@ -3,7 +3,8 @@ import { Button } from '../../shared/ui/Button';
 import { Dialog } from '../../shared/ui/Dialog';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Panel } from '../../shared/ui/Panel';
-import { previewOf } from './effect';
+import { plural } from '../../shared/lib/numbers';
+import { outputOf, previewOf } from './effect';
 import { ParametersForm } from './ParametersForm';
 import styles from './Pipeline.module.css';
 import { Endpoint, Processor, StepButton } from './Steps';
@@ -82,9 +83,12 @@ export function PipelinePanel({
             Add a step
           </Button>
           <ul aria-label="Exporters">
-            {pipeline.exporters.map((step) => (
-              <Endpoint key={step.id} icon="send" step={step} onYaml={yamlOf(step)} />
-            ))}
+            {pipeline.exporters.map((step) => {
+const { id, title } = outputOf(step);
+const { effect } = previewOf(state, id);
+return (<Endpoint key={step.id} icon="send" step={step} onYaml={yamlOf(step)}>
+{effect && (<div className={styles.step}><StepButton title={`${title}: ${plural(effect.recordsOut, 'record')}`} preview={{}} selected={id === selected} onSelect={() => onSelect(id)} /></div>)}
+</Endpoint>);})}
           </ul>
         </div>
       ) : (

@@ -9,6 +9,7 @@ import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { get } from './client';
 import edit from './Edit.module.css';
 import { useIsChanging } from './queries';
+import { MetricRanking } from './MetricRanking';
 import { RecordFields } from './RecordFields';
 import styles from './Records.module.css';
 import type { Effect, RecordAction, Row, RowFilter, Rows } from './types';
@@ -26,14 +27,15 @@ export function RecordList({
   effect: Effect;
   onAction: (action: RecordAction) => void;
 }) {
-  const [view, setView] = useState({ filter: 'all' as RowFilter, search: '', page: 1 });
+  const [view, setView] = useState({ filter: 'all' as RowFilter, search: '', side: '', page: 1 });
   // The first record starts open, so that a new user sees its actions.
   const [opened, open] = useState<number | 'first' | 'none'>('first');
-  const { filter, search, page } = view;
+  const { filter, search, side, page } = view;
+const unchanged = effect.recordsIn - effect.changed - effect.dropped;
   const query = useQuery({
     queryKey: ['rows', version, step, view],
     queryFn: () =>
-      get<Rows>('rows', { step, filter, search, offset: (page - 1) * PAGE_SIZE, limit: PAGE_SIZE }),
+      get<Rows>('rows', { step, filter, search, side, offset: (page - 1) * PAGE_SIZE, limit: PAGE_SIZE }),
     placeholderData: keepPreviousData,
   });
   const outdated = useIsChanging() || query.isPlaceholderData;
@@ -42,7 +44,8 @@ export function RecordList({
   const openIndex = opened === 'first' ? query.data?.rows[0]?.index : opened;
   return (
     <>
-      <div className={styles.filters}>
+      <MetricRanking metrics={query.data?.metrics ?? []} onAction={onAction} />
+<div className={styles.filters}>
         <Choice<RowFilter>
           legend="Records to show"
           legendHidden
@@ -50,9 +53,10 @@ export function RecordList({
           options={[
             { value: 'all', label: 'All' },
             { value: 'changed', label: `Changed (${countText(effect.changed)})` },
-            { value: 'dropped', label: `Dropped (${countText(effect.dropped)})` },
+            { value: 'same', label: `Unchanged (${countText(unchanged)})` },
+{ value: 'dropped', label: `Dropped (${countText(effect.dropped)})` },
           ]}
-          onChange={(next) => setView({ filter: next, search, page: 1 })}
+          onChange={(next) => setView({ ...view, filter: next, page: 1 })}
         />
         <input
           type="search"
@@ -61,8 +65,9 @@ export function RecordList({
           placeholder="Search the records"
           maxLength={200}
           value={search}
-          onChange={(event) => setView({ filter, search: event.target.value, page: 1 })}
-        />
+          onChange={(event) => setView({ ...view, search: event.target.value, page: 1 })} />
+<select className={edit.control} aria-label="Where to search" value={side} onChange={(event) => setView({ ...view, side: event.target.value, page: 1 })}>
+<option value="">Before and after</option><option value="after">Only after</option></select>
       </div>
       <QueryState query={query} what="the records" skeleton={<Skeleton lines={8} />}>
         {(data) =>

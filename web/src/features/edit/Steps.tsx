@@ -73,8 +73,8 @@ export function Processor({
   );
 }
 
-/** A receiver or an exporter. It has settings, but no records before and after it. */
-export function Endpoint({ icon, step, onYaml }: Editable & { icon: IconName }) {
+/** A receiver or an exporter. A connector also shows what the pipeline behind it exports. */
+export function Endpoint({ icon, step, onYaml, children }: Editable & { icon: IconName; children?: ReactNode }) {
   return (
     <li>
       <details className={styles.endpoint}>
@@ -83,7 +83,7 @@ export function Endpoint({ icon, step, onYaml }: Editable & { icon: IconName }) 
           <code>{step.id}</code> {step.isNew && <span className={styles.new}>new</span>}
         </summary>
         <StepTools step={step} onYaml={onYaml} error={null} />
-      </details>
+      </details>{children}
     </li>
   );
 }

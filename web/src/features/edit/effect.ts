@@ -1,5 +1,5 @@
 import { countText, percentText } from '../../shared/lib/numbers';
-import type { EditState, Effect, StepPreview } from './types';
+import type { EditState, Effect, Step, StepPreview } from './types';
 
 /** The preview of a processor, or without one of the whole pipeline. */
 export function previewOf({ preview }: EditState, step?: string): Omit<StepPreview, 'id'> {
@@ -8,6 +8,11 @@ export function previewOf({ preview }: EditState, step?: string): Omit<StepPrevi
   return (
     preview.steps.find((each) => each.id === step) ?? { notPreviewed: 'The step did not run.' }
   );
+}
+
+/** What is exported behind a connector, as a step that the preview can show. */
+export function outputOf(connector: Step): Step {
+return { ...connector, id: `connectors::${connector.id}`, title: `Sent through ${connector.id}` };
 }
 
 /** Such as `3 dropped, 12 changed`. */
@@ -21,6 +26,7 @@ export function effectText(effect: Effect): string {
 /** Such as `−40%`; empty without a change or without a base. */
 export function changeText(before: number, after: number): string {
   if (before === after || before === 0) return '';
-  if (after < before) return `−${percentText(before - after, before)}`;
-  return `+${countText(Math.max(1, Math.round((after / before - 1) * 100)))}%`;
+  if (Math.abs(after - before) < before / 100) return `${after < before ? '−' : '+'}<1%`;
+if (after < before) return `−${percentText(before - after, before)}`;
+  return `+${countText(Math.round((after / before - 1) * 100))}%`;
 }

@@ -51,6 +51,8 @@ export type Step = {
   line: number;
   fields: Parameter[];
   isNew: boolean;
+/** What it needs and what it loses, as sentences. */
+needs: string[];
   /** Why it cannot be moved or removed; empty if it can. */
   locked: string;
 };
@@ -66,6 +68,8 @@ export type Parameter = {
   value: string;
   example: string;
   choices: string[];
+/** A constant of `ParameterSyntax`; absent for a parameter of the blueprint. */
+syntax?: string;
 };
 
 export type Entry = {
@@ -73,6 +77,7 @@ export type Entry = {
   title: string;
   category: string;
   summary: string;
+keywords: string;
   signals: string[];
   needs: string[];
   fields: Parameter[];
@@ -131,8 +136,11 @@ export type Effect = {
   gbPerDayOut?: number;
 };
 
-export type RowFilter = 'all' | 'changed' | 'dropped';
-export type Rows = { version: number; total: number; rows: Row[] };
+export type RowFilter = 'all' | 'changed' | 'same' | 'dropped';
+export type Rows = { version: number; total: number; rows: Row[]; metrics: RankedMetric[] };
+/** With the number of its series, and of the values of each label. */
+export type RankedMetric = Ranked & { labels: Ranked[] };
+type Ranked = { name: string; count: number; drop: RecordAction };
 export type Row = {
   index: number;
   outcome: 'same' | 'changed' | 'dropped' | 'added';
@@ -141,6 +149,10 @@ export type Row = {
 };
 export type RecordView = { summary: string; fields: RecordField[] };
 export type RecordField = { name: string; value: string; change?: 'added' | 'removed' | 'changed' };
+
+/** `tested` is less than `total` if the pattern and the texts are too long for all of them. */
+export type Matches = { problem: string } | { total: number; tested: number; matched: number;
+examples: { before: string; match: string; after: string; groups: RecordField[] }[]; unmatched: string[] };
 
 export type SaveOptions = { test: boolean; includeUncommitted: boolean; factors: Values };
 
@@ -156,6 +168,7 @@ export type SavePlan = {
   effects: { key: string; fleet: string; component: string; factor: string; basis: string }[];
   /** As in the commit message and the pull request, without sensitive values. */
   findings: string[];
+volume: string[];
   notes: string[];
   /** The reason; empty if a test can be added. */
   testUnavailable: string;

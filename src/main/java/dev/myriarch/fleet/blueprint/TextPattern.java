@@ -1,7 +1,12 @@
 package dev.myriarch.fleet.blueprint;
 
+import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +65,27 @@ public final class TextPattern {
     /** Whether the pattern covers the whole text, which is no longer than {@link #longestText}. */
     public boolean matches(String text) {
         return text.length() <= longestText && pattern.matches(text);
+    }
+
+    /**
+     * @param groups the named ones, in the order of the pattern; empty for one that took no part
+     */
+    public record Match(int start, int end, Map<String, String> groups) {}
+
+    /** The first match in a text that is no longer than {@link #longestText}. */
+    public Optional<Match> find(String text) {
+        Matcher matcher = pattern.matcher(text);
+        if (text.length() > longestText || !matcher.find()) {
+            return Optional.empty();
+        }
+        Map<String, String> groups = new LinkedHashMap<>();
+        pattern.namedGroups().entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .forEach(each ->
+                        groups.put(
+                                each.getKey(),
+                                Objects.toString(matcher.group(each.getValue()), "")));
+        return Optional.of(new Match(matcher.start(), matcher.end(), groups));
     }
 
     /** The pattern as it is written. */

@@ -5,6 +5,9 @@ import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.edit.draft.Draft;
 import dev.myriarch.myrctl.edit.draft.EditForms;
+import dev.myriarch.myrctl.edit.draft.PageObject;
+import dev.myriarch.myrctl.edit.preview.PatternMatches;
+import dev.myriarch.myrctl.edit.preview.PipelineEffects;
 import dev.myriarch.myrctl.edit.preview.PodNames;
 import dev.myriarch.myrctl.edit.preview.PreviewSample;
 import dev.myriarch.myrctl.edit.preview.RecordRows;
@@ -35,6 +38,7 @@ record EditRoutes(EditSession session, TapRecorder taps, FleetTraffic.Source tra
         routes.put("GET /api/catalogue", _ -> EditForms.catalogue());
         routes.put("GET /api/rows", this::rows);
         routes.put("GET /api/actions", this::actions);
+        routes.put("POST /api/match", this::match);
         routes.put(
                 "POST /api/target",
                 thenState(request ->
@@ -94,26 +98,39 @@ record EditRoutes(EditSession session, TapRecorder taps, FleetTraffic.Source tra
 
     private Value rows(PageRequest request) {
         EditState state = session.state();
-        var rows = new RecordRows(state.changes(request.optional("step")));
+        var rows = new RecordRows(state.effect(request.optional("step")));
         List<Integer> found =
                 rows.find(
-                        request.choice("filter", "all", "dropped", "changed")
+                        request.choice("filter", "all", "dropped", "changed", "same")
                                 .filter(each -> !each.equals("all")),
-                        request.optional("search").orElse(""));
+                        request.optional("search").orElse(""),
+                        request.choice("side", "after").isPresent());
         List<Value> page =
                 found.stream()
                         .skip(request.number("offset", 0))
                         .limit(Math.min(MAX_ROWS, request.number("limit", DEFAULT_ROWS)))
                         .map(rows::row)
                         .toList();
-        return new Value.Mapping(
-                Map.of(
-                        "version",
-                        Value.of(state.previewVersion()),
-                        "total",
-                        Value.of(found.size()),
-                        "rows",
-                        new Value.Sequence(page)));
+        return new PageObject()
+                .with("version", Value.of(state.previewVersion()))
+                .with("total", Value.of(found.size()))
+                .with("rows", new Value.Sequence(page))
+                .with("metrics", rows.metrics())
+                .toValue();
+    }
+
+    /**
+     * A new step has no input yet: lines are taken from the start of the pipeline, and fields from
+     * its end.
+     */
+    private Value match(PageRequest request) {
+        Optional<String> step = request.optional("step");
+        String field = request.optional("field").orElse(".");
+        PipelineEffects.Effect effect = session.state().effect(step);
+        return PatternMatches.of(
+                        step.isPresent() || field.equals(".") ? effect.before() : effect.after(),
+                        field)
+                .match(request.text("pattern"));
     }
 
     private Value actions(PageRequest request) {
@@ -124,7 +141,7 @@ record EditRoutes(EditSession session, TapRecorder taps, FleetTraffic.Source tra
         }
         boolean isBefore = request.choice("side", "before", "after").equals(Optional.of("before"));
         ReplayRecord record =
-                state.changes(request.optional("step")).stream()
+                state.effect(request.optional("step")).changes().stream()
                         .skip(request.number("index"))
                         .findFirst()
                         .flatMap(change -> isBefore ? change.before() : change.after())

@@ -5,7 +5,6 @@ import dev.myriarch.myrctl.edit.draft.ShownFields;
 import dev.myriarch.myrctl.edit.preview.DraftPreview;
 import dev.myriarch.myrctl.edit.preview.PipelineEffects;
 import dev.myriarch.myrctl.edit.preview.PreviewSample;
-import dev.myriarch.myrctl.pipeline.RecordChange;
 import dev.myriarch.myrctl.pipeline.ReplayRecord;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +40,10 @@ record EditState(
     /**
      * @param step empty for the whole pipeline
      */
-    List<RecordChange> changes(Optional<String> step) {
+    PipelineEffects.Effect effect(Optional<String> step) {
         return preview instanceof DraftPreview.Ready ready
-                ? ready.effects().changes(step)
-                : List.of();
+                ? ready.effects().of(step)
+                : PipelineEffects.Effect.NONE;
     }
 
     /** Of the records before and after each step. */

@@ -8,9 +8,11 @@ import dev.myriarch.myrctl.pipeline.ReplayFinding.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -70,7 +72,8 @@ public final class ReplayFindings {
             destination.findDuplicates(before, after);
             destination.findCollisions();
             destination.findChangedFields();
-            destination.findDropped(before.receiversWithoutPath());
+            destination.findDropped(
+                    before.receiversWithoutPath(), destination.joinedLines(before, after));
             all.addAll(masking.at(exporters, changes));
             all.addAll(destination.findings);
         }
@@ -217,9 +220,8 @@ public final class ReplayFindings {
     private void findChangedFields() {
         for (DataChange.Field field : DataChange.fields(changes)) {
             boolean isTime = TIMES.contains(field.name());
-            if (isTime
-                    || (IDENTITY.matcher(field.name()).matches()
-                            && !field.change().equals("added"))) {
+            if ((isTime || IDENTITY.matcher(field.name()).matches())
+                    && !field.change().equals("added")) {
                 add(
                         isTime ? Kind.TIMESTAMP : Kind.IDENTITY,
                         field.records(),
@@ -234,8 +236,38 @@ public final class ReplayFindings {
         }
     }
 
-    private void findDropped(List<String> receiversWithoutPath) {
-        List<ReplayRecord> dropped = earlier(each -> each.after().isEmpty());
+    /** The earlier records whose line now arrives only as a part of multiline records. */
+    private Set<ReplayRecord.Id> joinedLines(Replay before, Replay after) {
+        Set<Optional<ReplayRecord.Id>> arrived =
+                later(_ -> true).map(ReplayRecord::id).collect(Collectors.toSet());
+        Set<String> joined = new HashSet<>();
+        Set<String> others = new HashSet<>();
+        for (ReplayRecord record : received(after)) {
+            List<String> lines = RecordPatterns.text(record.fields().at("body")).lines().toList();
+            (lines.size() > 1 && arrived.contains(record.id()) ? joined : others).addAll(lines);
+        }
+        joined.removeAll(others);
+        return received(before).stream()
+                .filter(each -> joined.contains(RecordPatterns.text(each.fields().at("body"))))
+                .flatMap(each -> each.id().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static List<ReplayRecord> received(Replay replay) {
+        return replay.steps().stream()
+                .filter(each -> each.section().equals("receivers"))
+                .flatMap(each -> each.after().records().stream())
+                .toList();
+    }
+
+    private void findDropped(List<String> receiversWithoutPath, Set<ReplayRecord.Id> joined) {
+        List<ReplayRecord> dropped =
+                earlier(each ->
+                        each.after().isEmpty()
+                                && each.before()
+                                        .flatMap(ReplayRecord::id)
+                                        .filter(joined::contains)
+                                        .isEmpty());
         addDropped(
                 "source",
                 dropped,

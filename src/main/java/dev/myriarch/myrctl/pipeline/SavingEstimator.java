@@ -172,7 +172,7 @@ public final class SavingEstimator {
                     case FleetTraffic.Unknown(String reason) -> unknown(reason);
                     case Reported reported when reported.agents() == 0 ->
                             unknown(
-                                    "no agent of the fleet reports its data flow; set spec.selfTelemetry.enabled and spec.selfTelemetry.bytes in the fleet");
+                                    "no agent of the fleet reports its data flow; a new agent needs a few minutes, and the fleet needs spec.selfTelemetry.enabled and spec.selfTelemetry.bytes");
                     case Reported reported when !reported.hasBytes() ->
                             unknown(
                                     "the fleet reports no bytes; set spec.selfTelemetry.bytes in the fleet");

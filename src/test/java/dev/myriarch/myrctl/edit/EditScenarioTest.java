@@ -85,7 +85,7 @@ final class EditScenarioTest {
                     .endsWith("dropped by source: 150 of 200 from \"file_log/shop\"");
             assertThat(text(state, "preview.notes.1")).contains("assumes a file name");
             assertThat(text(state, "preview.volume.0.text"))
-                    .matches("[\\d.]+ GB → [\\d.]+ GB a day \\(−\\d+%\\)");
+                    .matches("200 → 50 records, [\\d.]+ GB → [\\d.]+ GB a day \\(−\\d+%\\)");
             assertThat(list(list(masked, "rows").getFirst(), "after.fields"))
                     .contains(
                             object("name", "body.user.email", "value", "****", "change", "changed"),

@@ -235,9 +235,14 @@ public final class Draft {
      * What there is to save.
      *
      * @param titles of the edits, in the imperative
+     * @param details the same with the values of steps
      */
     public record Changes(
-            Content disk, List<RepositoryFile> files, List<String> titles, List<String> notes) {}
+            Content disk,
+            List<RepositoryFile> files,
+            List<String> titles,
+            List<String> details,
+            List<String> notes) {}
 
     /**
      * @throws EditRejectedException while there is a conflict, or the files on disk are invalid
@@ -255,22 +260,24 @@ public final class Draft {
         }
         List<RepositoryFile> changed = files.changedSince(base.files().orElseThrow());
         List<Outcome> lasting = new LastingEdits(before().orElseThrow(), outcomes).all();
-        List<String> titles =
+        List<DraftOperation> edits =
                 lasting.stream()
                         .map(Outcome::operation)
                         .filter(each ->
                                 !(each instanceof DraftOperation.Amend
                                         || each instanceof DraftOperation.ChooseScope))
-                        .map(DraftOperation::title)
-                        .distinct()
                         .toList();
+        // A step that is gone again can leave a file behind, such as a new blueprint.
+        List<String> paths = changed.stream().map(each -> "Edit " + each.path()).toList();
         return new Changes(
                 base.disk(),
                 changed,
-                // A step that is gone again can leave a file behind, such as a new blueprint.
-                titles.isEmpty()
-                        ? changed.stream().map(each -> "Edit " + each.path()).toList()
-                        : titles,
+                edits.isEmpty()
+                        ? paths
+                        : edits.stream().map(DraftOperation::title).distinct().toList(),
+                edits.isEmpty()
+                        ? paths
+                        : edits.stream().map(DraftOperation::detail).distinct().toList(),
                 Stream.concat(
                                 lasting.stream().flatMap(each -> each.notes().stream()),
                                 issues().stream().map(Issue::message))

@@ -11,6 +11,11 @@ sealed interface DraftOperation {
     /** In the imperative. It has no values, which may come from records. */
     String title();
 
+    /** The title with the values of a step. Other settings can hold credentials. */
+    default String detail() {
+        return title();
+    }
+
     record Add(
             CatalogueEntry entry,
             InstanceName name,

@@ -51,6 +51,7 @@ public final class EditForms {
                             .with(
                                     "value",
                                     values.getOrDefault(each.name(), each.required() ? "" : given))
+                            .with("syntax", each.syntax().name())
                             .with("example", each.required() ? given : "");
                 });
     }

@@ -48,6 +48,11 @@ public record ShownFields(List<Value> records) {
     }
 
     private String translate(String name) {
+        if (name.equals("body")
+                && isShown(name)
+                && ROOTS.stream().noneMatch(root -> isShown(root + ".body"))) {
+            return ".";
+        }
         return withoutRoot(name)
                 .filter(_ -> isShown(name))
                 .filter(_ -> ROOTS.stream().noneMatch(root -> isShown(root + "." + name)))

@@ -16,9 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Runs a sample through a draft, and compares the result with that of the files on disk. An edit
@@ -95,10 +93,10 @@ public final class DraftPreviewer {
         return new DraftPreview.Ready(
                 effects,
                 rate,
-                volume(disk.orElse(draft), draft, rate),
+                disk.map(each -> rate.volume(each, draft)).orElse(Map.of()),
                 findings.warnings(),
                 notes.stream().distinct().map(redactor::removeKnown).toList(),
-                both,
+                both.at(rate),
                 Duration.ofNanos(System.nanoTime() - start));
     }
 
@@ -149,17 +147,6 @@ public final class DraftPreviewer {
                             return Optional.empty();
                         }));
         return ParallelRuns.all(tasks).getFirst().orElseThrow();
-    }
-
-    private static Map<String, String> volume(Replay disk, Replay draft, SampleRate rate) {
-        Map<String, String> volume = new TreeMap<>();
-        Stream.of(disk, draft)
-                .flatMap(side ->
-                        side.exporters().keySet().stream().filter(id -> !side.of(id).isEmpty()))
-                .distinct()
-                .forEach(id ->
-                        volume.put(id, rate.change(disk.of(id).bytes(), draft.of(id).bytes())));
-        return volume;
     }
 
     private SampleRate rate(PreviewSample sample, DraftRuns both) {

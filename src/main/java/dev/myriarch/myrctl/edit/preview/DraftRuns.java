@@ -34,7 +34,8 @@ record DraftRuns(
         Value disk,
         Value draft,
         PipelineCase test,
-        Optional<Input.Tapped> tap)
+        Optional<Input.Tapped> tap,
+        SampleRate rate)
         implements SampleRuns {
     static DraftRuns of(
             ReplayCache replays,
@@ -59,7 +60,8 @@ record DraftRuns(
                 disk,
                 draft.config(),
                 replays.replayer().withRawLines(collector, disk, draft.config(), test),
-                PreviewSample.tap(sample));
+                PreviewSample.tap(sample),
+                new SampleRate(Optional.empty(), "", List.of()));
     }
 
     /** Leaves out the leading processors whose work is already in the sample. */
@@ -105,6 +107,19 @@ record DraftRuns(
         DraftFindings found = DraftFindings.of(earlier, after, redactor);
         texts.addAll(found.forReview());
         return new ReviewFindings(found.masked(), texts);
+    }
+
+    @Override
+    public List<String> volume(Value before) {
+        Replay old = replay(before);
+        Replay now = replay(draft);
+        return rate.volume(old, now).entrySet().stream()
+                .map(each -> each.getKey() + ": " + each.getValue())
+                .toList();
+    }
+
+    DraftRuns at(SampleRate known) {
+        return new DraftRuns(replays, collector, disk, draft, test, tap, known);
     }
 
     @Override

@@ -1,12 +1,15 @@
 package dev.myriarch.myrctl.edit.preview;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.otlp.OtlpRecords;
+import dev.myriarch.lib.otlp.OtlpSignal;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.PipelineTopology;
 import dev.myriarch.myrctl.pipeline.RecordChange;
 import dev.myriarch.myrctl.pipeline.RecordPairing;
 import dev.myriarch.myrctl.pipeline.RecordSet;
 import dev.myriarch.myrctl.pipeline.Replay;
+import dev.myriarch.myrctl.pipeline.ReplayRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What one pipeline and each of its steps did in a replay.
@@ -23,17 +27,56 @@ import java.util.TreeMap;
  */
 public record PipelineEffects(
         Effect total, Map<String, Effect> steps, Map<String, String> notPreviewed) {
-    /** Sizes are those of uncompressed protobuf. */
-    public record Effect(List<RecordChange> changes, long bytesIn, long bytesOut) {
-        static Effect of(RecordSet before, RecordSet after) {
+    /**
+     * Sizes are those of uncompressed protobuf.
+     *
+     * @param isTotal whether it is that of the whole pipeline
+     */
+    public record Effect(List<RecordChange> changes, long bytesIn, long bytesOut, boolean isTotal) {
+        public static final Effect NONE = new Effect(List.of(), 0, 0, false);
+
+        static Effect of(RecordSet before, RecordSet after, boolean isTotal) {
             return new Effect(
                     RecordPairing.of(before.records(), after.records()),
                     before.bytes(),
-                    after.bytes());
+                    after.bytes(),
+                    isTotal);
+        }
+
+        public Stream<ReplayRecord> before() {
+            return changes.stream().flatMap(each -> each.before().stream());
+        }
+
+        public Stream<ReplayRecord> after() {
+            return changes.stream().flatMap(each -> each.after().stream());
+        }
+
+        /**
+         * Most pipelines add the host's name to every record, which would hide those that no step
+         * matched.
+         */
+        RecordChange.Kind kind(RecordChange change) {
+            return isTotal
+                            && change.kind() == RecordChange.Kind.CHANGED
+                            && onlyGainsResource(change)
+                    ? RecordChange.Kind.UNCHANGED
+                    : change.kind();
+        }
+
+        private static boolean onlyGainsResource(RecordChange change) {
+            Value old = change.before().orElseThrow().fields();
+            Value now = change.after().orElseThrow().fields();
+            return OtlpRecords.FIELDS.stream()
+                            .allMatch(name ->
+                                    name.equals("resource") || old.at(name).equals(now.at(name)))
+                    && now.at("resource")
+                            .entriesOrEmpty()
+                            .entrySet()
+                            .containsAll(old.at("resource").entriesOrEmpty().entrySet());
         }
 
         Value toValue(SampleRate rate) {
-            List<RecordChange.Kind> kinds = changes.stream().map(RecordChange::kind).toList();
+            List<RecordChange.Kind> kinds = changes.stream().map(this::kind).toList();
             long dropped = Collections.frequency(kinds, RecordChange.Kind.DROPPED);
             long added = Collections.frequency(kinds, RecordChange.Kind.ADDED);
             Map<String, Value> fields = new TreeMap<>();
@@ -70,7 +113,10 @@ public record PipelineEffects(
             if (step.notRun().isPresent()) {
                 notPreviewed.put(step.id(), step.notRun().get());
             } else if (step.section().equals("processors")) {
-                steps.put(step.id(), Effect.of(step.before(), step.after()));
+                steps.put(step.id(), Effect.of(step.before(), step.after(), false));
+            } else if (step.section().equals("exporters")) {
+                behindConnector(replay, step)
+                        .ifPresent(each -> steps.put("connectors::" + step.id(), each));
             }
         }
         new PipelineTopology(config)
@@ -89,7 +135,36 @@ public record PipelineEffects(
         if (steps.getLast().notRun().isPresent()) {
             throw new PipelineException(steps.getLast().notRun().get() + "; use --collector auto");
         }
-        return Effect.of(steps.getFirst().before(), steps.getLast().after());
+        return Effect.of(steps.getFirst().before(), steps.getLast().after(), true);
+    }
+
+    /**
+     * What the pipeline behind a connector exports, if that is one pipeline. Counts are new
+     * records.
+     */
+    private static Optional<Effect> behindConnector(Replay replay, Replay.Step connector) {
+        var topology = new PipelineTopology(replay.config());
+        List<String> fed =
+                topology.pipelines().stream()
+                        .filter(each -> topology.listed(each, "receivers").contains(connector.id()))
+                        .toList();
+        if (!topology.isConnector(connector.id()) || fed.size() != 1) {
+            return Optional.empty();
+        }
+        boolean isSameSignal =
+                OtlpSignal.ofPipeline(fed.getFirst())
+                        .equals(OtlpSignal.ofPipeline(connector.pipeline()));
+        return replay.steps().stream()
+                .filter(each ->
+                        fed.contains(each.pipeline())
+                                && each.section().equals("exporters")
+                                && each.notRun().isEmpty())
+                .findFirst()
+                .map(end ->
+                        Effect.of(
+                                isSameSignal ? connector.before() : RecordSet.EMPTY,
+                                end.before(),
+                                false));
     }
 
     /**
@@ -97,10 +172,8 @@ public record PipelineEffects(
      *
      * @param step empty for the whole pipeline
      */
-    public List<RecordChange> changes(Optional<String> step) {
-        return step.isEmpty()
-                ? total.changes()
-                : step.map(steps::get).map(Effect::changes).orElse(List.of());
+    public Effect of(Optional<String> step) {
+        return step.isEmpty() ? total : steps.getOrDefault(step.get(), Effect.NONE);
     }
 
     Value stepsToValue(SampleRate rate) {

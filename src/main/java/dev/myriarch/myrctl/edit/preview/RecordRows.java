@@ -4,6 +4,7 @@ import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpRecords;
+import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.edit.draft.RecordActions;
 import dev.myriarch.myrctl.pipeline.RecordChange;
 import dev.myriarch.myrctl.pipeline.ReplayRecord;
@@ -19,22 +20,35 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The records before and after a step, as the page lists them. Every text in them is untrusted. */
-public record RecordRows(List<RecordChange> changes) {
+public record RecordRows(PipelineEffects.Effect effect) {
     private static final int MAX_SUMMARY_LENGTH = 300;
 
-    /** The indexes of the rows with this outcome, and with the text in a field's name or value. */
-    public List<Integer> find(Optional<String> outcome, String text) {
+    /**
+     * The indexes of the rows with this outcome, and with the text in a field's name or value.
+     *
+     * @param isAfterOnly whether to search only the result, which shows that a value is gone
+     */
+    public List<Integer> find(Optional<String> outcome, String text, boolean isAfterOnly) {
         String wanted = text.toLowerCase(Locale.ROOT);
+        List<RecordChange> changes = effect.changes();
         return IntStream.range(0, changes.size())
                 .filter(index ->
                         outcome.isEmpty() || outcome.get().equals(outcome(changes.get(index))))
-                .filter(index -> wanted.isEmpty() || contains(changes.get(index), wanted))
+                .filter(index ->
+                        wanted.isEmpty()
+                                || contains(changes.get(index).after(), wanted)
+                                || (!isAfterOnly && contains(changes.get(index).before(), wanted)))
                 .boxed()
                 .toList();
     }
 
-    private static boolean contains(RecordChange change, String wanted) {
-        return Stream.concat(change.before().stream(), change.after().stream())
+    /** Of the data points after the step. */
+    public Stream<PageObject> metrics() {
+        return MetricRanking.of(effect.after().map(ReplayRecord::fields));
+    }
+
+    private static boolean contains(Optional<ReplayRecord> record, String wanted) {
+        return record.stream()
                 .flatMap(RecordRows::fields)
                 .anyMatch(field ->
                         (field.getKey() + "=" + text(field.getValue()))
@@ -42,8 +56,8 @@ public record RecordRows(List<RecordChange> changes) {
                                 .contains(wanted));
     }
 
-    private static String outcome(RecordChange change) {
-        return switch (change.kind()) {
+    private String outcome(RecordChange change) {
+        return switch (effect.kind(change)) {
             case UNCHANGED -> "same";
             case CHANGED -> "changed";
             case DROPPED -> "dropped";
@@ -52,7 +66,7 @@ public record RecordRows(List<RecordChange> changes) {
     }
 
     public Value row(int index) {
-        RecordChange change = changes.get(index);
+        RecordChange change = effect.changes().get(index);
         Map<String, String> marks =
                 change.fields().stream()
                         .collect(
@@ -113,7 +127,7 @@ public record RecordRows(List<RecordChange> changes) {
         return field.startsWith("resource") || field.startsWith("scope") ? 2 : 1;
     }
 
-    private static String text(Value value) {
+    static String text(Value value) {
         return value instanceof Value.Text(String text) ? text : Json.write(value);
     }
 

@@ -1,13 +1,18 @@
 package dev.myriarch.myrctl.edit.preview;
 
+import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.output.ByteRates;
 import dev.myriarch.myrctl.pipeline.PipelineCase;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
+import dev.myriarch.myrctl.pipeline.RecordSet;
+import dev.myriarch.myrctl.pipeline.Replay;
 import dev.myriarch.myrctl.pipeline.SavingEstimator;
 import dev.myriarch.myrctl.view.Shares;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Scales the bytes of a sample to a day.
@@ -65,8 +70,28 @@ public record SampleRate(Optional<Double> perSecond, String scope, List<String> 
                 .map(each -> each * bytes * ByteRates.SECONDS_PER_DAY / 1e9);
     }
 
-    /** Such as "12.4 GB → 7.1 GB a day (−43%)". */
-    String change(long before, long after) {
+    /** By exporter, such as "200 → 50 records, 12.4 GB → 7.1 GB a day (−43%)". */
+    Map<String, String> volume(Replay before, Replay after) {
+        Map<String, String> volume = new TreeMap<>();
+        for (Replay side : List.of(before, after)) {
+            for (String id : side.exporters().keySet()) {
+                if (!side.of(id).isEmpty()) {
+                    RecordSet old = before.of(id);
+                    RecordSet now = after.of(id);
+                    volume.put(
+                            id,
+                            "%d → %s, %s"
+                                    .formatted(
+                                            old.records().size(),
+                                            Plural.of(now.records().size(), "record"),
+                                            change(old.bytes(), now.bytes())));
+                }
+            }
+        }
+        return volume;
+    }
+
+    private String change(long before, long after) {
         String unit = perSecond.isPresent() ? " a day" + scope : " of the sample";
         if (size(before).equals(size(after))) {
             return size(after) + unit;

@@ -11,9 +11,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The texts of a commit and its pull request. They name steps and fields, but no values of records.
+ * The texts of a commit and its pull request.
+ *
+ * @param titles name steps and fields, but no values
+ * @param details the same edits with their values
+ * @param volume a line for each exporter
  */
-record ChangeDescription(String fleet, List<String> titles) {
+record ChangeDescription(
+        String fleet, List<String> titles, List<String> details, List<String> volume) {
     private static final int MAX_SUBJECT = 72;
     private static final int MAX_NAME = 60;
 
@@ -88,7 +93,8 @@ record ChangeDescription(String fleet, List<String> titles) {
             List<PageObject> effects,
             List<String> findings,
             List<String> notes) {
-        return (section("Changes", titles.stream())
+        return (section("Changes", details.stream())
+                        + section("Volume of the loaded records, uncompressed", volume.stream())
                         + section("Findings", findings.stream())
                         + section(
                                 "Fleets",

@@ -14,6 +14,9 @@ public interface SampleRuns {
     /** Of the draft, and of its change since the configuration {@code before}. */
     ReviewFindings findings(Value before, SecretRedactor redactor);
 
+    /** For each exporter, the records and bytes with {@code before} and with the draft. */
+    List<String> volume(Value before);
+
     /** For all records, without the processors that did not run. */
     List<Step> counts(Value config);
 

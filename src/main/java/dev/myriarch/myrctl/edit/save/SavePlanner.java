@@ -6,6 +6,7 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.RepositorySource.Fetch.Content;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.JsonObject;
+import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.edit.draft.Draft;
 import dev.myriarch.myrctl.edit.draft.EditRejectedException;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Works out the files of a save, and writes nothing. Immutable. */
@@ -91,7 +93,7 @@ public final class SavePlanner {
             EffectPlan effects = addEffects(before, fleets);
             addGoldenRenderings(before);
             ReviewFindings findings = findings(before, fleets);
-            ChangeDescription texts = describe(included, findings);
+            ChangeDescription texts = describe(included, findings, volume(before));
             boolean hasTest = options.optionalFlag("test").orElse(false);
             if (hasTest) {
                 addTest(texts, findings);
@@ -124,6 +126,7 @@ public final class SavePlanner {
                                                             .with("note", each.note())))
                             .with("effects", effects.rows().stream())
                             .with("findings", warnings)
+                            .with("volume", texts.volume())
                             .with("notes", notes)
                             .with("testUnavailable", testObstacle().orElse(""))
                             .with("uncommitted", uncommitted));
@@ -227,17 +230,35 @@ public final class SavePlanner {
             return findings;
         }
 
-        private ChangeDescription describe(List<String> included, ReviewFindings findings) {
-            List<String> titles =
-                    Stream.concat(
-                                    changes.titles().stream(),
-                                    included.stream().map(path -> "Edit " + path))
-                            .map(findings::hide)
-                            .distinct()
-                            .toList();
+        private List<String> volume(Snapshot before) {
+            try {
+                return runs.flatMap(sample ->
+                                previewed.in(before).map(old -> sample.volume(old.config())))
+                        .orElse(List.of());
+            } catch (PipelineException e) {
+                return List.of("not measured, because the records do not run without the change");
+            }
+        }
+
+        private ChangeDescription describe(
+                List<String> included, ReviewFindings findings, List<String> volume) {
+            SecretRedactor redactor = new OutputRedaction(previewed.snapshot()).redactor();
+            UnaryOperator<List<String>> shown =
+                    edits ->
+                            edits.isEmpty() && included.isEmpty()
+                                    ? List.of("Add a pipeline test")
+                                    : Stream.concat(
+                                                    edits.stream(),
+                                                    included.stream().map(path -> "Edit " + path))
+                                            .map(redactor::removeKnown)
+                                            .map(findings::hide)
+                                            .distinct()
+                                            .toList();
             return new ChangeDescription(
                     previewed.fleet().name(),
-                    titles.isEmpty() ? List.of("Add a pipeline test") : titles);
+                    shown.apply(changes.titles()),
+                    shown.apply(changes.details()),
+                    volume);
         }
 
         private Optional<String> testObstacle() {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class ChangeDescriptionTest {
     @Test
     void aFindingStaysOneLineOfTextInMarkdown() {
-        var texts = new ChangeDescription("web", List.of("Parse JSON"));
+        var texts = describe("web", List.of("Parse JSON"));
         for (String name :
                 List.of(
                         "@all",
@@ -35,7 +35,7 @@ final class ChangeDescriptionTest {
     @Test
     void aMessageCountsTheFindingsThatDoNotFit() {
         assertThat(
-                        new ChangeDescription("web", List.of("Parse JSON"))
+                        describe("web", List.of("Parse JSON"))
                                 .message(List.of(), Collections.nCopies(30, "a".repeat(1000))))
                 .hasSizeLessThan(5_000)
                 .contains("and 26 more");
@@ -44,7 +44,7 @@ final class ChangeDescriptionTest {
     @Test
     void theSubjectCoversEveryChangedFleet() {
         var texts =
-                new ChangeDescription(
+                describe(
                         "staging",
                         List.of("Parse JSON", "Drop debug logs", "Mask a field (user.email)"));
 
@@ -52,5 +52,9 @@ final class ChangeDescriptionTest {
                 .startsWith("production, staging: parse JSON and 2 more\n\n- Parse JSON\n- Drop");
         assertThat(texts.message(List.of("a", "b", "staging"), List.of()))
                 .isEqualTo("3 fleets: parse JSON, drop debug logs, mask a field (user.email)");
+    }
+
+    private static ChangeDescription describe(String fleet, List<String> titles) {
+        return new ChangeDescription(fleet, titles, titles, List.of());
     }
 }

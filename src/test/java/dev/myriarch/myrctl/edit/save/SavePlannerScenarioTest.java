@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.edit.save;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.CommandRun;
@@ -55,6 +56,11 @@ final class SavePlannerScenarioTest {
         @Override
         public ReviewFindings findings(Value before, SecretRedactor redactor) {
             return new ReviewFindings(MaskedValues.of(), List.of());
+        }
+
+        @Override
+        public List<String> volume(Value before) {
+            return List.of();
         }
 
         @Override

@@ -1,0 +1,43 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { countText, plural } from '../../shared/lib/numbers';
+import { sentence } from '../../shared/lib/sentence';
+import { post } from './client';
+import styles from './Edit.module.css';
+import { Refusal } from './Notice';
+import type { Matches } from './types';
+
+const TYPING_PAUSE_MILLIS = 150;
+
+/** What a pattern matches in the loaded records. myrctl matches, because a browser lacks RE2. */
+export function PatternMatches(request: { pattern: string; field: string | undefined; step: string | undefined }) {
+const { data, error, isPlaceholderData } = useQuery({
+queryKey: ['match', request],
+queryFn: async ({ signal }) => {
+await new Promise((resolve) => setTimeout(resolve, TYPING_PAUSE_MILLIS));
+signal.throwIfAborted();
+return post<Matches>('match', request);
+},
+placeholderData: keepPreviousData,
+});
+if (!data) return <Refusal error={error} />;
+return (<div className={styles.matches} aria-busy={isPlaceholderData}>
+<p role="status">{summary(data)}</p>
+{'examples' in data && (<>
+{data.examples.map(({ before, match, after, groups }, index) => (
+// biome-ignore lint/suspicious/noArrayIndexKey: two records can be equal
+<div key={index}>
+<code>{before}<mark>{match}</mark>{after}</code>
+<p className={styles.groups}>{groups.map(({ name, value }) => (<span key={name}><strong>{name}</strong> <code>{value}</code></span>))}</p>
+</div>))}
+{data.unmatched.map((text) => (<p key={text}><strong>No match:</strong> <code>{text}</code></p>))}
+</>)}
+</div>);
+}
+
+function summary(result: Matches): string {
+if ('problem' in result) return sentence(result.problem);
+const { total, tested, matched } = result;
+if (total === 0) return 'No loaded record has text in this field.';
+const rest = tested < total ? ` ${countText(total - tested)} more were not tested.` : '';
+return `Matches ${countText(matched)} of ${plural(tested, 'record')}, before source and where apply.${rest}`;
+}
