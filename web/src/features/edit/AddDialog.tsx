@@ -5,7 +5,7 @@ import { FormField } from '../../shared/ui/FormField';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import styles from './Edit.module.css';
 import { EditForm, ParameterFields, useFirstInputFocus } from './EditForm';
-import { Notes } from './Notice';
+import { Losses, Notes } from './Notice';
 import { catalogueQuery, useChange } from './queries';
 import type { Entry, Values } from './types';
 
@@ -34,12 +34,7 @@ export function AddDialog({
   const [signal = ''] = pipeline.split('/');
   const close = () => onChange(undefined);
   return (
-    <Dialog
-      title={entry?.title ?? 'Add a step'}
-      open={addition !== undefined}
-      wide
-      onClose={close}
-    >
+    <Dialog title={entry?.title ?? 'Add a step'} open={addition !== undefined} wide onClose={close}>
       <QueryState query={catalogue} what="the catalogue" skeleton={<Skeleton lines={6} />}>
         {(entries) =>
           entry && addition ? (
@@ -66,7 +61,9 @@ function EntryList({ entries, onChoose }: { entries: Entry[]; onChoose: (name: s
   const [search, setSearch] = useState('');
   const list = useFirstInputFocus();
   const words = search.toLowerCase().split(/\s+/);
-const found = entries.filter(({ name, title, summary, keywords }) => words.every((word) => `${name} ${title} ${summary} ${keywords}`.toLowerCase().includes(word)));
+  const found = entries.filter(({ name, title, summary, keywords }) =>
+    words.every((word) => `${name} ${title} ${summary} ${keywords}`.toLowerCase().includes(word)),
+  );
   return (
     <div ref={list} className={styles.catalogue}>
       <FormField label="Search the catalogue" value={search} onChange={setSearch} />
@@ -117,8 +114,9 @@ function EntryForm({
     >
       <div>
         <p>{entry.summary}</p>
-        <Notes texts={entry.needs} />
+        <Notes texts={entry.needs.map((need) => `Needs: ${need}`)} />
       </div>
+      <Losses texts={entry.loses} />
       <div ref={fields} className={styles.stack}>
         <ParameterFields parameters={entry.fields} values={values} onChange={setValues} />
       </div>

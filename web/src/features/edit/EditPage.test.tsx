@@ -13,7 +13,8 @@ const STEP = {
   file: 'web.yaml',
   line: 1,
   fields: [],
-  isNew: false, needs: [],
+  isNew: false,
+  loses: [],
   locked: 'a boundary requires it',
 };
 const STATE: EditState = {
@@ -67,7 +68,8 @@ const STATE: EditState = {
 };
 const ROWS: Rows = {
   version: 1,
-  total: 1, metrics: [],
+  total: 1,
+  metrics: [],
   rows: [
     {
       index: 0,
@@ -81,7 +83,8 @@ const PLAN: SavePlan = {
   fleets: [{ name: 'web', note: '' }],
   findings: [`no longer masked: ${MARKUP}`],
   notes: [],
-  uncommitted: [], volume: [],
+  uncommitted: [],
+  volume: [],
   testUnavailable: '',
   commitUnavailable: 'not a Git repository',
   branch: 'edit',

@@ -35,7 +35,9 @@ function Editor({ state, error }: { state: EditState; error: Error | null }) {
   const [yaml, setYaml] = useState<YamlPlace>();
   const [saving, setSaving] = useState(false);
   const pipeline = state.draft.pipelines.find((each) => each.id === state.pipeline);
-  const step = pipeline?.processors.concat(pipeline.exporters.map(outputOf)).find((each) => each.id === selected);
+  const step = pipeline?.processors
+    .concat(pipeline.exporters.map(outputOf))
+    .find((each) => each.id === selected);
   const issues = [...state.draft.problems, ...state.issues];
   const result = state.preview.status === 'ready' && effectText(state.preview.total);
   useEffect(() => {

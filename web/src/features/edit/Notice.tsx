@@ -32,6 +32,18 @@ export function Warnings({ texts }: { texts: readonly string[] }) {
   ));
 }
 
+export function Losses({ texts }: { texts: readonly string[] }) {
+  if (texts.length === 0) return null;
+  return (
+    <Notice tone="attention">
+      <strong>What is lost</strong>
+      {texts.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+    </Notice>
+  );
+}
+
 export function Notes({ texts }: { texts: readonly string[] }) {
   return [...new Set(texts)].map((text) => (
     <p key={text} className={styles.hint}>

@@ -9,35 +9,68 @@ import type { Matches } from './types';
 const TYPING_PAUSE_MILLIS = 150;
 
 /** What a pattern matches in the loaded records. myrctl matches, because a browser lacks RE2. */
-export function PatternMatches(request: { pattern: string; field: string | undefined; step: string | undefined }) {
-const { data, error, isPlaceholderData } = useQuery({
-queryKey: ['match', request],
-queryFn: async ({ signal }) => {
-await new Promise((resolve) => setTimeout(resolve, TYPING_PAUSE_MILLIS));
-signal.throwIfAborted();
-return post<Matches>('match', request);
-},
-placeholderData: keepPreviousData,
-});
-if (!data) return <Refusal error={error} />;
-return (<div className={styles.matches} aria-busy={isPlaceholderData}>
-<p role="status">{summary(data)}</p>
-{'examples' in data && (<>
-{data.examples.map(({ before, match, after, groups }, index) => (
-// biome-ignore lint/suspicious/noArrayIndexKey: two records can be equal
-<div key={index}>
-<code>{before}<mark>{match}</mark>{after}</code>
-<p className={styles.groups}>{groups.map(({ name, value }) => (<span key={name}><strong>{name}</strong> <code>{value}</code></span>))}</p>
-</div>))}
-{data.unmatched.map((text) => (<p key={text}><strong>No match:</strong> <code>{text}</code></p>))}
-</>)}
-</div>);
+export function PatternMatches(request: {
+  pattern: string;
+  field: string | undefined;
+  step: string | undefined;
+}) {
+  const { data, error, isPlaceholderData } = useQuery({
+    queryKey: ['match', request],
+    queryFn: async ({ signal }) => {
+      await new Promise((resolve) => setTimeout(resolve, TYPING_PAUSE_MILLIS));
+      signal.throwIfAborted();
+      return post<Matches>('match', request);
+    },
+    placeholderData: keepPreviousData,
+  });
+  if (!data) return <Refusal error={error} />;
+  return (
+    <div className={styles.matches} aria-busy={isPlaceholderData}>
+      <p role="status">{summary(data)}</p>
+      {'examples' in data && (
+        <>
+          {data.examples.map(({ before, match, after, groups }, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: two records can be equal
+            <div key={index}>
+              <code>
+                {before}
+                <mark>{match}</mark>
+                {after}
+              </code>
+              <p className={styles.groups}>
+                {groups.map(({ name, value }) => (
+                  <span key={name}>
+                    <strong>{name}</strong> <code>{value}</code>
+                  </span>
+                ))}
+              </p>
+            </div>
+          ))}
+          {data.unmatched.map((text) => (
+            <p key={text}>
+              <strong>No match:</strong> <code>{text}</code>
+            </p>
+          ))}
+        </>
+      )}
+    </div>
+  );
+}
+
+/** A destination's `FIELD=PATTERN`, which sees the records after all steps. */
+export function ConditionMatches({ condition }: { condition: string }) {
+  const [, field, pattern] = /^([^=]+)=(.+)/.exec(condition) ?? [];
+  return (
+    pattern && (
+      <PatternMatches pattern={pattern} field={field === '.' ? 'body' : field} step={undefined} />
+    )
+  );
 }
 
 function summary(result: Matches): string {
-if ('problem' in result) return sentence(result.problem);
-const { total, tested, matched } = result;
-if (total === 0) return 'No loaded record has text in this field.';
-const rest = tested < total ? ` ${countText(total - tested)} more were not tested.` : '';
-return `Matches ${countText(matched)} of ${plural(tested, 'record')}, before source and where apply.${rest}`;
+  if ('problem' in result) return sentence(result.problem);
+  const { total, tested, matched } = result;
+  if (total === 0) return 'No loaded record has text in this field.';
+  const rest = tested < total ? ` ${countText(total - tested)} more were not tested.` : '';
+  return `Matches ${countText(matched)} of ${plural(tested, 'record')}, without the other conditions.${rest}`;
 }

@@ -1,9 +1,9 @@
 import { useState } from 'react';
+import { plural } from '../../shared/lib/numbers';
 import { Button } from '../../shared/ui/Button';
 import { Dialog } from '../../shared/ui/Dialog';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Panel } from '../../shared/ui/Panel';
-import { plural } from '../../shared/lib/numbers';
 import { outputOf, previewOf } from './effect';
 import { ParametersForm } from './ParametersForm';
 import styles from './Pipeline.module.css';
@@ -84,11 +84,23 @@ export function PipelinePanel({
           </Button>
           <ul aria-label="Exporters">
             {pipeline.exporters.map((step) => {
-const { id, title } = outputOf(step);
-const { effect } = previewOf(state, id);
-return (<Endpoint key={step.id} icon="send" step={step} onYaml={yamlOf(step)}>
-{effect && (<div className={styles.step}><StepButton title={`${title}: ${plural(effect.recordsOut, 'record')}`} preview={{}} selected={id === selected} onSelect={() => onSelect(id)} /></div>)}
-</Endpoint>);})}
+              const { id, title } = outputOf(step);
+              const { effect } = previewOf(state, id);
+              return (
+                <Endpoint key={step.id} icon="send" step={step} onYaml={yamlOf(step)}>
+                  {effect && (
+                    <div className={styles.step}>
+                      <StepButton
+                        title={`${title}: ${plural(effect.recordsOut, 'record')}`}
+                        preview={{}}
+                        selected={id === selected}
+                        onSelect={() => onSelect(id)}
+                      />
+                    </div>
+                  )}
+                </Endpoint>
+              );
+            })}
           </ul>
         </div>
       ) : (

@@ -7,7 +7,7 @@ import { EmptyState } from '../../shared/ui/EmptyState';
 import { Panel } from '../../shared/ui/Panel';
 import { changeText, previewOf } from './effect';
 import { Findings } from './Findings';
-import { Notes, Notice, Warnings } from './Notice';
+import { Losses, Notes, Notice, Warnings } from './Notice';
 import { RecordList } from './RecordList';
 import styles from './Records.module.css';
 import { type Source, SourceButtons, SourceDialog } from './SourceDialog';
@@ -27,6 +27,10 @@ export function PreviewPanel({
   const { preview, sample } = state;
   const ready = preview.status === 'ready' ? preview : undefined;
   const { effect, notPreviewed } = previewOf(state, step?.id);
+  const losses = state.draft.pipelines
+    .filter(({ id }) => id === state.pipeline)
+    .flatMap((each) => [...each.processors, ...each.exporters])
+    .flatMap(({ title, loses }) => loses.map((loss) => `${title}: ${loss}`));
   return (
     <Panel
       title={`Preview: ${step?.title ?? 'all steps'}`}
@@ -47,6 +51,7 @@ export function PreviewPanel({
           </Notice>
         )}
         {ready && <Findings findings={ready.findings} />}
+        <Losses texts={step?.loses ?? []} />
         <Warnings texts={sample?.notes ?? []} />
       </div>
       {!sample && <SourceButtons onChoose={setSource} />}
@@ -60,6 +65,12 @@ export function PreviewPanel({
           <Figures effect={effect} />
           <div className={styles.notes}>
             <Notes texts={ready?.notes ?? []} />
+            {!step && losses.length > 0 && (
+              <details>
+                <summary>What these steps lose</summary>
+                <Notes texts={losses} />
+              </details>
+            )}
           </div>
           <RecordList
             key={`${state.pipeline} ${step?.id}`}

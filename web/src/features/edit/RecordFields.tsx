@@ -42,7 +42,7 @@ export function RecordFields({
           </Button>
         ))}
         {query.data?.actions.some((action) => action.field) && (
-          <small>To mask or delete a field, open its menu.</small>
+          <small>A field's menu has further actions.</small>
         )}
         <Refusal error={query.error} />
       </div>

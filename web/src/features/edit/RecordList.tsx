@@ -8,8 +8,8 @@ import { Pager } from '../../shared/ui/Pager';
 import { QueryState, Skeleton } from '../../shared/ui/QueryState';
 import { get } from './client';
 import edit from './Edit.module.css';
-import { useIsChanging } from './queries';
 import { MetricRanking } from './MetricRanking';
+import { useIsChanging } from './queries';
 import { RecordFields } from './RecordFields';
 import styles from './Records.module.css';
 import type { Effect, RecordAction, Row, RowFilter, Rows } from './types';
@@ -31,11 +31,18 @@ export function RecordList({
   // The first record starts open, so that a new user sees its actions.
   const [opened, open] = useState<number | 'first' | 'none'>('first');
   const { filter, search, side, page } = view;
-const unchanged = effect.recordsIn - effect.changed - effect.dropped;
+  const unchanged = effect.recordsIn - effect.changed - effect.dropped;
   const query = useQuery({
     queryKey: ['rows', version, step, view],
     queryFn: () =>
-      get<Rows>('rows', { step, filter, search, side, offset: (page - 1) * PAGE_SIZE, limit: PAGE_SIZE }),
+      get<Rows>('rows', {
+        step,
+        filter,
+        search,
+        side,
+        offset: (page - 1) * PAGE_SIZE,
+        limit: PAGE_SIZE,
+      }),
     placeholderData: keepPreviousData,
   });
   const outdated = useIsChanging() || query.isPlaceholderData;
@@ -45,7 +52,7 @@ const unchanged = effect.recordsIn - effect.changed - effect.dropped;
   return (
     <>
       <MetricRanking metrics={query.data?.metrics ?? []} onAction={onAction} />
-<div className={styles.filters}>
+      <div className={styles.filters}>
         <Choice<RowFilter>
           legend="Records to show"
           legendHidden
@@ -54,7 +61,7 @@ const unchanged = effect.recordsIn - effect.changed - effect.dropped;
             { value: 'all', label: 'All' },
             { value: 'changed', label: `Changed (${countText(effect.changed)})` },
             { value: 'same', label: `Unchanged (${countText(unchanged)})` },
-{ value: 'dropped', label: `Dropped (${countText(effect.dropped)})` },
+            { value: 'dropped', label: `Dropped (${countText(effect.dropped)})` },
           ]}
           onChange={(next) => setView({ ...view, filter: next, page: 1 })}
         />
@@ -65,9 +72,17 @@ const unchanged = effect.recordsIn - effect.changed - effect.dropped;
           placeholder="Search the records"
           maxLength={200}
           value={search}
-          onChange={(event) => setView({ ...view, search: event.target.value, page: 1 })} />
-<select className={edit.control} aria-label="Where to search" value={side} onChange={(event) => setView({ ...view, side: event.target.value, page: 1 })}>
-<option value="">Before and after</option><option value="after">Only after</option></select>
+          onChange={(event) => setView({ ...view, search: event.target.value, page: 1 })}
+        />
+        <select
+          className={edit.control}
+          aria-label="Where to search"
+          value={side}
+          onChange={(event) => setView({ ...view, side: event.target.value, page: 1 })}
+        >
+          <option value="">Before and after</option>
+          <option value="after">Only after</option>
+        </select>
       </div>
       <QueryState query={query} what="the records" skeleton={<Skeleton lines={8} />}>
         {(data) =>

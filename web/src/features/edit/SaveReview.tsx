@@ -46,8 +46,17 @@ export function SaveReview({
             ))}
           </ul>
         </div>
-        {plan.volume.length > 0 && (<div><h3>Volume of the loaded records</h3>{plan.volume.map((text) => <p key={text} className={styles.hint}>{text}</p>)}</div>)}
-<Warnings texts={plan.notes} />
+        {plan.volume.length > 0 && (
+          <div>
+            <h3>Volume of the loaded records</h3>
+            {plan.volume.map((text) => (
+              <p key={text} className={styles.hint}>
+                {text}
+              </p>
+            ))}
+          </div>
+        )}
+        <Warnings texts={plan.notes} />
         {plan.effects.length > 0 && (
           <div>
             <h3>Expected effect</h3>

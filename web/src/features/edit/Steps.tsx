@@ -74,7 +74,12 @@ export function Processor({
 }
 
 /** A receiver or an exporter. A connector also shows what the pipeline behind it exports. */
-export function Endpoint({ icon, step, onYaml, children }: Editable & { icon: IconName; children?: ReactNode }) {
+export function Endpoint({
+  icon,
+  step,
+  onYaml,
+  children,
+}: Editable & { icon: IconName; children?: ReactNode }) {
   return (
     <li>
       <details className={styles.endpoint}>
@@ -83,7 +88,8 @@ export function Endpoint({ icon, step, onYaml, children }: Editable & { icon: Ic
           <code>{step.id}</code> {step.isNew && <span className={styles.new}>new</span>}
         </summary>
         <StepTools step={step} onYaml={onYaml} error={null} />
-      </details>{children}
+      </details>
+      {children}
     </li>
   );
 }

@@ -12,7 +12,7 @@ export function previewOf({ preview }: EditState, step?: string): Omit<StepPrevi
 
 /** What is exported behind a connector, as a step that the preview can show. */
 export function outputOf(connector: Step): Step {
-return { ...connector, id: `connectors::${connector.id}`, title: `Sent through ${connector.id}` };
+  return { ...connector, id: `connectors::${connector.id}`, title: `Sent through ${connector.id}` };
 }
 
 /** Such as `3 dropped, 12 changed`. */
@@ -27,6 +27,6 @@ export function effectText(effect: Effect): string {
 export function changeText(before: number, after: number): string {
   if (before === after || before === 0) return '';
   if (Math.abs(after - before) < before / 100) return `${after < before ? '−' : '+'}<1%`;
-if (after < before) return `−${percentText(before - after, before)}`;
+  if (after < before) return `−${percentText(before - after, before)}`;
   return `+${countText(Math.round((after / before - 1) * 100))}%`;
 }

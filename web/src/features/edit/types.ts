@@ -51,8 +51,8 @@ export type Step = {
   line: number;
   fields: Parameter[];
   isNew: boolean;
-/** What it needs and what it loses, as sentences. */
-needs: string[];
+  /** What it loses, as sentences. */
+  loses: string[];
   /** Why it cannot be moved or removed; empty if it can. */
   locked: string;
 };
@@ -68,8 +68,8 @@ export type Parameter = {
   value: string;
   example: string;
   choices: string[];
-/** A constant of `ParameterSyntax`; absent for a parameter of the blueprint. */
-syntax?: string;
+  /** A constant of `ParameterSyntax`; absent for a parameter of the blueprint. */
+  syntax?: string;
 };
 
 export type Entry = {
@@ -77,7 +77,8 @@ export type Entry = {
   title: string;
   category: string;
   summary: string;
-keywords: string;
+  keywords: string[];
+  loses: string[];
   signals: string[];
   needs: string[];
   fields: Parameter[];
@@ -151,8 +152,15 @@ export type RecordView = { summary: string; fields: RecordField[] };
 export type RecordField = { name: string; value: string; change?: 'added' | 'removed' | 'changed' };
 
 /** `tested` is less than `total` if the pattern and the texts are too long for all of them. */
-export type Matches = { problem: string } | { total: number; tested: number; matched: number;
-examples: { before: string; match: string; after: string; groups: RecordField[] }[]; unmatched: string[] };
+export type Matches =
+  | { problem: string }
+  | {
+      total: number;
+      tested: number;
+      matched: number;
+      examples: { before: string; match: string; after: string; groups: RecordField[] }[];
+      unmatched: string[];
+    };
 
 export type SaveOptions = { test: boolean; includeUncommitted: boolean; factors: Values };
 
@@ -168,7 +176,7 @@ export type SavePlan = {
   effects: { key: string; fleet: string; component: string; factor: string; basis: string }[];
   /** As in the commit message and the pull request, without sensitive values. */
   findings: string[];
-volume: string[];
+  volume: string[];
   notes: string[];
   /** The reason; empty if a test can be added. */
   testUnavailable: string;

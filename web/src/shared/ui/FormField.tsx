@@ -7,7 +7,8 @@ export function FormField({
   hint,
   value,
   choices = [],
-  required = false, code = false,
+  required = false,
+  code = false,
   placeholder,
   onChange,
 }: {
@@ -16,8 +17,8 @@ export function FormField({
   value: string;
   choices?: readonly string[];
   required?: boolean;
-/** For one long line, such as a pattern, which wraps in a fixed-width font. */
-code?: boolean;
+  /** For one long line, such as a pattern, which wraps in a fixed-width font. */
+  code?: boolean;
   placeholder?: string;
   onChange: (value: string) => void;
 }) {
@@ -42,7 +43,16 @@ code?: boolean;
         </select>
       ) : value.includes('\n') ? (
         <textarea {...common} rows={4} spellCheck={false} /> // an input would delete the line breaks
-) : code ? (<textarea {...common} className={labelled.code} rows={2} placeholder={placeholder} spellCheck={false} onChange={(event) => onChange(event.target.value.replaceAll('\n', ''))} />) : (
+      ) : code ? (
+        <textarea
+          {...common}
+          className={labelled.code}
+          rows={2}
+          placeholder={placeholder}
+          spellCheck={false}
+          onChange={(event) => onChange(event.target.value.replaceAll('\n', ''))}
+        />
+      ) : (
         <input {...common} placeholder={placeholder} autoComplete="off" spellCheck={false} />
       )}
       {hint && (

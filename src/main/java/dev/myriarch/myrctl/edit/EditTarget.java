@@ -88,10 +88,10 @@ record EditTarget(Draft draft, Value view, String fleet, String pipeline) {
                         Stream.of("receivers", "processors", "exporters")
                                 .flatMap(section -> each.at(section).elementsOrEmpty().stream()))
                 .filter(step ->
-                        Stream.of("::%s:", "\"%s\"")
-                                .anyMatch(form ->
-                                        error.contains(
-                                                form.formatted(ResponseFields.text(step, "id")))))
+                        step.at("components").textsOrEmpty().stream()
+                                .anyMatch(id ->
+                                        error.contains("::" + id + ":")
+                                                || error.contains("\"" + id + "\"")))
                 .<Value>map(step ->
                         new Value.Mapping(
                                 Map.of(

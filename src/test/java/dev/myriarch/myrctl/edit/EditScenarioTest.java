@@ -122,7 +122,7 @@ final class EditScenarioTest {
                                 .collect(Collectors.joining()))
                 .as("a record of each outcome")
                 .contains("/health", "/pay", "panic");
-        assertThat(blueprint()).startsWith("# From my editor.\n").contains("ParseJSON");
+        assertThat(blueprint()).startsWith("# From my editor.\n").contains("use: parse-json@");
         assertThat(list(editor.get("state"), "draft.operations")).isEmpty();
         assertThat(text(editor.get("state"), "preview.total.recordsOut")).isEqualTo("50");
     }
@@ -287,7 +287,7 @@ final class EditScenarioTest {
                             text(
                                     editor.post("records", "kind", "text", "text", OTLP),
                                     "preview.findings"))
-                    .contains("(resource.owner)", "move it to the end")
+                    .contains("(resource.owner)", "move the batch processor to the end")
                     .doesNotContain("title");
 
             editor.post("target", "pipeline", "metrics");

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.blueprint.entry;
 
+import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -104,6 +105,19 @@ public record RecordField(String name) {
         }
         groupings.add(List.of(String.join(".", names)));
         return groupings;
+    }
+
+    /** Whether a step finds the field in these attributes or in this body. */
+    public boolean isIn(Value map) {
+        return !(map.at(name) instanceof Value.Null)
+                || nestedIn("").stream()
+                        .anyMatch(location -> {
+                            Value found = map;
+                            for (String key : location.keys()) {
+                                found = found.at(key);
+                            }
+                            return !(found instanceof Value.Null);
+                        });
     }
 
     List<Location> inResource() {

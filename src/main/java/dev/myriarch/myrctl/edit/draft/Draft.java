@@ -242,6 +242,7 @@ public final class Draft {
             List<RepositoryFile> files,
             List<String> titles,
             List<String> details,
+            List<String> losses,
             List<String> notes) {}
 
     /**
@@ -278,6 +279,7 @@ public final class Draft {
                 edits.isEmpty()
                         ? paths
                         : edits.stream().map(DraftOperation::detail).distinct().toList(),
+                edits.stream().flatMap(each -> each.losses().stream()).distinct().toList(),
                 Stream.concat(
                                 lasting.stream().flatMap(each -> each.notes().stream()),
                                 issues().stream().map(Issue::message))

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.edit.draft;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.lib.base.Value;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +17,11 @@ sealed interface DraftOperation {
         return title();
     }
 
+    /** What the edit loses, as sentences that name the entry. */
+    default List<String> losses() {
+        return List.of();
+    }
+
     record Add(
             CatalogueEntry entry,
             InstanceName name,
@@ -24,10 +30,41 @@ sealed interface DraftOperation {
             implements DraftOperation {
         @Override
         public String title() {
-            String title = entry.description().title();
-            String field = values.getOrDefault("field", values.getOrDefault("find", "."));
-            return (entry.category() == CatalogueEntry.Category.PROCESSING ? title : "Add " + title)
-                    + (field.isEmpty() || field.equals(".") ? "" : " (" + field + ")");
+            return verb() + new StepForm(entry, values).title();
+        }
+
+        @Override
+        public String detail() {
+            return verb() + new StepForm(entry, values).detail();
+        }
+
+        @Override
+        public List<String> losses() {
+            return entry.description().loses().stream()
+                    .map(loss -> entry.description().title() + ": " + name.expand(loss))
+                    .toList();
+        }
+
+        private String verb() {
+            return entry.category() == CatalogueEntry.Category.PROCESSING ? "" : "Add ";
+        }
+    }
+
+    /**
+     * Gives a saved step other values.
+     *
+     * @param seen what the form showed
+     */
+    record ChangeStep(String pipeline, String step, Map<String, String> values, StepForm seen)
+            implements DraftOperation {
+        @Override
+        public String title() {
+            return "Change \"%s\"".formatted(seen.title());
+        }
+
+        @Override
+        public String detail() {
+            return "Change \"%s\" to \"%s\"".formatted(seen.detail(), seen.with(values).detail());
         }
     }
 
@@ -62,21 +99,27 @@ sealed interface DraftOperation {
     /**
      * @param before its new successor; empty for the end
      */
-    record Move(String pipeline, String step, Optional<String> before) implements DraftOperation {
-        @Override
-        public String title() {
-            return "Move %s %s"
-                    .formatted(step, before.map(id -> "before " + id).orElse("to the end"));
-        }
-    }
+    record Move(String pipeline, String step, Optional<String> before, String title)
+            implements DraftOperation {}
 
     /**
      * @param seen the processor's settings when the user removed it
      */
-    record Remove(String pipeline, String step, Value seen) implements DraftOperation {
+    record Remove(String pipeline, String step, List<Value> seen, Optional<StepForm> form)
+            implements DraftOperation {
         @Override
         public String title() {
-            return "Remove %s from %s".formatted(step, pipeline);
+            return describe(form.map(StepForm::title));
+        }
+
+        @Override
+        public String detail() {
+            return describe(form.map(StepForm::detail));
+        }
+
+        private String describe(Optional<String> name) {
+            return "Remove %s from %s"
+                    .formatted(name.map(each -> "\"" + each + "\"").orElse(step), pipeline);
         }
     }
 

@@ -4,11 +4,13 @@ import dev.myriarch.delivery.catalogue.StepOrder;
 import dev.myriarch.fleet.blueprint.Blueprint;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.render.Provenance;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.myrctl.fix.SourceFile;
 import java.util.Comparator;
 import java.util.List;
@@ -71,17 +73,58 @@ record DraftView(
         return files.rendering().pipelines().entrySet().stream()
                 .map(pipeline -> {
                     PageObject object = new PageObject().with("id", pipeline.getKey());
-                    for (String section : FleetRendering.SECTIONS) {
+                    for (String section : List.of("receivers", "exporters")) {
                         object.with(
                                 section,
                                 pipeline.getValue().at(section).textsOrEmpty().stream()
-                                        .map(id -> step(pipeline.getKey(), section, id)));
+                                        .filter(id -> !id.equals(ExportNames.COPY_GUARD))
+                                        .map(id ->
+                                                component(section, id)
+                                                        .with(
+                                                                "locked",
+                                                                "remove a source or destination in the YAML")));
                     }
-                    return object;
+                    return object.with(
+                            "processors",
+                            files.rendering().items(pipeline.getKey()).stream()
+                                    .map(item -> item(pipeline.getKey(), item)));
                 });
     }
 
-    private PageObject step(String pipeline, String section, String id) {
+    private PageObject item(String pipeline, PipelineItem item) {
+        PageObject view =
+                item.form()
+                        .map(form -> step(item, form))
+                        .orElseGet(() -> component("processors", item.id()));
+        return view.with(
+                "locked",
+                ProcessorOrder.lock(files.snapshot(), files.rendering().fleet(), pipeline, item)
+                        .or(() -> StepEdits.lock(files, draft.scope().orElseThrow(), item))
+                        .orElse(""));
+    }
+
+    private PageObject step(PipelineItem item, StepForm form) {
+        return located(item.id(), item.step().orElseThrow().step().origin())
+                .with("components", item.processors())
+                .with("title", form.title())
+                .with("loses", form.losses())
+                .with(
+                        "fields",
+                        EditForms.fields(
+                                form.entry(),
+                                new InstanceName(form.entry().name()),
+                                form.values()));
+    }
+
+    private PageObject located(String id, Origin origin) {
+        return new PageObject()
+                .with("id", id)
+                .with("file", origin.file())
+                .with("line", Value.of(origin.line()))
+                .with("isNew", Value.of(draft.before().orElseThrow().settings(id).isEmpty()));
+    }
+
+    private PageObject component(String section, String id) {
         FleetRendering rendering = files.rendering();
         String defining =
                 rendering.config().at(section).entriesOrEmpty().containsKey(id)
@@ -112,32 +155,19 @@ record DraftView(
                                         .filter(each ->
                                                 each.category()
                                                         == CatalogueEntry.Category.PROCESSING));
-        return new PageObject()
-                .with("id", id)
+        return located(id, origin)
+                .with("components", List.of(id))
                 .with("title", entry.map(each -> each.description().title()).orElse(id))
-                .with("file", origin.file())
-                .with("line", Value.of(origin.line()))
+                .with(
+                        "loses",
+                        entry.or(() -> StepOrder.entryOf(id))
+                                .map(each -> each.description().loses())
+                                .orElse(List.of()))
                 .with(
                         "fields",
                         added.map(each ->
                                         EditForms.fields(each.entry(), each.name(), each.values()))
-                                .orElseGet(() -> fields(read)))
-                .with(
-                        "isNew",
-                        Value.of(
-                                !draft.before()
-                                        .orElseThrow()
-                                        .config()
-                                        .at(defining)
-                                        .entriesOrEmpty()
-                                        .containsKey(id)))
-                .with(
-                        "locked",
-                        section.equals("processors")
-                                ? ProcessorOrder.lock(
-                                                files.snapshot(), rendering.fleet(), pipeline, id)
-                                        .orElse("")
-                                : "remove a source or destination in the YAML");
+                                .orElseGet(() -> fields(read)));
     }
 
     private Stream<PageObject> fields(Set<String> names) {

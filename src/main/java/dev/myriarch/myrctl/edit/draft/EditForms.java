@@ -18,6 +18,8 @@ public final class EditForms {
     public static Value catalogue() {
         return PageObject.list(
                 Catalogue.bundled().entries().stream()
+                        // The step mask replaces it.
+                        .filter(entry -> !entry.name().equals("remove-secrets"))
                         .map(entry -> {
                             var name = new InstanceName(entry.name());
                             return new PageObject()
@@ -26,6 +28,12 @@ public final class EditForms {
                                     .with("category", entry.category().text())
                                     .with("summary", entry.description().summary())
                                     .with("signals", entry.signals())
+                                    .with("keywords", entry.description().keywords())
+                                    .with(
+                                            "loses",
+                                            entry.description().loses().stream()
+                                                    .map(name::expand)
+                                                    .toList())
                                     .with(
                                             "needs",
                                             entry.description().needs().stream()

@@ -2,9 +2,11 @@ package dev.myriarch.myrctl.edit.draft;
 
 import dev.myriarch.fleet.blueprint.Chain;
 import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.render.Provenance;
 import dev.myriarch.fleet.blueprint.render.RenderRequest;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.blueprint.render.RenderedStep;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetMatcher;
@@ -108,11 +110,59 @@ public record FleetRendering(
         return config.at("service").at("pipelines").at(pipeline).at("processors").textsOrEmpty();
     }
 
-    /** Those of the receiver, processor and exporter with this ID. */
+    public List<PipelineItem> items(String pipeline) {
+        return PipelineItem.of(
+                processors(pipeline),
+                steps().filter(each -> each.step().pipeline().equals(pipeline)).toList());
+    }
+
+    PipelineItem item(String pipeline, String id) {
+        List<PipelineItem> found =
+                items(pipeline).stream().filter(each -> each.id().equals(id)).toList();
+        if (found.size() != 1) {
+            throw new EditRejectedException(
+                    "the pipeline %s has %s step %s"
+                            .formatted(
+                                    Quote.of(pipeline),
+                                    found.isEmpty() ? "no" : "more than one",
+                                    Quote.of(id)));
+        }
+        return found.getFirst();
+    }
+
+    private Stream<RenderedStep> steps() {
+        return result instanceof RenderResult.Rendered rendered
+                ? rendered.steps().stream()
+                : Stream.empty();
+    }
+
+    /** The step of the catalogue with this ID, in the first pipeline that has it. */
+    Optional<RenderedStep> step(String id) {
+        return steps().filter(each ->
+                        each.step().use().isPresent() && PipelineItem.of(each).id().equals(id))
+                .findFirst();
+    }
+
+    /** Of all components and steps. */
+    Stream<String> ids() {
+        return Stream.concat(
+                        sections().flatMap(each -> each.keySet().stream()),
+                        steps().map(each -> PipelineItem.of(each).id()))
+                .distinct();
+    }
+
+    /**
+     * The arguments of the step with this ID, or else the settings of each component that has it.
+     */
     List<Value> settings(String id) {
-        return SECTIONS.stream()
-                .flatMap(each -> Stream.ofNullable(config.at(each).entriesOrEmpty().get(id)))
-                .toList();
+        return step(id).map(each -> List.<Value>of(new Value.Mapping(each.step().arguments())))
+                .orElseGet(
+                        () -> sections().flatMap(each -> Stream.ofNullable(each.get(id))).toList());
+    }
+
+    private Stream<Map<String, Value>> sections() {
+        return Stream.concat(SECTIONS.stream(), Stream.of("connectors"))
+                .map(each -> config.at(each).entriesOrEmpty());
     }
 
     Chain chain() {

@@ -19,6 +19,7 @@ record LastingEdits(FleetRendering onDisk, List<Draft.Outcome> outcomes) {
                 List<String> added = added(index);
                 yield added.isEmpty() || added.stream().anyMatch(id -> remains(id, index));
             }
+            case DraftOperation.ChangeStep change -> remains(change.step(), index);
             case DraftOperation.Move move -> remains(move.step(), index);
             case DraftOperation.Remove remove ->
                     has(onDisk, remove.step()) || remains(remove.step(), index);
@@ -33,8 +34,8 @@ record LastingEdits(FleetRendering onDisk, List<Draft.Outcome> outcomes) {
     /** Without the marks of sources, which several steps share. */
     private List<String> added(int index) {
         FleetRendering before = index == 0 ? onDisk : after(index - 1);
-        return FleetRendering.SECTIONS.stream()
-                .flatMap(each -> after(index).config().at(each).entriesOrEmpty().keySet().stream())
+        return after(index)
+                .ids()
                 .filter(id -> !has(before, id) && !StepOrder.marksSource(id))
                 .toList();
     }

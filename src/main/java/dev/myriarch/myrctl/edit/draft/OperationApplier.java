@@ -4,16 +4,17 @@ import dev.myriarch.delivery.catalogue.Addition;
 import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.ChartValues;
-import dev.myriarch.fleet.blueprint.Quote;
+import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.fix.SourceFile;
+import dev.myriarch.myrctl.fix.StepFileEdit;
 import dev.myriarch.myrctl.repo.BlueprintFileEdit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +26,7 @@ record OperationApplier(EditScope scope, List<String> notes) {
                 case DraftOperation.Add add -> add(files.withBlueprintOf(scope), add);
                 case DraftOperation.SetParameters set ->
                         new ParameterEdit(scope, notes).apply(files, set);
+                case DraftOperation.ChangeStep change -> change(files, change);
                 case DraftOperation.EditText edit -> editText(files, edit);
                 case DraftOperation.Move move -> move(files, move);
                 case DraftOperation.Remove remove -> remove(files, remove);
@@ -41,10 +43,11 @@ record OperationApplier(EditScope scope, List<String> notes) {
         List<String> pipelines =
                 add
                         .pipeline()
-                        .filter(id -> add.entry().category() != CatalogueEntry.Category.DESTINATION)
                         .filter(id ->
                                 add.entry().signals().contains(id.split("/", 2)[0])
-                                        && !onlyForwards(files.rendering(), id))
+                                        && (add.entry().category()
+                                                        == CatalogueEntry.Category.DESTINATION
+                                                || !onlyForwards(files.rendering(), id)))
                         .stream()
                         .toList();
         AdditionRequest request =
@@ -55,9 +58,9 @@ record OperationApplier(EditScope scope, List<String> notes) {
                                 add.values(),
                                 pipelines)
                         .fittedTo(snapshot);
-        Addition addition = AdditionPlanner.plan(snapshot, request);
-        notes.addAll(addition.notes());
+
         notes.addAll(ShownFields.notes(add.entry(), add.values()));
+
         if (add.entry().step().isEmpty()) {
             add.entry()
                     .description()
@@ -69,7 +72,20 @@ record OperationApplier(EditScope scope, List<String> notes) {
                     "upgrade the Helm release before the merge; \"myrctl add %s\" prints the values"
                             .formatted(add.entry().name()));
         }
+        if (StepEntries.isStep(add.entry())) {
+            StepAddition step = StepAddition.plan(snapshot, request);
+            notes.addAll(step.notes());
+            return files.editBlueprintFile(file -> StepFileEdit.add(file, step));
+        }
+        Addition addition = AdditionPlanner.plan(snapshot, request);
+        notes.addAll(addition.notes());
         return files.editBlueprintFile(file -> BlueprintFileEdit.apply(file, addition));
+    }
+
+    private DraftFiles change(DraftFiles files, DraftOperation.ChangeStep change) {
+        requireOwn(files, files.rendering().item(change.pipeline(), change.step()));
+        notes.addAll(ShownFields.notes(change.seen().entry(), change.values()));
+        return new StepEdits(change.pipeline()).change(files, change);
     }
 
     private static boolean onlyForwards(FleetRendering rendering, String pipeline) {
@@ -98,56 +114,65 @@ record OperationApplier(EditScope scope, List<String> notes) {
     }
 
     private DraftFiles move(DraftFiles files, DraftOperation.Move move) {
-        List<String> old = files.rendering().processors(move.pipeline());
-        int from = position(old, move.step(), move.pipeline());
-        List<String> wanted = new ArrayList<>(old);
-        wanted.remove(from);
+        String pipeline = move.pipeline();
+        List<PipelineItem> old = files.rendering().items(pipeline);
+        PipelineItem moved = files.rendering().item(pipeline, move.step());
+        List<PipelineItem> wanted = new ArrayList<>(old);
+        wanted.remove(moved);
+        int from = old.indexOf(moved);
         int to =
                 move.before()
-                        .map(id -> position(wanted, id, move.pipeline()))
+                        .map(id -> wanted.indexOf(files.rendering().item(pipeline, id)))
                         .orElse(wanted.size());
         if (from == to) {
             return files;
         }
-        wanted.add(to, move.step());
+        wanted.add(to, moved);
+        List<PipelineItem> passed = old.subList(Math.min(from, to), Math.max(from, to) + 1);
+        if (passed.stream().anyMatch(each -> each.processors().isEmpty())) {
+            throw new EditRejectedException("the receiver joins lines, so that step stays first");
+        }
         // Validation accepts any order, but a required masking may match nothing behind a parser.
-        requireUnlocked(
-                files, move.pipeline(), old.subList(Math.min(from, to), Math.max(from, to) + 1));
-        return new ProcessorOrder(move.pipeline(), wanted)
-                .move(files.withBlueprintOf(scope), move.step());
+        requireUnlocked(files, pipeline, passed);
+        requireOwn(files, moved);
+        return new StepEdits(pipeline).move(files.withBlueprintOf(scope), wanted, moved);
     }
 
-    private DraftFiles remove(DraftFiles files, DraftOperation.Remove remove) {
-        List<String> wanted = new ArrayList<>(files.rendering().processors(remove.pipeline()));
-        wanted.remove(position(wanted, remove.step(), remove.pipeline()));
-        requireUnlocked(files, remove.pipeline(), List.of(remove.step()));
-        if (!files.rendering().config().at("processors").at(remove.step()).equals(remove.seen())) {
+    private DraftFiles remove(DraftFiles before, DraftOperation.Remove remove) {
+        PipelineItem item = before.rendering().item(remove.pipeline(), remove.step());
+        requireUnlocked(before, remove.pipeline(), List.of(item));
+        requireOwn(before, item);
+        if (!before.rendering().settings(item.id()).equals(remove.seen())) {
             throw new EditRejectedException(
                     "%s has changed since you removed it; remove it again if that is intended"
-                            .formatted(remove.step()));
+                            .formatted(item.name()));
         }
-        return new ProcessorRemoval(new ProcessorOrder(remove.pipeline(), wanted), remove.step())
-                .apply(files.withBlueprintOf(scope));
+        DraftFiles files =
+                item.step().isPresent()
+                        ? new StepEdits(remove.pipeline()).remove(before, item.id())
+                        : before.withBlueprintOf(scope);
+        if (item.form().isPresent()) {
+            return files;
+        }
+        List<String> wanted = new ArrayList<>(before.rendering().processors(remove.pipeline()));
+        wanted.remove(item.id());
+        return new ProcessorRemoval(new ProcessorOrder(remove.pipeline(), wanted), item.id())
+                .apply(files);
     }
 
-    private static int position(List<String> processors, String id, String pipeline) {
-        int count = Collections.frequency(processors, id);
-        if (count != 1) {
-            throw new EditRejectedException(
-                    "the pipeline %s has %s processor %s"
-                            .formatted(
-                                    Quote.of(pipeline),
-                                    count == 0 ? "no" : "more than one",
-                                    Quote.of(id)));
-        }
-        return processors.indexOf(id);
+    private void requireOwn(DraftFiles files, PipelineItem item) {
+        StepEdits.lock(files, scope, item)
+                .ifPresent(reason -> {
+                    throw new EditRejectedException(reason);
+                });
     }
 
     /** A shared blueprint can have fleets in other boundaries than that of the edited one. */
-    private void requireUnlocked(DraftFiles files, String pipeline, List<String> ids) {
+    private void requireUnlocked(DraftFiles files, String pipeline, List<PipelineItem> items) {
         for (Fleet fleet : files.fleets(scope)) {
-            for (String id : ids) {
-                Optional<String> lock = ProcessorOrder.lock(files.snapshot(), fleet, pipeline, id);
+            for (PipelineItem item : items) {
+                Optional<String> lock =
+                        ProcessorOrder.lock(files.snapshot(), fleet, pipeline, item);
                 if (lock.isPresent()) {
                     throw new EditRejectedException(
                             lock.get() + ", so it stays, and no step moves past it");

@@ -1,9 +1,11 @@
 package dev.myriarch.myrctl.edit.draft;
 
 import dev.myriarch.fleet.blueprint.Fragment;
+import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
+import dev.myriarch.fleet.blueprint.render.RenderedStep;
 import dev.myriarch.lib.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns a request of the page into an operation on the draft that the page shows. Pure. */
 record OperationReader(Draft draft, FleetRendering shown, ShownFields fields) {
@@ -28,7 +31,8 @@ record OperationReader(Draft draft, FleetRendering shown, ShownFields fields) {
                     new DraftOperation.Remove(
                             request.text("pipeline"),
                             request.text("step"),
-                            shown.config().at("processors").at(request.text("step")));
+                            shown.settings(request.text("step")),
+                            shown.item(request.text("pipeline"), request.text("step")).form());
             case "scope" -> scope(request);
             default ->
                     throw request.invalid(
@@ -41,8 +45,10 @@ record OperationReader(Draft draft, FleetRendering shown, ShownFields fields) {
         // Of all related blueprints: a parent's fragment would merge with a child's of that name.
         Set<String> taken =
                 shown.relatedBlueprints()
-                        .flatMap(each -> each.blueprint().fragments().stream())
-                        .map(Fragment::name)
+                        .flatMap(each ->
+                                Stream.concat(
+                                        each.blueprint().fragments().stream().map(Fragment::name),
+                                        each.blueprint().steps().stream().map(Step::name)))
                         .collect(Collectors.toSet());
         String name = entry.name();
         for (int number = 2; taken.contains(name); number++) {
@@ -64,6 +70,16 @@ record OperationReader(Draft draft, FleetRendering shown, ShownFields fields) {
             return new DraftOperation.Amend(
                     added.get().name(), fields.translate(added.get().entry(), typed));
         }
+        Optional<RenderedStep> saved = request.optionalText("step").flatMap(shown::step);
+        if (saved.isPresent()) {
+            StepForm form = PipelineItem.of(saved.get()).form().orElseThrow();
+            typed.entrySet().removeAll(form.values().entrySet());
+            return new DraftOperation.ChangeStep(
+                    saved.get().step().pipeline(),
+                    request.text("step"),
+                    fields.translate(form.entry(), typed),
+                    form);
+        }
         Map<String, String> seen = shown.parameterTexts();
         typed.entrySet().removeAll(seen.entrySet());
         return new DraftOperation.SetParameters(typed, seen);
@@ -71,12 +87,19 @@ record OperationReader(Draft draft, FleetRendering shown, ShownFields fields) {
 
     private DraftOperation move(JsonObject request) {
         String pipeline = request.text("pipeline");
-        List<String> others = new ArrayList<>(shown.processors(pipeline));
-        others.remove(request.text("step"));
+        PipelineItem moved = shown.item(pipeline, request.text("step"));
+        List<PipelineItem> others = new ArrayList<>(shown.items(pipeline));
+        others.remove(moved);
+        Optional<PipelineItem> next =
+                others.stream().skip(request.integer("to", 0, others.size())).findFirst();
         return new DraftOperation.Move(
                 pipeline,
-                request.text("step"),
-                others.stream().skip(request.integer("to", 0, others.size())).findFirst());
+                moved.id(),
+                next.map(PipelineItem::id),
+                "Move %s %s"
+                        .formatted(
+                                moved.name(),
+                                next.map(each -> "before " + each.name()).orElse("to the end")));
     }
 
     private DraftOperation scope(JsonObject request) {

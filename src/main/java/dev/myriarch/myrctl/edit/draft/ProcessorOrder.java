@@ -12,6 +12,7 @@ import dev.myriarch.myrctl.fix.YamlEditor;
 import dev.myriarch.myrctl.fix.YamlLocation;
 import dev.myriarch.myrctl.repo.BlueprintFileEdit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -25,13 +26,22 @@ import java.util.stream.Stream;
  * lists and anchors where that is enough, and appends a list edit for what is inherited. Pure.
  */
 record ProcessorOrder(String pipeline, List<String> wanted) {
+    static ProcessorOrder of(String pipeline, List<PipelineItem> items) {
+        return new ProcessorOrder(
+                pipeline, items.stream().flatMap(each -> each.processors().stream()).toList());
+    }
+
     /** Why a processor has to stay where it is. */
-    static Optional<String> lock(Snapshot snapshot, Fleet fleet, String pipeline, String id) {
+    static Optional<String> lock(
+            Snapshot snapshot, Fleet fleet, String pipeline, PipelineItem item) {
+        String id = item.id();
         if (StepOrder.marksSource(id)) {
             return Optional.of("the steps that are limited to one source need " + id);
         }
         return snapshot.requiredProcessors(fleet).stream()
-                .filter(each -> each.appliesTo(pipeline) && each.ids().contains(id))
+                .filter(each ->
+                        each.appliesTo(pipeline)
+                                && !Collections.disjoint(each.ids(), item.processors()))
                 .map(each -> "the boundary %s requires %s".formatted(each.boundary(), id))
                 .findFirst();
     }
@@ -144,7 +154,7 @@ record ProcessorOrder(String pipeline, List<String> wanted) {
     }
 
     /** A list edit moves by adding, so it needs the condition under which an agent has the step. */
-    private Value condition(DraftFiles files, String step) {
+    Value condition(DraftFiles files, String step) {
         FleetRendering rendering = files.rendering();
         Provenance.Leaf element =
                 rendering

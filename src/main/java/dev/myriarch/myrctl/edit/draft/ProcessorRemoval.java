@@ -111,7 +111,13 @@ record ProcessorRemoval(ProcessorOrder order, String step) {
     }
 
     private static Stream<String> members(YamlLocation layer) {
-        return Stream.concat(
+        Stream<YamlLocation> steps =
+                layer.below("steps")
+                        .flatMap(YamlLocation::children)
+                        .flatMap(YamlLocation::children)
+                        .flatMap(each -> each.below("processor"));
+        return Stream.of(
+                        steps,
                         layer.below("config", "service", "pipelines")
                                 .flatMap(YamlLocation::children)
                                 .flatMap(each -> each.below("processors")),
@@ -119,6 +125,7 @@ record ProcessorRemoval(ProcessorOrder order, String step) {
                                 .flatMap(YamlLocation::children)
                                 .filter(each -> text(each, "path").endsWith("::processors"))
                                 .flatMap(each -> each.below("add")))
+                .flatMap(Function.identity())
                 .flatMap(YamlLocation::elements)
                 .map(YamlLocation::text);
     }

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.edit.draft;
 
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
+import dev.myriarch.fleet.blueprint.entry.RecordField;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.otlp.OtlpRecords;
 import java.util.ArrayList;
@@ -22,10 +23,19 @@ public final class RecordActions {
 
     private static final int MAX_SEARCHED = 2000;
 
+    /** Of a field that a step accepts. */
+    private static final int MAX_DEPTH = 10;
+
     private static final Pattern HAS_EMAIL =
             Pattern.compile("[\\pL\\pN._%+-]@[\\pL\\pN.-]{1,253}\\.\\pL{2}");
     private static final Pattern LOGFMT =
             Pattern.compile("\\s*+[\\w.@/-]++=(\"[^\"]*+\"|\\S*+)\\s++[\\w.@/-]++=");
+
+    private static final Pattern ACCESS_LOG =
+            Pattern.compile("\\S++ \\S++ \\S++ \\[\\d\\d/\\w{3}/\\d{4}:[^]]++] \"");
+    private static final Pattern SYSLOG =
+            Pattern.compile(
+                    "(\\w{3} [ \\d]\\d [\\d:]{8}|\\d{4}-\\d\\d-\\d\\dT\\S++) \\S++ [^\\s:]++: ");
 
     /** The fields that tell a kind of line best, the most specific first. */
     private static final List<String> KIND_FIELDS =
@@ -63,14 +73,12 @@ public final class RecordActions {
     public static Value ofRecord(Value record) {
         List<PageObject> actions = new ArrayList<>();
         if (record.at("signal").equals(Value.of("metrics"))) {
-            actions.add(
-                    action(
-                            "Drop this metric",
-                            "drop-metrics",
-                            Map.of(
-                                    "names",
-                                    ParameterValues.text(
-                                            new Value.Sequence(List.of(record.at("name")))))));
+            actions.add(dropMetric(EditForms.text(record.at("name"))));
+        } else if (record.at("signal").equals(Value.of("traces"))) {
+            Stream.concat(KIND_FIELDS.stream().map(key -> "attributes." + key), Stream.of("name"))
+                    .flatMap(path -> dropSpans("Drop spans like this", record, path).stream())
+                    .findFirst()
+                    .ifPresent(actions::add);
         } else if (record.at("body") instanceof Value.Text(String line)) {
             actions.addAll(ofText(".", line));
             typicalText(line)
@@ -109,6 +117,20 @@ public final class RecordActions {
      */
     public static Value ofField(Value record, String path) {
         List<PageObject> actions = new ArrayList<>();
+        if (record.at("signal").equals(Value.of("traces"))) {
+            dropSpans("Drop spans with this value", record, path).ifPresent(actions::add);
+            fieldName(record, path)
+                    .ifPresent(field ->
+                            actions.add(
+                                    action(
+                                            "Mask this field",
+                                            "mask",
+                                            Map.of("find", "", "fields", listOf(field)))));
+        } else if (!isLog(record) && path.startsWith("attributes.")) {
+            fieldName(record, path)
+                    .ifPresent(label ->
+                            actions.add(dropLabel(EditForms.text(record.at("name")), label)));
+        }
         fieldName(record, path)
                 .filter(_ -> isLog(record))
                 .ifPresent(field -> {
@@ -131,36 +153,62 @@ public final class RecordActions {
         return PageObject.list(actions.stream());
     }
 
+    public static PageObject dropMetric(String name) {
+        return action("Drop this metric", "drop-metrics", Map.of("names", listOf(name)));
+    }
+
+    /** Without a function: only the user knows whether the values can be added up. */
+    public static PageObject dropLabel(String metric, String label) {
+        return action(
+                "Drop this label",
+                "drop-metric-labels",
+                Map.of("names", listOf(metric), "labels", listOf(label)));
+    }
+
+    private static Optional<PageObject> dropSpans(String title, Value span, String path) {
+        Value value = OtlpRecords.leaves(span).getOrDefault(path, Value.ofNull());
+        String text = EditForms.text(value);
+        return (path.equals("name")
+                        ? Optional.of(path)
+                        : fieldName(span, path).filter(field -> !field.equals("name")))
+                .filter(_ -> isTypable(text) && !(value instanceof Value.Sequence))
+                .map(field -> action(title, "drop-spans", Map.of("field", field, "value", text)));
+    }
+
+    private static String listOf(String element) {
+        return ParameterValues.text(Value.ofTexts(List.of(element)));
+    }
+
     private static boolean isLog(Value record) {
         return record.at("signal").equals(Value.of("logs"));
     }
 
-    /**
-     * Empty where no step finds it: steps read a name as one key, or as a key between each two
-     * dots.
-     */
+    /** Empty where no step finds it. */
     private static Optional<String> fieldName(Value record, String path) {
         String[] parts = path.split("\\.", 2);
         if (parts.length < 2
                 || !Set.of("body", "attributes", "resource").contains(parts[0])
                 || !isTypable(parts[1])
-                || parts[1].equals(".")) {
+                || parts[1].equals(".")
+                || parts[1].split("\\.", -1).length > MAX_DEPTH) {
             return Optional.empty();
         }
         Value root = record.at(parts[0]);
-        Value nested = parts[0].equals("resource") ? Value.ofNull() : root;
-        for (String key : parts[1].split("\\.", -1)) {
-            nested = nested.at(key);
-        }
-        return nested instanceof Value.Null && root.at(parts[1]) instanceof Value.Null
-                ? Optional.empty()
-                : Optional.of(parts[1]);
+        return Optional.of(parts[1])
+                .filter(name ->
+                        parts[0].equals("resource")
+                                ? root.entriesOrEmpty().containsKey(name)
+                                : new RecordField(name).isIn(root));
     }
 
     private static List<PageObject> ofText(String field, String text) {
         List<PageObject> actions = new ArrayList<>();
         if (text.stripLeading().startsWith("{")) {
             actions.add(action("Parse JSON", "parse-json", Map.of("field", field)));
+        } else if (ACCESS_LOG.matcher(text).lookingAt()) {
+            actions.add(action("Parse access log", "parse-access-log", Map.of("field", field)));
+        } else if (SYSLOG.matcher(text).lookingAt()) {
+            actions.add(action("Parse syslog", "parse-syslog", Map.of("field", field)));
         } else if (LOGFMT.matcher(text).lookingAt()) {
             actions.add(action("Parse logfmt", "parse-logfmt", Map.of("field", field)));
         }

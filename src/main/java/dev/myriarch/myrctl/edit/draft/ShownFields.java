@@ -95,7 +95,7 @@ public record ShownFields(List<Value> records) {
             ParameterSyntax syntax, String text, UnaryOperator<String> rename) {
         return switch (syntax) {
             case FIELD, FIELD_OR_BODY, OTHER_FIELD -> rename.apply(text);
-            case FIELD_AND_VALUE -> {
+            case FIELD_AND_VALUE, FIELD_AND_PATTERN -> {
                 String field = text.split("=", 2)[0];
                 yield rename.apply(field) + text.substring(field.length());
             }

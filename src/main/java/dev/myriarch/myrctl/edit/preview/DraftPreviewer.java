@@ -85,7 +85,7 @@ public final class DraftPreviewer {
         Optional<Replay> disk = onDisk(both, notes);
         DraftFindings findings = findingsWhileParsing(disk, draft, redactor);
         notes.addAll(findings.notes());
-        PipelineEffects effects = PipelineEffects.of(draft, after.config(), pipeline);
+        PipelineEffects effects = PipelineEffects.of(draft, after.items(pipeline), pipeline);
         SampleRate rate = rate(sample, both);
         notes.addAll(notes(draft, effects, pipeline));
         notes.addAll(findings.gaps());

@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.edit.preview;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.otlp.OtlpRecords;
 import dev.myriarch.lib.otlp.OtlpSignal;
+import dev.myriarch.myrctl.edit.draft.PipelineItem;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.myrctl.pipeline.PipelineTopology;
 import dev.myriarch.myrctl.pipeline.RecordChange;
@@ -22,8 +23,8 @@ import java.util.stream.Stream;
 /**
  * What one pipeline and each of its steps did in a replay.
  *
- * @param steps the processors that ran, by ID
- * @param notPreviewed the reason for each of the other processors
+ * @param steps the items that ran, by ID, and what is exported behind each connector
+ * @param notPreviewed the reason for each of the other items
  */
 public record PipelineEffects(
         Effect total, Map<String, Effect> steps, Map<String, String> notPreviewed) {
@@ -31,16 +32,48 @@ public record PipelineEffects(
      * Sizes are those of uncompressed protobuf.
      *
      * @param isTotal whether it is that of the whole pipeline
+     * @param joined the changes that end in the same record as an earlier one
      */
-    public record Effect(List<RecordChange> changes, long bytesIn, long bytesOut, boolean isTotal) {
-        public static final Effect NONE = new Effect(List.of(), 0, 0, false);
+    public record Effect(
+            List<RecordChange> changes, long bytesIn, long bytesOut, boolean isTotal, int joined) {
+        public static final Effect NONE = new Effect(List.of(), 0, 0, false, 0);
 
         static Effect of(RecordSet before, RecordSet after, boolean isTotal) {
             return new Effect(
                     RecordPairing.of(before.records(), after.records()),
                     before.bytes(),
                     after.bytes(),
-                    isTotal);
+                    isTotal,
+                    0);
+        }
+
+        /** Each line beside the record that a receiver has made it a part of. */
+        static Effect ofLines(List<RecordSet> received) {
+            List<ReplayRecord> records =
+                    received.stream().flatMap(each -> each.records().stream()).toList();
+            List<RecordChange> changes =
+                    records.stream()
+                            .flatMap(record ->
+                                    lines(record)
+                                            .map(line ->
+                                                    new RecordChange(
+                                                            Optional.of(line),
+                                                            Optional.of(record))))
+                            .toList();
+            long bytes = received.stream().mapToLong(RecordSet::bytes).sum();
+            return new Effect(changes, bytes, bytes, false, changes.size() - records.size());
+        }
+
+        private static Stream<ReplayRecord> lines(ReplayRecord record) {
+            if (!(record.fields().at("body") instanceof Value.Text(String body))) {
+                return Stream.of(record);
+            }
+            return Stream.of(body.split("\n", -1))
+                    .map(line -> {
+                        Map<String, Value> fields = new TreeMap<>(record.fields().entriesOrEmpty());
+                        fields.put("body", Value.of(line));
+                        return new ReplayRecord(record.id(), new Value.Mapping(fields));
+                    });
         }
 
         public Stream<ReplayRecord> before() {
@@ -81,7 +114,7 @@ public record PipelineEffects(
             long added = Collections.frequency(kinds, RecordChange.Kind.ADDED);
             Map<String, Value> fields = new TreeMap<>();
             fields.put("recordsIn", Value.of(kinds.size() - added));
-            fields.put("recordsOut", Value.of(kinds.size() - dropped));
+            fields.put("recordsOut", Value.of(kinds.size() - dropped - joined));
             fields.put("dropped", Value.of(dropped));
             fields.put("added", Value.of(added));
             fields.put(
@@ -97,33 +130,50 @@ public record PipelineEffects(
     }
 
     /**
-     * @param config the draft, with the processors that the sample has passed and the replay left
+     * @param items of the draft, with the processors that the sample has passed and the replay left
      *     out
      */
-    static PipelineEffects of(Replay replay, Value config, String pipeline) {
+    static PipelineEffects of(Replay replay, List<PipelineItem> items, String pipeline) {
         List<Replay.Step> own =
                 replay.steps().stream().filter(each -> each.pipeline().equals(pipeline)).toList();
         Effect total =
                 total(
                         own.stream().filter(each -> !each.section().equals("receivers")).toList(),
                         pipeline);
+        var topology = new PipelineTopology(replay.config());
+        List<RecordSet> received =
+                replay.steps().stream()
+                        .filter(each ->
+                                each.section().equals("receivers")
+                                        && topology.downstream(each.pipeline()).contains(pipeline))
+                        .map(Replay.Step::after)
+                        .toList();
         Map<String, Effect> steps = new LinkedHashMap<>();
         Map<String, String> notPreviewed = new LinkedHashMap<>();
-        for (Replay.Step step : own) {
-            if (step.notRun().isPresent()) {
-                notPreviewed.put(step.id(), step.notRun().get());
-            } else if (step.section().equals("processors")) {
-                steps.put(step.id(), Effect.of(step.before(), step.after(), false));
-            } else if (step.section().equals("exporters")) {
-                behindConnector(replay, step)
-                        .ifPresent(each -> steps.put("connectors::" + step.id(), each));
+        for (PipelineItem item : items) {
+            List<Replay.Step> parts =
+                    own.stream()
+                            .filter(each ->
+                                    each.section().equals("processors")
+                                            && item.processors().contains(each.id()))
+                            .toList();
+            Optional<String> skipped =
+                    parts.stream().flatMap(each -> each.notRun().stream()).findFirst();
+            if (item.processors().isEmpty() && !received.isEmpty()) {
+                steps.put(item.id(), Effect.ofLines(received));
+            } else if (parts.isEmpty() || skipped.isPresent()) {
+                notPreviewed.put(item.id(), skipped.orElse("the sample was taken after it"));
+            } else {
+                steps.put(
+                        item.id(),
+                        Effect.of(parts.getFirst().before(), parts.getLast().after(), false));
             }
         }
-        new PipelineTopology(config)
-                .listed(pipeline, "processors").stream()
-                        .filter(id -> !steps.containsKey(id))
-                        .forEach(id ->
-                                notPreviewed.putIfAbsent(id, "the sample was taken after it"));
+        own.stream()
+                .filter(each -> each.section().equals("exporters"))
+                .forEach(step ->
+                        behindConnector(replay, step)
+                                .ifPresent(each -> steps.put("connectors::" + step.id(), each)));
         return new PipelineEffects(total, steps, notPreviewed);
     }
 
@@ -138,33 +188,43 @@ public record PipelineEffects(
         return Effect.of(steps.getFirst().before(), steps.getLast().after(), true);
     }
 
-    /**
-     * What the pipeline behind a connector exports, if that is one pipeline. Counts are new
-     * records.
-     */
+    /** What the pipelines export that only this connector feeds. Counts are new records. */
     private static Optional<Effect> behindConnector(Replay replay, Replay.Step connector) {
-        var topology = new PipelineTopology(replay.config());
-        List<String> fed =
-                topology.pipelines().stream()
-                        .filter(each -> topology.listed(each, "receivers").contains(connector.id()))
-                        .toList();
-        if (!topology.isConnector(connector.id()) || fed.size() != 1) {
-            return Optional.empty();
-        }
-        boolean isSameSignal =
-                OtlpSignal.ofPipeline(fed.getFirst())
-                        .equals(OtlpSignal.ofPipeline(connector.pipeline()));
-        return replay.steps().stream()
-                .filter(each ->
-                        fed.contains(each.pipeline())
-                                && each.section().equals("exporters")
-                                && each.notRun().isEmpty())
-                .findFirst()
+        return end(replay, connector)
                 .map(end ->
                         Effect.of(
-                                isSameSignal ? connector.before() : RecordSet.EMPTY,
+                                OtlpSignal.ofPipeline(end.pipeline())
+                                                .equals(OtlpSignal.ofPipeline(connector.pipeline()))
+                                        ? connector.before()
+                                        : RecordSet.EMPTY,
                                 end.before(),
                                 false));
+    }
+
+    /** Empty where the way branches, other data joins it, or it is a cycle. */
+    private static Optional<Replay.Step> end(Replay replay, Replay.Step connector) {
+        var topology = new PipelineTopology(replay.config());
+        List<Replay.Step> exporters =
+                replay.steps().stream().filter(each -> each.section().equals("exporters")).toList();
+        List<Replay.Step> next =
+                exporters.stream()
+                        .filter(each ->
+                                topology.listed(each.pipeline(), "receivers")
+                                        .contains(connector.id()))
+                        .toList();
+        boolean isOnlyWay =
+                topology.isConnector(connector.id())
+                        && next.size() == 1
+                        && exporters.stream()
+                                        .filter(each -> each.id().equals(connector.id()))
+                                        .count()
+                                == 1
+                        && topology.listed(next.getFirst().pipeline(), "receivers").size() == 1
+                        && !topology.downstream(next.getFirst().pipeline())
+                                .contains(connector.pipeline());
+        return isOnlyWay
+                ? Optional.of(end(replay, next.getFirst()).orElse(next.getFirst()))
+                : Optional.empty();
     }
 
     /**

@@ -93,7 +93,8 @@ final class UnmaskedValues {
             return PreviewFinding.of(text + " with metrics=true, which needs a key on each host");
         }
         if (appearsAfterBatching(found, pipeline)) {
-            return PreviewFinding.of(text + " if you move it to the end of the pipeline");
+            return PreviewFinding.of(
+                    text + " if you first move the batch processor to the end of the pipeline");
         }
         return new PreviewFinding(
                 text,

@@ -18,7 +18,11 @@ import java.util.stream.Stream;
  * @param volume a line for each exporter
  */
 record ChangeDescription(
-        String fleet, List<String> titles, List<String> details, List<String> volume) {
+        String fleet,
+        List<String> titles,
+        List<String> details,
+        List<String> volume,
+        List<String> losses) {
     private static final int MAX_SUBJECT = 72;
     private static final int MAX_NAME = 60;
 
@@ -96,6 +100,7 @@ record ChangeDescription(
         return (section("Changes", details.stream())
                         + section("Volume of the loaded records, uncompressed", volume.stream())
                         + section("Findings", findings.stream())
+                        + section("What is lost", losses.stream())
                         + section(
                                 "Fleets",
                                 fleets.stream()

@@ -258,7 +258,8 @@ public final class SavePlanner {
                     previewed.fleet().name(),
                     shown.apply(changes.titles()),
                     shown.apply(changes.details()),
-                    volume);
+                    volume,
+                    changes.losses());
         }
 
         private Optional<String> testObstacle() {

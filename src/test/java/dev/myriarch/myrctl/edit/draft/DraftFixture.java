@@ -83,6 +83,16 @@ public final class DraftFixture {
         apply("type: add, pipeline: logs, entry: %s, values: {%s}".formatted(entry, values));
     }
 
+    /** Pastes the entry as a fragment into the files on disk. */
+    void paste(String arguments) {
+        CommandRun run =
+                CommandRun.in(
+                        root.resolveSibling(""),
+                        ("add " + arguments + " --blueprint linux-host").split(" "));
+        assertThat(run.exitCode()).as(run.transcript()).isZero();
+        refresh();
+    }
+
     void move(String step, int to) {
         apply("type: move, pipeline: logs, step: %s, to: %d".formatted(step, to));
     }

@@ -38,8 +38,8 @@ final class DraftTest {
 
         CommandRun.in(
                 folder,
-                "add mask-field --blueprint linux-host --param field=user.email".split(" "));
-        CommandRun.in(folder, "add parse-json --blueprint linux-host".split(" "));
+                "add step mask-field --blueprint linux-host --param field=user.email".split(" "));
+        CommandRun.in(folder, "add step parse-json --blueprint linux-host".split(" "));
 
         assertThat(edit.text(BLUEPRINT)).isEqualTo(edit.onDisk(BLUEPRINT));
         assertThat(Json.write(edit.draft.toValue().at("pipelines")))
@@ -98,7 +98,7 @@ final class DraftTest {
         edit.flush();
         edit.remove("transform/mask-field");
         assertThat(edit.draft.changes().titles())
-                .containsExactly("Remove transform/mask-field from logs");
+                .containsExactly("Remove \"Mask a field (email)\" from logs");
     }
 
     @Test
@@ -117,8 +117,7 @@ final class DraftTest {
     @Test
     void rejectsBadValuesAndNamesTheLineOfBadYaml(@TempDir Path folder) throws IOException {
         DraftFixture edit = DraftFixture.starter(folder);
-        edit.add("mask-field", "field: user");
-        edit.flush();
+        edit.paste("mask-field --param field=user");
 
         Map.of(
                         "queueMiB: '1'",
@@ -192,9 +191,8 @@ final class DraftTest {
                 BLUEPRINT,
                 "processors: [resource/host]",
                 "processors:\n          # first\n          - resource/host # name\n          - memory_limiter");
-        edit.add("mask-field", "field: a");
-        edit.add("delete-field", "field: b");
-        edit.flush();
+        edit.paste("mask-field --param field=a");
+        edit.paste("delete-field --param field=b");
 
         edit.move("transform/mask-field", 3);
         assertThat(edit.changedLines(BLUEPRINT)).containsExactly("+before: [transform/mask-field]");
@@ -205,14 +203,13 @@ final class DraftTest {
     }
 
     @Test
-    void removingASavedStepRemovesItsSourceMarkAndTheFleetsValues(@TempDir Path folder)
+    void removingAPastedEntryRemovesItsSourceMarkAndTheFleetsValues(@TempDir Path folder)
             throws IOException {
         DraftFixture edit = DraftFixture.starter(folder);
         String blueprint = edit.onDisk(BLUEPRINT);
         String fleet = edit.onDisk(FLEET);
-        edit.add("sample-logs", "source: otlp");
-        edit.add("parse-timestamp", "source: otlp, format: '%Y'");
-        edit.flush();
+        edit.paste("sample-logs --param source=otlp");
+        edit.paste("parse-timestamp --param source=otlp --param format=%Y");
         edit.editOnDisk(FLEET, "  parameters:\n", "  parameters:\n    sampleLogsPercent: 5\n");
 
         assertThatThrownBy(() -> edit.move("filter/sample-logs", 3))
@@ -260,8 +257,7 @@ final class DraftTest {
     @Test
     void anInheritedStepCanStillBeTurnedOffAfterAMove(@TempDir Path folder) throws IOException {
         DraftFixture edit = DraftFixture.starter(folder);
-        edit.add("parse-json", "");
-        edit.flush();
+        edit.paste("parse-json");
         shareBlueprint(edit);
 
         edit.move("transform/parse-json", 0);
@@ -272,7 +268,7 @@ final class DraftTest {
         assertThat(edit.changedLines(BLUEPRINT)).isEmpty();
     }
 
-    private static void shareBlueprint(DraftFixture edit) throws IOException {
+    static void shareBlueprint(DraftFixture edit) throws IOException {
         CommandRun.write(
                 edit.root,
                 "fleets/mac.yaml",
@@ -367,6 +363,15 @@ final class DraftTest {
         } else {
             String step = expected.remove(random.nextInt(expected.size()));
             expected.add(random.nextInt(expected.size() + 1), step);
+            if (edit.draft.after().orElseThrow().items("logs").stream()
+                    .anyMatch(each ->
+                            each.step().isPresent()
+                                    && expected.contains("batch")
+                                    && expected.indexOf(each.id()) > expected.indexOf("batch"))) {
+                assertThatThrownBy(() -> edit.move(step, expected.indexOf(step)))
+                        .hasMessageContaining("before the batch processor");
+                return;
+            }
             edit.move(step, expected.indexOf(step));
         }
         assertThat(edit.processors()).isEqualTo(expected);

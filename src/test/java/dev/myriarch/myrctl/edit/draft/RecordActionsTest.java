@@ -32,9 +32,9 @@ final class RecordActionsTest {
 
     @Test
     void offersNothingForAFieldThatNoStepFinds() {
-        Value record = log("{a: {b.c: x, d: y}}");
-        assertThat(RecordActions.ofField(record, "body.a.d").elementsOrEmpty()).hasSize(3);
-        assertThat(RecordActions.ofField(record, "body.a.b.c").elementsOrEmpty()).isEmpty();
+        Value record = log("{a: {b.c: x, b.c.d.e: y}}");
+        assertThat(RecordActions.ofField(record, "body.a.b.c").elementsOrEmpty()).hasSize(3);
+        assertThat(RecordActions.ofField(record, "body.a.b.c.d.e").elementsOrEmpty()).isEmpty();
         assertThat(RecordActions.ofField(record, "signal").elementsOrEmpty()).isEmpty();
     }
 
@@ -48,12 +48,16 @@ final class RecordActionsTest {
                                 RecordActions.ofRecord(
                                         DraftFixture.yaml("{signal: metrics, name: 'a,b'}")),
                                 RecordActions.ofField(
+                                        DraftFixture.yaml(
+                                                "{signal: traces, attributes: {'a,b': c}}"),
+                                        "attributes.a,b"),
+                                RecordActions.ofField(
                                         log("{'k\"[[': '{\"${a}\": 1}'}"), "body.k\"[["))
                         .flatMap(each -> each.elementsOrEmpty().stream())
                         .toList();
 
         assertThat(actions)
-                .hasSize(8)
+                .hasSize(10)
                 .allSatisfy(action ->
                         assertThat(
                                         draft.apply(

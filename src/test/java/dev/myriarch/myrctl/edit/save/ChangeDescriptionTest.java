@@ -55,6 +55,6 @@ final class ChangeDescriptionTest {
     }
 
     private static ChangeDescription describe(String fleet, List<String> titles) {
-        return new ChangeDescription(fleet, titles, titles, List.of());
+        return new ChangeDescription(fleet, titles, titles, List.of(), List.of());
     }
 }
