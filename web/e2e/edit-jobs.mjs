@@ -91,7 +91,7 @@ async function commit(branch) {
   await fill({ Branch: branch });
   await press('Save and commit', dialog);
   await see(/^git .*push/, dialog);
-  const text = await dialog.innerText();
+  const text = (await dialog.textContent()) ?? '';
   await page.keyboard.press('Escape');
   return text;
 }
