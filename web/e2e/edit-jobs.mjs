@@ -6,7 +6,7 @@ import { examine, openBrowser, problems, screenshotFailure, settings } from './b
 
 const { INPUT = '', BACKEND = '', IMPORTED_URL = '' } = process.env;
 const { browser, page } = await openBrowser();
-page.setDefaultTimeout(60_000);
+page.setDefaultTimeout(30_000);
 const dialog = page.locator('dialog[open]');
 const records = page.locator('[aria-label=Records][aria-busy=false]');
 const steps = page.locator('[aria-label=Steps]');
@@ -194,20 +194,31 @@ async function containerLogs() {
   await see('body.msg', records);
 }
 
+/** Without records: no test collector has both logdedup and the preview's forward connector. */
+async function deduplicate() {
+await choose('dedupe', 'Deduplicate');
+await see('On a crash', dialog);
+await press('Add', dialog);
+await dialog.waitFor({ state: 'hidden' });
+await press(/^Deduplicate logs/, steps);
+await see('On a crash');
+assert.equal(await steps.locator('> li').count(), 3);
+await press('Review and save');
+await see('- use: deduplicate-logs@', dialog);
+await page.keyboard.press('Escape');
+await press('Remove the step');
+await steps.getByText('Deduplicate logs').waitFor({ state: 'hidden' });
+}
+
 async function importedPipeline() {
-  await page.goto(IMPORTED_URL);
-  await load('retrying\nretrying\nretrying');
+  await load('retrying');
   await press('Actions for attributes.team');
   await press('Delete this field');
   await submit();
-  await press(/^Delete a field \(team\).*3 changed/, steps);
+  await press(/^Delete a field \(team\).*1 changed/, steps);
   await press('Move up');
   await steps.locator('> li').first().getByText('no change').waitFor();
-  await choose('dedupe', 'Deduplicate');
-  await see('On a crash', dialog);
-  await submit();
-  await press(/^Deduplicate logs.*2 dropped, 1 changed/, steps);
-  await see('attributes.log_count', records);
+  
   await press('Review and save');
   await press('Save the files', dialog);
   await see('Saved, without a commit');
@@ -220,7 +231,7 @@ try {
   await routeAndCount();
   await metricsAndSpans();
   await containerLogs();
-  await importedPipeline();
+  await page.goto(IMPORTED_URL);await deduplicate();await importedPipeline();
 } catch (error) {
   await screenshotFailure(page);
   throw error;

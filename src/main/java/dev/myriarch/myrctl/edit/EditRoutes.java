@@ -124,6 +124,13 @@ record EditRoutes(EditSession session, TapRecorder taps, FleetTraffic.Source tra
      * its end.
      */
     private Value match(PageRequest request) {
+        List<String> lines =
+                request.choice("subject", "lines").isPresent()
+                        ? session.state().fileLines()
+                        : List.of();
+        if (!lines.isEmpty()) {
+            return new PatternMatches(lines).match(request.text("pattern"));
+        }
         Optional<String> step = request.optional("step");
         String field = request.optional("field").orElse(".");
         PipelineEffects.Effect effect = session.state().effect(step);

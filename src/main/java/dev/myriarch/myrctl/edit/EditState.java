@@ -5,6 +5,7 @@ import dev.myriarch.myrctl.edit.draft.ShownFields;
 import dev.myriarch.myrctl.edit.preview.DraftPreview;
 import dev.myriarch.myrctl.edit.preview.PipelineEffects;
 import dev.myriarch.myrctl.edit.preview.PreviewSample;
+import dev.myriarch.myrctl.pipeline.PipelineCase;
 import dev.myriarch.myrctl.pipeline.ReplayRecord;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,21 @@ record EditState(
         return preview instanceof DraftPreview.Ready ready
                 ? ready.effects().of(step)
                 : PipelineEffects.Effect.NONE;
+    }
+
+    /**
+     * With their indentation, which a receiver removes unless it joins lines. The records of pods
+     * keep theirs.
+     */
+    List<String> fileLines() {
+        return sample.stream()
+                .flatMap(each -> each.test().inputs().stream())
+                .flatMap(each ->
+                        each instanceof PipelineCase.Input.Lines lines
+                                        && !target.texts().podReceivers().contains(lines.receiver())
+                                ? lines.text().lines()
+                                : Stream.empty())
+                .toList();
     }
 
     /** Of the records before and after each step. */

@@ -217,11 +217,19 @@ public final class ReplayFindings {
         return changes.stream().filter(wanted).flatMap(each -> each.before().stream()).toList();
     }
 
+    /** Whether the finding is about log records that had no time before. */
+    public static boolean setsFirstTime(ReplayFinding finding) {
+        return finding.kind() == Kind.TIMESTAMP
+                && finding.message()
+                        .contains(": time %s → ".formatted(DataDiffReport.shown(Value.ofNull())));
+    }
+
     private void findChangedFields() {
         for (DataChange.Field field : DataChange.fields(changes)) {
             boolean isTime = TIMES.contains(field.name());
-            if ((isTime || IDENTITY.matcher(field.name()).matches())
-                    && !field.change().equals("added")) {
+            if (isTime
+                    || (IDENTITY.matcher(field.name()).matches()
+                            && !field.change().equals("added"))) {
                 add(
                         isTime ? Kind.TIMESTAMP : Kind.IDENTITY,
                         field.records(),
@@ -243,12 +251,17 @@ public final class ReplayFindings {
         Set<String> joined = new HashSet<>();
         Set<String> others = new HashSet<>();
         for (ReplayRecord record : received(after)) {
-            List<String> lines = RecordPatterns.text(record.fields().at("body")).lines().toList();
+            List<String> lines =
+                    RecordPatterns.text(record.fields().at("body"))
+                            .lines()
+                            .map(String::strip)
+                            .toList();
             (lines.size() > 1 && arrived.contains(record.id()) ? joined : others).addAll(lines);
         }
         joined.removeAll(others);
         return received(before).stream()
-                .filter(each -> joined.contains(RecordPatterns.text(each.fields().at("body"))))
+                .filter(each ->
+                        joined.contains(RecordPatterns.text(each.fields().at("body")).strip()))
                 .flatMap(each -> each.id().stream())
                 .collect(Collectors.toSet());
     }

@@ -3,10 +3,10 @@ package dev.myriarch.myrctl.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.myriarch.app.cli.CommandRun;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpRecords;
+import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.Browser;
@@ -70,8 +70,7 @@ final class EditJobsBrowserScenarioTest {
                     .filteredOn(line -> line.contains("- use: "))
                     .hasSize(6);
             assertThat(myrctl(imported, "render", "--sample", "legacy"))
-                    .containsSubsequence(
-                            "- transform/delete-field", "- attributes", "- logdedup/", "- batch");
+                    .containsSubsequence("- transform/delete-field", "- attributes", "- batch");
             deliver(collector, previewed.size());
             assertThat(delivered).hasSize(10).containsExactlyInAnyOrderElementsOf(previewed);
             assertThat(delivered.toString())
@@ -112,13 +111,13 @@ final class EditJobsBrowserScenarioTest {
         CommandRun.write(folder, file, text.replace(old, replacement));
     }
 
-    /** Returns the previewed records. Of the test collectors, only the oldest can deduplicate. */
+    /** Returns the previewed records. */
     private List<String> editInBrowser(String collector, String backend) throws IOException {
-        String oldest = Path.of(collector).resolveSibling("otelcol-0.149.0").toString();
+
         Map<String, String> home =
                 Map.of("HOME", host.toString(), "XDG_CONFIG_HOME", host.toString());
         try (RunningEditor starter = RunningEditor.start(folder, collector, home, "linux-hosts");
-                RunningEditor legacy = RunningEditor.start(imported, oldest, home)) {
+                RunningEditor legacy = RunningEditor.start(imported, collector, home)) {
             Map<String, String> settings =
                     Map.of(
                             "BASE_URL",

@@ -34,8 +34,13 @@ record DraftFindings(
                         .map(each -> MaskedValues.of(each, draft))
                         .orElseGet(() -> MaskedValues.of(draft));
         return new DraftFindings(
-                before.map(each -> ReplayFindings.of(each, draft, redactor, masked))
-                        .orElse(List.of()),
+                before
+                        .map(each -> ReplayFindings.of(each, draft, redactor, masked))
+                        .orElse(List.of())
+                        .stream()
+                        // The purpose of a parser, and the preview shows each time.
+                        .filter(each -> !ReplayFindings.setsFirstTime(each))
+                        .toList(),
                 MaskFindings.of(draft, redactor),
                 UnmaskedValues.of(draft, name -> masked.redact(name, redactor)),
                 before.map(each -> ChangeCoverage.of(each, draft).gaps()).orElse(List.of()),

@@ -165,7 +165,7 @@ final class DraftSaverTest {
 
         write(plan(""));
 
-        assertThat(edit.onDisk(BLUEPRINT)).contains("filter/drop-debug-logs");
+        assertThat(edit.onDisk(BLUEPRINT)).contains("use: drop-debug-logs@");
         assertThat(edit.printed.toString()).contains("has no expected factor in linux-hosts");
     }
 
