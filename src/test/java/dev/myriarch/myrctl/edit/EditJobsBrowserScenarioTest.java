@@ -69,7 +69,7 @@ final class EditJobsBrowserScenarioTest {
                     .hasSizeLessThanOrEqualTo(30)
                     .filteredOn(line -> line.contains("- use: "))
                     .hasSize(6);
-            assertThat(myrctl(imported, "render", "--sample", "legacy"))
+            assertThat(myrctl(imported, "render", "--sample", "collector"))
                     .containsSubsequence("- transform/delete-field", "- attributes", "- batch");
             deliver(collector, previewed.size());
             assertThat(delivered).hasSize(10).containsExactlyInAnyOrderElementsOf(previewed);
