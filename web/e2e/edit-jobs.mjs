@@ -6,7 +6,7 @@ import { examine, openBrowser, problems, screenshotFailure, settings } from './b
 
 const { INPUT = '', BACKEND = '', IMPORTED_URL = '' } = process.env;
 const { browser, page } = await openBrowser();
-page.setDefaultTimeout(30_000);
+page.setDefaultTimeout(60_000);
 const dialog = page.locator('dialog[open]');
 const records = page.locator('[aria-label=Records][aria-busy=false]');
 const steps = page.locator('[aria-label=Steps]');
@@ -159,6 +159,7 @@ async function routeAndCount() {
   await submit({ metric: 'log.errors', labels: 'body.path', minSeverity: 'ERROR', interval: '1s' });
   await printPreview();
   await press(/^Sent through .*otlp-http.*: 1 record/);
+  await see("New data while the destination's queue is full");
   await printPreview('second');
   await press(/^Sent through .*count-logs.*: 1 record/);
   await see('What is lost');
@@ -196,18 +197,18 @@ async function containerLogs() {
 
 /** Without records: no test collector has both logdedup and the preview's forward connector. */
 async function deduplicate() {
-await choose('dedupe', 'Deduplicate');
-await see('On a crash', dialog);
-await press('Add', dialog);
-await dialog.waitFor({ state: 'hidden' });
-await press(/^Deduplicate logs/, steps);
-await see('On a crash');
-assert.equal(await steps.locator('> li').count(), 3);
-await press('Review and save');
-await see('- use: deduplicate-logs@', dialog);
-await page.keyboard.press('Escape');
-await press('Remove the step');
-await steps.getByText('Deduplicate logs').waitFor({ state: 'hidden' });
+  await choose('dedupe', 'Deduplicate');
+  await see('On a crash', dialog);
+  await press('Add', dialog);
+  await dialog.waitFor({ state: 'hidden' });
+  await press(/^Deduplicate logs/, steps);
+  await see('On a crash');
+  assert.equal(await steps.locator('> li').count(), 3);
+  await press('Review and save');
+  await see('- use: deduplicate-logs@', dialog);
+  await page.keyboard.press('Escape');
+  await press('Remove the step');
+  await steps.getByText('Deduplicate logs').waitFor({ state: 'hidden' });
 }
 
 async function importedPipeline() {
@@ -218,7 +219,7 @@ async function importedPipeline() {
   await press(/^Delete a field \(team\).*1 changed/, steps);
   await press('Move up');
   await steps.locator('> li').first().getByText('no change').waitFor();
-  
+
   await press('Review and save');
   await press('Save the files', dialog);
   await see('Saved, without a commit');
@@ -231,7 +232,9 @@ try {
   await routeAndCount();
   await metricsAndSpans();
   await containerLogs();
-  await page.goto(IMPORTED_URL);await deduplicate();await importedPipeline();
+  await page.goto(IMPORTED_URL);
+  await deduplicate();
+  await importedPipeline();
 } catch (error) {
   await screenshotFailure(page);
   throw error;

@@ -52,7 +52,12 @@ export function ParameterFields({
           onChange={(text) => onChange({ ...values, [name]: text })}
         />
         {isPattern(syntax) && current(name) && (
-          <PatternMatches pattern={values[name] ?? value} field={current('field')} subject={name === 'firstLine' ? 'lines' : undefined} step={step} />
+          <PatternMatches
+            pattern={values[name] ?? value}
+            field={current('field')}
+            subject={name === 'firstLine' ? 'lines' : undefined}
+            step={step}
+          />
         )}
         {syntax === 'FIELD_AND_PATTERN' && <ConditionMatches condition={values[name] ?? value} />}
       </Fragment>

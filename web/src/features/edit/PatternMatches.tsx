@@ -13,8 +13,8 @@ export function PatternMatches(request: {
   pattern: string;
   field: string | undefined;
   step: string | undefined;
-/** For a pattern that the receiver applies to the lines of a file. */
-subject?: 'lines';
+  /** For a pattern that the receiver applies to the lines of a file. */
+  subject?: 'lines';
 }) {
   const { data, error, isPlaceholderData } = useQuery({
     queryKey: ['match', request],

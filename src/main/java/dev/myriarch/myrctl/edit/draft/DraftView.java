@@ -12,6 +12,7 @@ import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
 import dev.myriarch.myrctl.fix.SourceFile;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -158,16 +159,26 @@ record DraftView(
         return located(id, origin)
                 .with("components", List.of(id))
                 .with("title", entry.map(each -> each.description().title()).orElse(id))
-                .with(
-                        "loses",
-                        entry.or(() -> StepOrder.entryOf(id))
-                                .map(each -> each.description().loses())
-                                .orElse(List.of()))
+                .with("loses", losses(id, entry.or(() -> StepOrder.entryOf(id))))
                 .with(
                         "fields",
                         added.map(each ->
                                         EditForms.fields(each.entry(), each.name(), each.values()))
                                 .orElseGet(() -> fields(read)));
+    }
+
+    /** Those of the entry, and that of a destination with {@code whenFull=drop}. */
+    private List<String> losses(String id, Optional<CatalogueEntry> entry) {
+        List<String> losses =
+                new ArrayList<>(entry.map(each -> each.description().loses()).orElse(List.of()));
+        if (files.rendering().pipelines().values().stream()
+                .filter(each -> each.at("receivers").textsOrEmpty().contains(id))
+                .flatMap(each -> each.at("processors").textsOrEmpty().stream())
+                .anyMatch(ExportNames::isIsolatingBatch)) {
+            losses.add(
+                    "New data while the destination's queue is full, and on a crash the data that has not reached that queue.");
+        }
+        return losses;
     }
 
     private Stream<PageObject> fields(Set<String> names) {

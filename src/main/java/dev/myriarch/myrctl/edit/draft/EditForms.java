@@ -38,6 +38,10 @@ public final class EditForms {
                                             "needs",
                                             entry.description().needs().stream()
                                                     .map(name::expand)
+                                                    .map(need ->
+                                                            need.replaceAll(
+                                                                    "--pipeline (\\w+)",
+                                                                    "the pipeline $1"))
                                                     .toList())
                                     .with("fields", fields(entry, name, Map.of()));
                         }));

@@ -80,7 +80,8 @@ final class DraftSaverTest {
         assertThat(git.git("diff", "--name-only", "main", "HEAD"))
                 .contains("samples/golden/linux.yaml");
         assertThat(CommandRun.in(folder, "test", "gitops").exitCode()).isZero();
-        assertThat(CommandRun.in(folder, "validate", "--strict", "gitops").exitCode()).isZero();
+        CommandRun validation = CommandRun.in(folder, "validate", "--strict", "gitops");
+        assertThat(validation.exitCode()).as(validation.transcript()).isZero();
     }
 
     @Test
