@@ -6,6 +6,7 @@ import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.audit.AuditLog;
 import dev.myriarch.platform.domain.AgentId;
@@ -42,7 +43,9 @@ public final class RevisionStorePg implements RevisionStore {
     private static final String STATUS =
             """
             SELECT applied_revision, applied_at, (SELECT min(created_at) FROM rollouts WHERE %s) IS NOT NULL
-              OR EXISTS (SELECT FROM fleet_baselines WHERE good_revision <> recorded_revision) AS unrecorded
+              OR EXISTS (SELECT FROM fleet_baselines WHERE good_revision <> recorded_revision) AS unrecorded,
+              to_json(ARRAY(SELECT fleet FROM rollouts
+                WHERE kind = 'config' AND status = 'paused' AND purpose = 'change'))::text AS paused
             FROM gitops_status
             """
                     .formatted(UNRECORDED);
@@ -108,9 +111,6 @@ public final class RevisionStorePg implements RevisionStore {
               AND (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id) IS NULL
             """;
 
-    private static final String PAUSED =
-            "SELECT fleet FROM rollouts WHERE kind = 'config' AND status = 'paused' AND purpose = 'change'";
-
     private static final String ANY_MEMBER = "SELECT id FROM agents WHERE fleet_name = ? LIMIT 1";
 
     private static final String FORMER_MEMBERS =
@@ -132,7 +132,8 @@ public final class RevisionStorePg implements RevisionStore {
         this.recorder = recorder;
     }
 
-    private record Status(String revision, Instant appliedAt, boolean unrecorded) {}
+    private record Status(
+            String revision, Instant appliedAt, boolean unrecorded, Set<String> paused) {}
 
     private static Status status(Jdbc jdbc, String locking) {
         Jdbc.RowMapper<Status> mapper =
@@ -140,7 +141,8 @@ public final class RevisionStorePg implements RevisionStore {
                         new Status(
                                 row.optionalText("applied_revision").orElse(""),
                                 row.optionalInstant("applied_at").orElse(Instant.EPOCH),
-                                row.bool("unrecorded"));
+                                row.bool("unrecorded"),
+                                Set.copyOf(Json.read(row.text("paused")).textsOrEmpty()));
         return jdbc.one(STATUS + locking, Jdbc.Binder.NONE, mapper).orElseThrow();
     }
 
@@ -151,7 +153,7 @@ public final class RevisionStorePg implements RevisionStore {
                 status.revision(),
                 status.appliedAt(),
                 FleetRevisionsPg.read(database, entries),
-                Set.copyOf(database.list(PAUSED, Jdbc.Binder.NONE, row -> row.text("fleet"))));
+                status.paused());
     }
 
     @Override
