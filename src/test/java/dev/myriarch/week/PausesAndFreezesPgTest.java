@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import dev.myriarch.lib.base.Value;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
@@ -68,6 +70,30 @@ final class PausesAndFreezesPgTest {
                 .contains(commit);
 
         run("resume web-production; push web-production.retry=v4; until web-production.retry=v4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"abort, aborted, v0|v1", "rollback, rolled_back, v0"})
+    void pauseOutlastsTheEndOfItsRolloutUntilGitUndoesTheChange(
+            String action, String status, String running) throws IOException {
+        run(PAUSE + "; " + action + " web-production; wait 1");
+        assertThat(text(newest(), "status")).isEqualTo(status);
+
+        assertThat(plan("web-production.retry=v2")).contains("the new rollout starts paused");
+        run("push web-production.retry=v2; wait 1; expect web-production.queue=" + running);
+        assertThat(text(newest(), "status")).isEqualTo("paused");
+
+        run("git-revert v1; until web-production.retry=v2");
+    }
+
+    @Test
+    void pauseOfARolloutThatAFailureHasPausedOutlastsUnrelatedCommits() {
+        run("push web-production.queue=v1-rejected; wait 1");
+        assertThat(text(newest(), "status")).isEqualTo("paused");
+
+        run("pause web-production; push web-production.retry=v2");
+
+        assertThat(text(newest(), "statusReason")).endsWith("which an operator paused: test");
     }
 
     @Test
@@ -181,11 +207,22 @@ final class PausesAndFreezesPgTest {
     }
 
     @Test
-    void newFreezeHoldsTheNextWaveUntilAnOperatorOverridesIt() {
-        run(
-                "push web-production.queue=v1; freeze web-production 60; wait 6; expect web-production.queue=v0|v1");
+    void newFreezeHoldsTheNextWaveUntilAnOperatorOverridesIt() throws IOException {
+        run("push web-production.queue=v1");
+        assertThat(plan("web-production-policy.freeze=2026-05-02T00:00"))
+                .contains("has yet to start 1 agent", "none is in effect now");
+        run("freeze web-production 60; wait 6; expect web-production.queue=v0|v1");
 
         run("follow web-production override; expect web-production.queue=v1");
+    }
+
+    @Test
+    void planSaysThatAnOverrideCoversAnEditedFreeze() throws IOException {
+        run(
+                "freeze web-production 60; push web-production.queue=v1; follow web-production override");
+
+        assertThat(plan("web-production-policy.freeze=2026-06-04T08:00"))
+                .contains(text(newest(), "id") + " ignores the edited freezes");
     }
 
     private void assertPaused() {

@@ -3,12 +3,13 @@ package dev.myriarch.delivery.rollout;
 import java.util.Map;
 import java.util.LinkedHashMap;
 import dev.myriarch.lib.base.Value;
+import java.util.regex.Pattern;
 
 /**
  * A pause that an operator has requested and not ended. It is read from the timeline, so it also
  * counts if a replica of an earlier release wrote it.
  *
- * @param rollout the one that is paused, or was when it was superseded
+ * @param rollout the one that is paused, or was when it ended
  * @param origin the one that the operator paused, whose change the pause holds back
  * @param text such as {@code paused: looks wrong}
  */
@@ -16,15 +17,26 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
     /** Annotation of a rollout that started paused: the ID of the one that passed the pause on. */
     public static final String CARRIED_FROM = "pauseCarriedFrom";
 
+    /** Earlier releases mark an operator's pause only by its text. */
+    private static final Pattern REASON =
+            Pattern.compile("(?:^|, which an operator )paused(?:$|[:;] )");
+
     public Value.Mapping annotate(Value.Mapping annotations) {
         Map<String, Value> entries = new LinkedHashMap<>(annotations.entries());
         entries.put(CARRIED_FROM, Value.of(rollout.toString()));
         return new Value.Mapping(entries);
     }
 
-    /** Whether the rollout started with the pause of an earlier one. */
-    public static boolean wasCarriedTo(Rollout rollout) {
-        return rollout.annotations().entries().containsKey(CARRIED_FROM);
+    /** Whether an operator's pause, its own or an earlier rollout's, holds the rollout now. */
+    public static boolean holds(Rollout rollout) {
+        return rollout.state().status() == RolloutStatus.PAUSED
+                && REASON.matcher(rollout.state().reason()).find();
+    }
+
+    /** The status reason of the rollout that takes the pause over. */
+    public String carriedReason() {
+        return "it still has the change of rollout %s, which an operator %s"
+                .formatted(origin, text);
     }
 
     /** For the timeline of the rollout that takes the pause over. */

@@ -93,11 +93,15 @@ public record PauseGuard(RolloutStore rollouts, Function<ConfigHash, Optional<by
 
     /** If no configuration can be compared, the operator decides. */
     private boolean keepsAny(RolloutKind kind, List<Comparison> comparisons) {
-        List<Boolean> results =
-                comparisons.stream()
-                        .flatMap(each -> keeps(kind, each.paused(), each.next()).stream())
-                        .toList();
-        return results.isEmpty() || results.contains(true);
+        boolean hasCompared = false;
+        for (Comparison each : comparisons) {
+            Optional<Boolean> result = keeps(kind, each.paused(), each.next());
+            if (result.orElse(false)) {
+                return true;
+            }
+            hasCompared |= result.isPresent();
+        }
+        return !hasCompared;
     }
 
     /** All pods of a fleet may have been replaced since the pause. */

@@ -364,7 +364,7 @@ public final class VersionPlans {
                                 live.rollout().state().status() == RolloutStatus.PAUSED
                                         && ConfigGate.isHeld(live.rollout()))
                         // Only an operator ends an operator's pause.
-                        .filter(live -> !OperatorPause.wasCarriedTo(live.rollout()));
+                        .filter(live -> !OperatorPause.holds(live.rollout()));
         if (held.isEmpty() || !plan.changes().isEmpty() || !isGateReady(view)) {
             return plan;
         }

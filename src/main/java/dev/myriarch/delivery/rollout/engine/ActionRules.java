@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -74,8 +75,7 @@ public final class ActionRules {
         RolloutStatus status = view.rollout().state().status();
         return switch (action) {
             case PAUSE ->
-                    status == RolloutStatus.PAUSED
-                                    && AnalysisSteps.isPausedForFindings(view.rollout())
+                    status == RolloutStatus.PAUSED && !OperatorPause.holds(view.rollout())
                             ? Optional.empty()
                             : pause(status);
             case RESUME -> resume(view, status);

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.engine;
 
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -49,10 +50,7 @@ public final class OperatorSteps {
             draft.annotate(ConfigGate.ANNOTATION, decision(request, now));
         }
         switch (request.action()) {
-            case PAUSE -> {
-                AnalysisSteps.keepPause(draft);
-                draft.set(RolloutStatus.PAUSED, "paused", "info", text("paused", request));
-            }
+            case PAUSE -> pause(draft, text("paused", request));
             case RESUME -> resume(draft, request);
             case ABORT -> abort(draft, view, request);
             case APPROVE -> approve(draft, request);
@@ -108,6 +106,21 @@ public final class OperatorSteps {
 
     private static String text(String done, Requested request) {
         return request.reason().isBlank() ? done : done + ": " + request.reason();
+    }
+
+    /** The status keeps the cause of the server's pause, except findings, which can end. */
+    private static void pause(RolloutDraft draft, String text) {
+        Rollout rollout = draft.context().rollout();
+        if (draft.status() == RolloutStatus.PAUSED && !AnalysisSteps.isPausedForFindings(rollout)) {
+            String reason = text + "; before that: " + rollout.state().reason();
+            draft.change(
+                    new RolloutChange.SetStatus(
+                            RolloutStatus.PAUSED, RolloutStatus.PAUSED, reason));
+            draft.event("paused", "info", Optional.empty(), Optional.empty(), text);
+        } else {
+            AnalysisSteps.keepPause(draft);
+            draft.set(RolloutStatus.PAUSED, "paused", "info", text);
+        }
     }
 
     private static void resume(RolloutDraft draft, Requested request) {

@@ -9,15 +9,18 @@ import dev.myriarch.delivery.rollout.OperatorPause;
 /** Reads open {@link OperatorPause}s from the timelines of rollouts. */
 final class OperatorPausesPg {
     /**
-     * A superseded rollout keeps its pause until another one takes it over. A later rollout of its
-     * fleet, or of the asking fleet, ends the pause, except one that takes a commit's change away
-     * while Git may still have it, or only lets agents catch up.
+     * A superseded rollout keeps its pause until another one takes it over. So does that of a
+     * commit after an abort or rollback, because the next commit brings its change again. A later
+     * rollout of its fleet, or of the asking fleet, ends the pause, except one that takes a
+     * commit's change away while Git may still have it, or only lets agents catch up.
      */
     private static final String OPEN =
             """
             WITH unfinished AS MATERIALIZED (
               SELECT r.id, r.fleet, r.status, r.created_at FROM rollouts r
-              WHERE r.kind = ? AND r.status IN ('paused', 'superseded') AND r.purpose <> 'restart' AND r.fleet NOT LIKE '%%/%%'
+              WHERE r.kind = ? AND r.purpose <> 'restart' AND r.fleet NOT LIKE '%%/%%'
+                AND (r.status IN ('paused', 'superseded') OR r.kind = 'config' AND r.purpose = 'change'
+                  AND r.status IN ('aborted', 'rolling_back', 'rolled_back', 'failed'))
                 AND (SELECT true FROM rollouts n
                   WHERE n.fleet IN (r.fleet, ?) AND n.kind = r.kind AND n.created_at > r.created_at AND n.purpose <> 'restart'
                     AND (r.purpose = 'revert' OR n.purpose = 'change'

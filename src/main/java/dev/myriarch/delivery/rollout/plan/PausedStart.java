@@ -32,9 +32,7 @@ public final class PausedStart {
                 changes.add(change);
             }
         }
-        String text =
-                "it still has the change of rollout %s, which an operator %s"
-                        .formatted(pause.origin(), pause.text());
+        String text = pause.carriedReason();
         String reason = text;
         RolloutStatus status = created.state().status();
         Value.Mapping annotations = created.annotations();

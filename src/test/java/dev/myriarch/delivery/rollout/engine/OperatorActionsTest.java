@@ -59,7 +59,7 @@ class OperatorActionsTest {
         allowed.put(
                 RolloutStatus.WAITING_APPROVAL,
                 EnumSet.of(PAUSE, ABORT, APPROVE, ROLLBACK, RETRY_FAILED));
-        allowed.put(RolloutStatus.PAUSED, EnumSet.of(RESUME, ABORT, ROLLBACK, RETRY_FAILED));
+        allowed.put(RolloutStatus.PAUSED, EnumSet.of(PAUSE, RESUME, ABORT, ROLLBACK, RETRY_FAILED));
         allowed.put(RolloutStatus.FAILED, EnumSet.of(ABORT, ROLLBACK, RETRY_FAILED));
         allowed.put(RolloutStatus.ROLLING_BACK, EnumSet.of(ABORT));
         allowed.put(RolloutStatus.COMPLETED, EnumSet.of(RETRY_FAILED));
@@ -73,6 +73,20 @@ class OperatorActionsTest {
                 each.refusal().ifPresent(text -> assertThat(text).isNotBlank());
             }
         }
+    }
+
+    @Test
+    void operatorPausesOnceWhatFailuresHavePausedAndTheirCauseStays() {
+        RolloutLab lab = failedCanary();
+        String cause = lab.view(_ -> true).rollout().state().reason();
+
+        lab.request(PAUSE);
+
+        assertThat(lab.view(_ -> true).rollout().state().reason())
+                .isEqualTo("paused: because; before that: " + cause);
+        assertThat(ActionRules.refusal(lab.view(_ -> true), PAUSE))
+                .contains("the rollout is already paused");
+        assertThat(lab.request(RESUME).status()).isNotEqualTo(RolloutStatus.PAUSED);
     }
 
     @Test
