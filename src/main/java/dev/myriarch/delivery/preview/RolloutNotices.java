@@ -56,7 +56,14 @@ record RolloutNotices(
                 .anyMatch(fleet ->
                         kind == RolloutKind.CONFIG
                                 ? fleet.rollout().filter(PlannedRollout::replaces).isPresent()
-                                : kind == RolloutKind.VERSION && fleet.version().isPresent());
+                                : kind == RolloutKind.VERSION && hasOtherVersion(fleet, live));
+    }
+
+    /** An agent that moves in changes its target version too, but to that of the rollout. */
+    private static boolean hasOtherVersion(FleetChange fleet, Rollout live) {
+        return fleet.version()
+                .filter(version -> !version.to().equals(live.change().to()))
+                .isPresent();
     }
 
     private static Optional<RolloutNotice> ofPause(String fleet, PlannedRollout planned) {

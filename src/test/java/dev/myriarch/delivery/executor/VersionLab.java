@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.hostpackage.HostPackages;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
+import dev.myriarch.delivery.preview.Previewer;
+import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -340,6 +342,10 @@ public final class VersionLab implements AutoCloseable {
                 .filter(artifact -> artifact.state() instanceof Artifact.State.Ready)
                 .<Preparation>map(Preparation.Ready::new)
                 .orElseGet(Preparation.Pending::new);
+    }
+
+    Previewer previewer() {
+        return FleetInDatabase.previewerOn(test);
     }
 
     public ArtifactStorePg artifacts() {

@@ -3,8 +3,10 @@ package dev.myriarch.delivery.executor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.delivery.preview.RolloutNotice;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.testing.TestRepository;
+import java.util.List;
 import java.util.Optional;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
@@ -95,6 +97,66 @@ class VersionRolloutPgTest {
                 .contains(RolloutStatus.RUNNING);
     }
 
+    @Test
+    void fixOfTheConfigurationEndsNoPauseThatAnOperatorHasAdded() {
+        applyFleet("r1", "f", "0.149.1", "traces");
+        lab.report(1, "0.148.0");
+        lab.run();
+        assertThat(lab.act(OperatorAction.PAUSE, "").state().reason())
+                .contains("rejects the configuration");
+
+        assertThat(applyFleet("r2", "f", "0.149.1", "logs").map(Rollout.State::status))
+                .contains(RolloutStatus.PAUSED);
+    }
+
+    @Test
+    void planEndsAPauseOnlyForAnotherVersion() {
+        lab.apply(
+                "r1",
+                fleet("f", "0.149.1")
+                        .object(
+                                "Fleet",
+                                "other",
+                                "priority: 10\nselector: {matchAttributes: {host.name: host-2}}\nblueprint: b"));
+        lab.report(1, "0.149.0");
+        lab.report(2, "0.149.0");
+        lab.run();
+        lab.awaitStates("host-1 in_progress");
+        lab.act(OperatorAction.PAUSE);
+
+        assertThat(notices(fleet("f", "0.149.1"))).as("host-2 moves in").isEmpty();
+        assertThat(notices(fleet("f", "0.149.2"))).containsExactly(RolloutNotice.Kind.PAUSE_ENDS);
+        assertThat(notices(fleet("g", "0.149.1"))).containsExactly(RolloutNotice.Kind.PAUSE_STAYS);
+
+        lab.apply("r2", fleet("f", "0.149.1"));
+        lab.run();
+        assertThat(lab.rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
+    }
+
+    private List<RolloutNotice.Kind> notices(TestRepository repository) {
+        return lab
+                .previewer()
+                .of(repository.snapshot("next"), _ -> Optional.empty())
+                .notices()
+                .stream()
+                .map(RolloutNotice::kind)
+                .toList();
+    }
+
+    private static TestRepository fleet(String name, String version) {
+        return fleet(name, version, TestRepository.MINIMAL_CONFIG);
+    }
+
+    private static TestRepository fleet(String name, String version, String config) {
+        return TestRepository.empty()
+                .blueprint("b", config)
+                .object(
+                        "Fleet",
+                        name,
+                        "selector: {}\nblueprint: b\ncollector: {version: '%s'}\nupdate: %s"
+                                .formatted(version, MANUAL));
+    }
+
     /** Release 0.149 rejects the signal {@code traces} in this receiver. */
     private Optional<Rollout.State> applyFleet(
             String revision, String fleet, String version, String signal) {
@@ -105,15 +167,7 @@ class VersionRolloutPgTest {
                 service: {pipelines: {%s: {receivers: [fluentforward], exporters: [nop]}}}
                 """
                         .formatted(signal);
-        lab.apply(
-                revision,
-                TestRepository.empty()
-                        .blueprint("b", config)
-                        .object(
-                                "Fleet",
-                                fleet,
-                                "selector: {}\nblueprint: b\ncollector: {version: '%s'}\nupdate: %s"
-                                        .formatted(version, MANUAL)));
+        lab.apply(revision, fleet(fleet, version, config));
         lab.run();
         return lab.rollouts().findLive(fleet, RolloutKind.VERSION).map(Rollout::state);
     }

@@ -286,6 +286,13 @@ public final class FleetInDatabase implements AutoCloseable {
         author = email;
     }
 
+    /** That of another replica on a database that the caller closes. */
+    public static Previewer previewerOn(ReusedDatabase shared) {
+        FleetInDatabase replica = new FleetInDatabase("", shared);
+        var _ = replica.snapshot.reload();
+        return replica.previewer();
+    }
+
     /** Says what a revision would do here. */
     public Previewer previewer() {
         AssignmentStorePg assignments = new AssignmentStorePg(database());
