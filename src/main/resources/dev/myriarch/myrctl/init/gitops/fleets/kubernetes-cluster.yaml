@@ -9,11 +9,11 @@ spec:
   priority: 10
   selector:
     matchAttributes: {site.type: kubernetes, collector.workload: cluster}
+  # A commit that takes agents from this fleet, renames it or deletes it waits for "myrctl gitops approve-moves".
+  requireMoveApproval: true
   blueprint: kubernetes-cluster
   rollout:
     configPolicy: kubernetes-agents
     versionPolicy: kubernetes-agents
-  # A commit that takes agents from this fleet, renames it or deletes it waits for "myrctl gitops approve-moves".
-  requireMoveApproval: true
   # Collectors report their throughput and errors to the server, which checks each wave against them.
   selfTelemetry: {enabled: true, bytes: true}

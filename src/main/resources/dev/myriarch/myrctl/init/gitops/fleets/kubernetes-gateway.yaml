@@ -9,14 +9,14 @@ spec:
   priority: 10
   selector:
     matchAttributes: {site.type: kubernetes, collector.workload: gateway}
+  # A commit that takes agents from this fleet, renames it or deletes it waits for "myrctl gitops approve-moves".
+  requireMoveApproval: true
   blueprint: kubernetes-gateway
   rollout:
     configPolicy: kubernetes-gateways
     versionPolicy: kubernetes-gateways
     # A rollout of the gateways stops when these begin to drop data.
     senders: [kubernetes-node, kubernetes-cluster]
-  # A commit that takes agents from this fleet, renames it or deletes it waits for "myrctl gitops approve-moves".
-  requireMoveApproval: true
   # Collectors report their throughput and errors to the server, which checks each wave against them.
   selfTelemetry: {enabled: true, bytes: true}
   # No offlineRetention: gateways that were cut off would return as new agents, and change all at once.

@@ -9,12 +9,12 @@ spec:
   priority: 10
   selector:
     matchAttributes: {site.type: kubernetes, collector.workload: node}
+  # A commit that takes agents from this fleet, renames it or deletes it waits for "myrctl gitops approve-moves".
+  requireMoveApproval: true
   blueprint: kubernetes-node
   rollout:
     configPolicy: kubernetes-agents
     versionPolicy: kubernetes-agents
-  # A commit that takes agents from this fleet, renames it or deletes it waits for "myrctl gitops approve-moves".
-  requireMoveApproval: true
   # Collectors report their throughput and errors to the server, which checks each wave against them.
   selfTelemetry: {enabled: true, bytes: true}
   # The agent of a node that was removed never returns.

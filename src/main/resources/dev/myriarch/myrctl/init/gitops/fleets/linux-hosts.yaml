@@ -10,10 +10,10 @@ spec:
     # The pods of "myrctl init --kubernetes" report this attribute, and have fleets of their own.
     matchExpressions:
       - {key: collector.workload, operator: DoesNotExist}
+  # A commit that takes agents from this fleet, renames it or deletes it waits for "myrctl gitops approve-moves".
+  requireMoveApproval: true
   blueprint: linux-host
   parameters:
     gatewayEndpoint: gateway.example.com:4317
-  # A commit that takes agents from this fleet, renames it or deletes it waits for "myrctl gitops approve-moves".
-  requireMoveApproval: true
   # Collectors report their throughput and errors to the server, which checks each wave against them.
   selfTelemetry: {enabled: true, bytes: true}
