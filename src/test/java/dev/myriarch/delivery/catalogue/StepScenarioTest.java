@@ -278,6 +278,18 @@ final class StepScenarioTest {
         return Files.readString(folder.resolve("gitops/samples/tests/golden/steps.yaml"));
     }
 
+    @Test
+    void testOfTheStarterPassesWithACounterAndFailsWithoutOneOfItsPoints(@TempDir Path other) {
+        var starter = new StepRepository(other);
+        starter.succeed("init");
+        starter.add("count-logs", "metric=log.errors");
+        starter.succeed("test", "gitops", "--collector", collector());
+
+        starter.add("drop-metrics", "names=orders.open", "where=state=new");
+        assertThat(CommandRun.in(other, "test", "gitops", "--collector", collector()).exitCode())
+                .isEqualTo(1);
+    }
+
     private static String collector() {
         return Supervisor.folder().orElseThrow().resolve(Supervisor.COLLECTOR).toString();
     }

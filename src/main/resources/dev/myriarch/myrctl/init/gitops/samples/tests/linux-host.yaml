@@ -26,7 +26,7 @@ input:
                       - {asInt: "5", attributes: [{key: state, value: {stringValue: paid}}]}
 expect:
   otlp_grpc:
-    count: 3
     contains:
       - {signal: logs, time: "2026-01-01T00:00:00Z", resource: {service.name: shop, host.name: test-host}}
+      - {name: orders.open, attributes: {state: new}, resource: {service.name: shop}}
       - {name: orders.open, attributes: {state: paid}, resource: {service.name: shop}}
