@@ -172,6 +172,21 @@ final class AddChangeTest {
         assertThat(written()).contains("{receiver: nginx, signal: metrics, effect: new}");
     }
 
+    @Test
+    void declaresTheRemovalOfAConnectorThatMakesAnotherSignal() throws IOException {
+        Files.writeString(
+                folder.resolve("main/team/all.yaml"),
+                REPOSITORY
+                        .replace("    service:", "    connectors: {count: {}}\n    service:")
+                        .replace("sampler], exporters: [", "sampler], exporters: [count, ")
+                        .replace("[hostmetrics,", "[count, hostmetrics,"));
+
+        assertThat(run("add", "change", "--base", "main").exitCode()).isZero();
+        assertThat(written()).contains("{connector: count, signal: metrics, effect: removed}");
+        assertThat(run("add", "change", "--base", "main").err()).contains("no undeclared effect");
+        assertThat(run("validate").transcript()).doesNotContain("declaration_unmatched");
+    }
+
     private CommandRun addAfter(String old, String next) throws IOException {
         Files.writeString(folder.resolve("gitops/team/all.yaml"), REPOSITORY.replace(old, next));
         return run("add", "change", "--base", "main");

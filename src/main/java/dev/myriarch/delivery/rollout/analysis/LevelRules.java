@@ -13,6 +13,7 @@ import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import java.util.ArrayList;
@@ -121,7 +122,10 @@ record LevelRules(RoundInput round, ControlGroup control) {
                                 items(source));
         // A declaration holds only for the one that leaves a pipeline.
         Optional<ComponentSignal> leaving =
-                Stream.of(source, name)
+                Stream.concat(
+                                Stream.of(source, name),
+                                removedConverters(seen, name, source).stream()
+                                        .filter(each -> !mayBeRemoved(seen, each)))
                         .filter(seen.scope().paths().removed()::contains)
                         .findFirst();
         if (round.rules().pausesOnUndeclaredEffect() && !round.isWatch() && leaving.isPresent()) {
@@ -157,14 +161,34 @@ record LevelRules(RoundInput round, ControlGroup control) {
     /** The factor of an exporter that stays includes the sources that it loses. */
     private static boolean isDeclared(
             Observation seen, ComponentSignal name, ComponentSignal source) {
-        return Stream.of(name, source)
-                        .anyMatch(each ->
-                                seen.expectations()
-                                        .allows(
-                                                each.component(),
-                                                Optional.of(each.signal()),
-                                                DeclaredEffect.Type.REMOVED))
+        List<ComponentSignal> converters = removedConverters(seen, name, source);
+        return mayBeRemoved(seen, name)
+                || mayBeRemoved(seen, source)
+                || (!converters.isEmpty()
+                        && converters.stream().allMatch(each -> mayBeRemoved(seen, each)))
                 || (!name.equals(source) && seen.expectations().factor(name).isPresent());
+    }
+
+    private static boolean mayBeRemoved(Observation seen, ComponentSignal key) {
+        return seen.expectations()
+                .allows(key.component(), Optional.of(key.signal()), DeclaredEffect.Type.REMOVED);
+    }
+
+    /** The removed connectors that made the exporter's signal from the source's, such as count. */
+    private static List<ComponentSignal> removedConverters(
+            Observation seen, ComponentSignal exporter, ComponentSignal source) {
+        Set<ComponentSignal> removed = seen.scope().paths().removed();
+        return seen.scope().paths().exporters().getOrDefault(exporter, List.of()).stream()
+                .filter(feed -> feed.isConverted() && feed.source().contains(source))
+                .flatMap(feed -> feed.members().stream())
+                .map(ComponentSignal::component)
+                .filter(each ->
+                        each.kind() == FlowComponentKind.CONNECTOR
+                                && removed.contains(new ComponentSignal(each, source.signal())))
+                .map(each -> new ComponentSignal(each, exporter.signal()))
+                .filter(removed::contains)
+                .sorted()
+                .toList();
     }
 
     private static String items(ComponentSignal key) {

@@ -158,6 +158,16 @@ public final class DeclarationPlanner {
                                 isNew ? DeclaredEffect.Type.NEW : DeclaredEffect.Type.REMOVED));
             }
         }
+        Set<ComponentSignal> converters = change.after().topology().converters();
+        for (ComponentSignal key : change.before().topology().converters()) {
+            if (converters.stream().noneMatch(other -> isAlike(key, other))) {
+                all.add(
+                        DeclaredEffect.of(
+                                key.component(),
+                                Optional.of(key.signal()),
+                                DeclaredEffect.Type.REMOVED));
+            }
+        }
         GraphDiff.of(change.before().topology(), change.after().topology())
                 .changes()
                 .forEach(each -> all.add(each.declaration()));

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The pipelines of one collector configuration, followed through connectors. Immutable. */
@@ -221,6 +222,22 @@ public final class Topology {
                 .filter(each -> each.kind() != FlowComponentKind.CONNECTOR && !each.isInert())
                 .map(each -> new ComponentSignal(each, pipeline.signal()))
                 .toList();
+    }
+
+    /** The connectors that make one signal from another, each with the signal that it makes. */
+    public SortedSet<ComponentSignal> converters() {
+        SortedSet<ComponentSignal> made = connectors(Pipeline::inputs);
+        made.removeAll(connectors(Pipeline::outputs));
+        return made;
+    }
+
+    private SortedSet<ComponentSignal> connectors(Function<Pipeline, List<ComponentRef>> side) {
+        return pipelines().stream()
+                .flatMap(each ->
+                        side.apply(each).stream()
+                                .map(one -> new ComponentSignal(one, each.signal())))
+                .filter(each -> each.component().kind() == FlowComponentKind.CONNECTOR)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The receivers whose items reach a pipeline. */

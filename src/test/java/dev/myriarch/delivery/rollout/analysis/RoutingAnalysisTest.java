@@ -65,6 +65,27 @@ final class RoutingAnalysisTest {
                 .isEqualTo("vanished:exporter:otlp_grpc:metrics:otlp");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "count/errors.export, 50, 50, passed",
+        "count/errors.export, 1, 1, output_fell:exporter:otlp_grpc:metrics",
+        "count/errors.export, 50, 0, vanished:exporter:otlp_grpc:metrics",
+        "forward/errors.export, 50, 50, vanished:exporter:otlp_grpc:metrics:otlp"
+    })
+    void declaredRemovalOfACounterExcusesNoOtherLoss(
+            String connector, int received, int sent, String verdict) {
+        Configs change = add(COUNT);
+        traffic(received);
+        set(FlowComponentKind.EXPORTER, "otlp_grpc", FlowSignal.METRICS, 0, sent);
+        FlowFigures without = flow();
+        lab.declare(
+                new ComponentRef(FlowComponentKind.CONNECTOR, connector),
+                DeclaredEffect.Type.REMOVED);
+
+        assertThat(lab.canary(new Configs(change.to(), change.from()), counted(received), without))
+                .isEqualTo(verdict);
+    }
+
     private FlowFigures counted(int otherPoints) {
         set(FlowComponentKind.PROCESSOR, "filter/errors.logs.export", FlowSignal.LOGS, 100, 20);
         set(FlowComponentKind.EXPORTER, "otlp_grpc", FlowSignal.METRICS, 0, otherPoints + 5);
