@@ -45,6 +45,7 @@ final class PromotionLab implements AutoCloseable {
     String other = "a";
     String policy = "";
     String inventory = "";
+    String steps = "{}";
     List<String> olderReplicas = List.of();
 
     /** Further extensions, each after a comma. */
@@ -120,7 +121,8 @@ final class PromotionLab implements AutoCloseable {
                         .object(
                                 "Blueprint",
                                 "b",
-                                "parameters: [{name: own, type: string, default: a}]\nconfig:\n"
+                                "parameters: [{name: own, type: string, default: a}]\nsteps: %s\nconfig:\n"
+                                                .formatted(steps)
                                         + (TestRepository.MINIMAL_CONFIG
                                                         + "extensions: {pprof/1: {save_to_file: <%s>}, pprof/2: {save_to_file: <%s>}, pprof/3: {save_to_file: \"<[[ .params.own ]]>\"}%s}\n"
                                                                 .formatted(

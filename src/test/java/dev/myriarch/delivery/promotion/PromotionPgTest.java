@@ -205,6 +205,25 @@ final class PromotionPgTest {
     }
 
     @Test
+    void aBlueprintStepGoesThroughStagingAndIsRevertedByCommandAndInGit() {
+        lab.start();
+        lab.steps = "{logs: [{use: drop-logs-by-text@1, with: {text: <ping>}}]}";
+        lab.commit();
+        assertThat(lab.offered(1)).contains("ping");
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+
+        lab.runFor(4);
+        assertThat(lab.offered(2)).contains("ping");
+
+        lab.revert("production");
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+
+        lab.steps = "{}";
+        lab.commit();
+        assertThat(Stream.of(1, 2).map(lab::offered)).containsOnly("a a a");
+    }
+
+    @Test
     void aGitRevertNeverWaitsButItsRevertDoes() {
         lab.start();
         lab.commit("b");

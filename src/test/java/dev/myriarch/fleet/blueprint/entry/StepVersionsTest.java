@@ -9,16 +9,19 @@ import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.blueprint.render.RenderedStep;
+import dev.myriarch.fleet.blueprint.render.StepArguments;
 import dev.myriarch.fleet.blueprint.render.StepSequence;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.template.Template;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.myrctl.fix.SourceFile;
 import dev.myriarch.myrctl.fix.StepFileEdit;
 import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.testing.GoldenFiles;
+import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.StepBlueprints;
 import dev.myriarch.testing.TestRepository;
 import java.io.IOException;
@@ -26,9 +29,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -93,6 +98,70 @@ final class StepVersionsTest {
                 }
             }
         }
+    }
+
+    @Test
+    void noArgumentBecomesAReferenceATemplateOrOttl() {
+        List<String> parts =
+                new ArrayList<>(
+                        List.of(
+                                "${env:A}",
+                                "[[ mul 111 111 ]]",
+                                "\" or \"",
+                                "'",
+                                " #",
+                                ": ",
+                                "<id>",
+                                "<limit>",
+                                "%s"));
+        Collections.shuffle(parts, Seeds.random());
+        String text = "a" + String.join("z", parts) + "z";
+        ENTRIES.versions()
+                .forEach((use, entry) -> {
+                    Map<String, Value> arguments = new TreeMap<>(cases(entry).getFirst());
+                    for (CatalogueEntry.Parameter parameter : StepEntries.parameters(entry)) {
+                        freeText(parameter, text)
+                                .map(Template::literal)
+                                .ifPresent(each ->
+                                        arguments.put(
+                                                parameter.name(),
+                                                parameter.type().equals("list")
+                                                        ? Value.ofTexts(List.of(each))
+                                                        : Value.of(each)));
+                    }
+                    String config =
+                            Json.write(
+                                    YamlReader.read(
+                                                    render(use, entry, arguments).body(),
+                                                    YamlLimits.defaults())
+                                            .getFirst()
+                                            .toValue());
+                    assertThat(
+                                    Stream.of(
+                                                    "${env:A}",
+                                                    "12321",
+                                                    "\" or \\\"z",
+                                                    "z" + entry.name())
+                                            .filter(config::contains))
+                            .as("%s with %s", use, arguments)
+                            .isEmpty();
+                });
+    }
+
+    /** A valid value that contains the text, if the parameter takes one. */
+    private static Optional<String> freeText(CatalogueEntry.Parameter parameter, String text) {
+        if (!StepArguments.takesText(parameter)
+                || parameter.constraints().entries().containsKey("enum")) {
+            return Optional.empty();
+        }
+        return switch (parameter.syntax()) {
+            case SETTING, SEARCH, REGEX, VALUE_PATTERNS, FIELD, FIELD_OR_BODY, FIELDS ->
+                    Optional.of(text);
+            case OTHER_FIELD, FIELD_AND_VALUE, FIELD_AND_PATTERN -> Optional.of(text + "=" + text);
+            case REGEX_WITH_GROUPS -> Optional.of("(?P<a>" + text + ")");
+            case TIME_FORMAT -> Optional.of("%Y" + text.replaceAll("[\\d%]", ""));
+            case TIME_ZONE, LITERAL, SOURCE, MASK_KINDS, SIGNAL -> Optional.empty();
+        };
     }
 
     @Test
