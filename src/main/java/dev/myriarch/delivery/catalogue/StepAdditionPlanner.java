@@ -104,8 +104,11 @@ final class StepAdditionPlanner {
         int first = 0;
         for (int index = 0; index < steps.size(); index++) {
             Step step = steps.get(index);
+            // The owner of a required step that reads fields can put a parser before it. A mask
+            // also reads lines, and a parser can remove the text by which it finds a secret.
+            boolean staysFirst = !isOwn(step) || entries.stage(step).isEmpty();
             if (isRequired(step.name(), pipeline)
-                    || (!isOwn(step)
+                    || (staysFirst
                             && entries.processors(step).stream()
                                     .anyMatch(id -> isRequired(id, pipeline)))) {
                 first = index + 1;
@@ -163,7 +166,10 @@ final class StepAdditionPlanner {
                         .skip(first)
                         .dropWhile(id -> !isLater(StepOrder.stage(outline, id)))
                         .toList();
-        followers.forEach(id -> requireAlwaysListed(pipeline, id));
+        for (String id : followers) {
+            requireAlwaysListed(pipeline, id);
+            ChildProcessorOrder.requireKept(snapshot, chain, pipeline, id);
+        }
         if (!followers.isEmpty()) {
             notes.add(
                     "the steps of %s now also list %s, to run after the new step"

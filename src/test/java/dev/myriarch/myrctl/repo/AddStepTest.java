@@ -137,6 +137,67 @@ final class AddStepTest {
     }
 
     @Test
+    void parserDoesNotMoveBehindTheMaskOfAChild() throws IOException {
+        Path child = start().resolveSibling("child.yaml");
+        add("parse-json");
+        Files.writeString(
+                child,
+                """
+                apiVersion: myriarch.dev/v1alpha1
+                kind: Blueprint
+                metadata: {name: child}
+                spec:
+                  extends: linux-host
+                """);
+        run("add mask-field --param field=user --blueprint child");
+        String drop = "step drop-logs-by-text --param text=ping";
+        assertThat(refused(drop)).contains("after transform/mask-field in blueprint child");
+
+        Files.writeString(
+                child,
+                Files.readString(child) + "  steps: {logs: [{processor: transform/mask-field}]}\n");
+        assertThat(add(drop)).contains("now also list transform/parse-json");
+    }
+
+    @Test
+    void requiredMaskStaysBeforeAParserASecondDestinationAndACounter() {
+        start();
+        add("step mask");
+        CommandRun.object(
+                folder,
+                "gitops/team/fleet.yaml",
+                "Fleet",
+                "team",
+                """
+                blueprint: linux-host
+                priority: 500
+                selector: {matchAttributes: {team: a}}
+                parameters: {gatewayEndpoint: "gateway:4317"}
+                """);
+        CommandRun.object(
+                folder,
+                "gitops/boundary.yaml",
+                "Boundary",
+                "team",
+                """
+                directory: team
+                agents: {matchAttributes: {team: a}}
+                fleets: [team]
+                requiredProcessors: [{step: mask, blueprint: linux-host, signals: [logs, traces]}]
+                """);
+        add("otlp-http --param endpoint=https://b.example.com --param whenFull=drop");
+        add("count-logs --param metric=n --param labels=user");
+        assertThat(
+                        add(
+                                "step parse-regex --param pattern=password=(?P<given>.+) --param source=shop"))
+                .contains("a boundary requires mask");
+        assertThat(processors(""))
+                .endsWith("transform/mask", "transform/parse-regex", "resource/unmark.source");
+        assertThat(run("render --attr team=a"))
+                .contains("logs/otlp-http.export", "logs/count-logs.export");
+    }
+
+    @Test
     void fixRenamesTheComponentsThatStepsName() throws IOException {
         Path blueprint = start();
         Files.writeString(
