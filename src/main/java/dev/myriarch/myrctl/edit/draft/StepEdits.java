@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.edit.draft;
 
+import dev.myriarch.delivery.catalogue.ChildProcessorOrder;
 import dev.myriarch.delivery.catalogue.StepOrder;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.Step;
@@ -103,6 +104,8 @@ record StepEdits(String pipeline) {
      * @param when the condition under which an agent has the processor
      */
     private DraftFiles listed(DraftFiles before, String id, Value when) {
+        ChildProcessorOrder.requireKept(
+                before.snapshot(), before.rendering().chain(), pipeline, id);
         DraftFiles files =
                 before.editBlueprintFile(file ->
                         StepFileEdit.addProcessor(file, before.blueprint().name(), pipeline, id));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -102,6 +103,26 @@ final class StepEditsTest {
         edit.draft = edit.draft.undo();
         edit.remove("transform/delete-field");
         assertThat(edit.text(BLUEPRINT)).doesNotContain("delete-field", "deleteField");
+    }
+
+    @Test
+    void aPastedParserDoesNotMoveBehindTheProcessorsOfAChild() {
+        DraftFixture edit = DraftFixture.starter(folder);
+        edit.paste("parse-json");
+        CommandRun.object(
+                edit.root,
+                "blueprints/child.yaml",
+                "Blueprint",
+                "child",
+                """
+                extends: linux-host
+                config: {processors: {transform/own: {}}}
+                lists: [{path: "service::pipelines::logs::processors", add: transform/own}]
+                """);
+        edit.refresh();
+        edit.add("sample-logs", "");
+        assertThatThrownBy(() -> edit.move("filter/sample-logs", 1))
+                .hasMessageContaining("after transform/own in blueprint child");
     }
 
     @Test
