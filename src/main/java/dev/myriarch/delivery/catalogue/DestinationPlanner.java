@@ -24,27 +24,6 @@ import java.util.function.BinaryOperator;
  * a forward connector. Pure; confined to one addition.
  */
 final class DestinationPlanner {
-    private static final String PIPELINE =
-            """
-            connectors:
-              %1$s: {}
-            service:
-              pipelines:
-                # A pipeline of its own, so that other exporters get the %2$s unchanged.
-                %2$s/%3$s:
-                  receivers: [%1$s]
-                  processors: [%4$s]
-                  exporters: [%5$s]
-            """;
-
-    private static final String ISOLATING_BATCH =
-            """
-            # Discards the error of a full queue. Sources would otherwise pause, and repeat data
-            # to the other exporters.
-            batch/%s:
-              timeout: 0s
-            """;
-
     private static final String COPY_GUARD =
             """
             # With this exporter, the collector copies the records for the pipeline below. Without it,
@@ -193,7 +172,7 @@ final class DestinationPlanner {
                 match.filter(signal)
                         .map(each -> "filter/" + id + ":\n" + each.indent(2))
                         .orElse("");
-        String batch = dropsWhenFull() ? ISOLATING_BATCH.formatted(id) : "";
+        String batch = dropsWhenFull() ? isolatingBatch(id) : "";
         String definitions =
                 filter.indent(2)
                         + entryProcessors.replaceFirst("^processors:\n", "")
@@ -211,12 +190,23 @@ final class DestinationPlanner {
         }
         return processors
                 + (exporters.isEmpty() ? "" : "exporters:\n" + exporters.indent(2))
-                + PIPELINE.formatted(
-                        "forward/" + id,
-                        signal,
-                        request.name().text() + ExportNames.SUFFIX,
-                        String.join(", ", ids),
-                        end);
+                + """
+                connectors:
+                  %1$s: {}
+                service:
+                  pipelines:
+                    # A pipeline of its own, so that other exporters get the %2$s unchanged.
+                    %2$s/%3$s:
+                      receivers: [%1$s]
+                      processors: [%4$s]
+                      exporters: [%5$s]
+                """
+                        .formatted(
+                                "forward/" + id,
+                                signal,
+                                request.name().text() + ExportNames.SUFFIX,
+                                String.join(", ", ids),
+                                end);
     }
 
     /** The counts enter a pipeline at its start, so its required processors apply to them. */
@@ -285,5 +275,15 @@ final class DestinationPlanner {
 
     private static MyriarchException invalid(String message) {
         return new MyriarchException(ErrorCode.VALIDATION_FAILED, message);
+    }
+
+    private static String isolatingBatch(String id) {
+        return """
+        # Discards the error of a full queue. Sources would otherwise pause, and repeat data
+        # to the other exporters.
+        batch/%s:
+          timeout: 0s
+        """
+                .formatted(id);
     }
 }

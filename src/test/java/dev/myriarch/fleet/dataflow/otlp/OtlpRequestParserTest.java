@@ -214,7 +214,7 @@ class OtlpRequestParserTest {
                     (MetricsReport)
                             recorded("0.164-elasticsearch-metrics-" + i, MetricsReader::new)
                                     .getFirst();
-            history = history.addRejected(logs.rejected()).add(metrics, at(4 * i));
+            history = history.addRejected(logs.rejected()).add(metrics, at(4L * i));
         }
 
         ComponentRef exporter = new ComponentRef(FlowComponentKind.EXPORTER, "elasticsearch/main");
