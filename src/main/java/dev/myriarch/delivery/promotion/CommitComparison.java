@@ -42,7 +42,7 @@ public final class CommitComparison {
      */
     public CommitRules.Commit ofActive(Fleet fleet, Map<String, String> earlierNames) {
         Snapshot active = history.evaluated();
-        Step last = promotion.steps().getLast();
+        PromotionStep last = promotion.steps().getLast();
         FleetSource next = new FleetSource(active, fleet);
         Map<String, FleetChange> upstreams = new HashMap<>();
         Set<String> separate = new HashSet<>();
@@ -86,7 +86,7 @@ public final class CommitComparison {
                 RevertRules.candidates(promotion, own).stream()
                         .filter(step -> since(step, next).isEmpty())
                         .findFirst()
-                        .map(Step::number);
+                        .map(PromotionStep::number);
         Map<String, FleetChange> stored = new HashMap<>(upstreams);
         stored.replaceAll((_, change) -> change.withPartial(Set.of()));
         return new CommitRules.Commit(
@@ -132,13 +132,13 @@ public final class CommitComparison {
                 .collect(Collectors.toSet());
     }
 
-    private FleetChange since(Step step, FleetSource next) {
+    private FleetChange since(PromotionStep step, FleetSource next) {
         return source(step)
                 .map(earlier -> comparison.ofAgents(promotion.fleet(), earlier, next))
                 .orElse(FleetChange.UNKNOWN);
     }
 
-    private Optional<FleetSource> source(Step step) {
+    private Optional<FleetSource> source(PromotionStep step) {
         return history.source(step.revision(), step.source().declaredAs());
     }
 }

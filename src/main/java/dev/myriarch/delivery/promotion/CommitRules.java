@@ -40,8 +40,15 @@ public final class CommitRules {
     /** Creates the promotion of a fleet that already runs this revision. */
     public static Promotion running(
             String fleet, Fleet.After after, PromotedRevision source, Instant now) {
-        Step first =
-                new Step(0, source, now, FleetChange.NONE, Map.of(), Set.of(), Step.Progress.NEW);
+        PromotionStep first =
+                new PromotionStep(
+                        0,
+                        source,
+                        now,
+                        FleetChange.NONE,
+                        Map.of(),
+                        Set.of(),
+                        PromotionStep.Progress.NEW);
         return new Promotion(
                 fleet,
                 after,
@@ -56,7 +63,7 @@ public final class CommitRules {
 
     /** Adds a further revision that the fleet has run without waiting. */
     public static Promotion alsoRunning(Promotion promotion, Commit commit, Instant now) {
-        List<Step> steps = new ArrayList<>(add(promotion, commit, now).steps());
+        List<PromotionStep> steps = new ArrayList<>(add(promotion, commit, now).steps());
         steps.add(steps.removeLast().ranEarlier());
         return promotion.with(steps);
     }
@@ -72,9 +79,15 @@ public final class CommitRules {
             PromotedRevision source,
             Map<String, FleetChange> unsettled,
             Instant now) {
-        Step first =
-                new Step(
-                        0, source, now, FleetChange.UNKNOWN, Map.of(), Set.of(), Step.Progress.NEW);
+        PromotionStep first =
+                new PromotionStep(
+                        0,
+                        source,
+                        now,
+                        FleetChange.UNKNOWN,
+                        Map.of(),
+                        Set.of(),
+                        PromotionStep.Progress.NEW);
         for (var each : unsettled.entrySet()) {
             first = waitingFor(each.getKey(), each.getValue(), first);
         }
@@ -90,7 +103,8 @@ public final class CommitRules {
                 List.of());
     }
 
-    private static Step waitingFor(String upstream, FleetChange change, Step step) {
+    private static PromotionStep waitingFor(
+            String upstream, FleetChange change, PromotionStep step) {
         Set<String> waitsFor = new HashSet<>(step.waitsFor());
         waitsFor.add(upstream);
         return step.with(step.soaks(), waitsFor).with(upstream, Soak.of(change, Map.of(), false));
@@ -107,9 +121,9 @@ public final class CommitRules {
             String fleet,
             Fleet.After after,
             Map<String, String> earlierNames) {
-        List<Step> steps = new ArrayList<>();
-        for (Step step : promotion.steps()) {
-            Step next =
+        List<PromotionStep> steps = new ArrayList<>();
+        for (PromotionStep step : promotion.steps()) {
+            PromotionStep next =
                     step.with(
                             renamed(step.soaks(), earlierNames),
                             earlierNames.keySet().stream()
@@ -141,7 +155,7 @@ public final class CommitRules {
         if (index < 0) {
             return promotion;
         }
-        List<Step> steps = new ArrayList<>(promotion.steps());
+        List<PromotionStep> steps = new ArrayList<>(promotion.steps());
         steps.set(
                 index,
                 steps.get(index)
@@ -165,7 +179,7 @@ public final class CommitRules {
      * earlier steps.
      */
     public static Promotion withRoom(Promotion promotion) {
-        List<Step> steps = promotion.steps();
+        List<PromotionStep> steps = promotion.steps();
         boolean hasFailed =
                 steps.getLast().soaks().values().stream()
                         .anyMatch(soak ->
@@ -186,7 +200,7 @@ public final class CommitRules {
     }
 
     public static Promotion add(Promotion promotion, Commit commit, Instant now) {
-        List<Step> steps = new ArrayList<>(promotion.steps());
+        List<PromotionStep> steps = new ArrayList<>(promotion.steps());
         Map<String, Soak> soaks = new HashMap<>();
         commit.upstreams()
                 .forEach((upstream, change) -> {
@@ -208,17 +222,17 @@ public final class CommitRules {
                         .filter(index -> index == reverted || undoes(commit, steps.get(index)))
                         .findFirst()
                         .orElse(steps.size());
-        steps.subList(undone, steps.size()).replaceAll(Step::replaced);
+        steps.subList(undone, steps.size()).replaceAll(PromotionStep::replaced);
         boolean mayWait = reverted < 0 && !commit.own().isEmpty();
         steps.add(
-                new Step(
+                new PromotionStep(
                         steps.getLast().number() + 1,
                         commit.source(),
                         now,
                         commit.own(),
                         soaks,
                         mayWait ? commit.upstreams().keySet() : Set.of(),
-                        Step.Progress.NEW));
+                        PromotionStep.Progress.NEW));
         return compared(promotion.with(steps), commit.upstreams().keySet());
     }
 
@@ -227,7 +241,7 @@ public final class CommitRules {
      * there.
      */
     private static Promotion compared(Promotion promotion, Set<String> upstreams) {
-        List<Step> steps = new ArrayList<>(promotion.steps());
+        List<PromotionStep> steps = new ArrayList<>(promotion.steps());
         int last = steps.size() - 1;
         OwnValues own = new OwnValues(steps);
         Set<String> waitsFor = new HashSet<>(steps.getLast().waitsFor());
@@ -239,7 +253,7 @@ public final class CommitRules {
             }
             required.replacedEarly()
                     .forEach((index, values) -> {
-                        Step step = steps.get(index);
+                        PromotionStep step = steps.get(index);
                         steps.set(
                                 index,
                                 step.with(
@@ -254,7 +268,7 @@ public final class CommitRules {
     }
 
     /** Where the stored settings cannot tell, a change that is soaking counts as undone. */
-    private static boolean undoes(Commit commit, Step step) {
+    private static boolean undoes(Commit commit, PromotionStep step) {
         if (!step.isPending() || commit.own().isEmpty()) {
             return false;
         }
@@ -272,9 +286,9 @@ public final class CommitRules {
      * soaked, that commit can no longer soak alone, so its versions are included.
      */
     private static Map<Program, String> versions(
-            List<Step> steps, String upstream, FleetChange change) {
+            List<PromotionStep> steps, String upstream, FleetChange change) {
         Map<Program, String> versions = new EnumMap<>(Program.class);
-        for (Step step : steps) {
+        for (PromotionStep step : steps) {
             versions.keySet().removeAll(step.change(upstream).versions().keySet());
             step.soak(upstream)
                     .filter(soak ->

@@ -86,8 +86,8 @@ public final class HotfixCheck {
     }
 
     private static Optional<String> refusal(Promotion promotion, int index) {
-        List<Step> steps = promotion.steps();
-        Step step = steps.get(index);
+        List<PromotionStep> steps = promotion.steps();
+        PromotionStep step = steps.get(index);
         if (promotion.promotedIndex() < 0
                 || HotfixId.parse(promotion.base().revision()).isPresent()) {
             return Optional.of(

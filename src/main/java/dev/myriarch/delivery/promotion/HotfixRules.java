@@ -53,7 +53,7 @@ public final class HotfixRules {
     }
 
     /** The hotfix as which a pending step is promoted. */
-    public static Optional<Hotfix> of(Promotion promotion, Step step) {
+    public static Optional<Hotfix> of(Promotion promotion, PromotionStep step) {
         return promotion.hotfixes().wanted().stream()
                 .filter(fix ->
                         step.isPending()
@@ -64,8 +64,8 @@ public final class HotfixRules {
 
     /** With a request for the step at this index, which is not the first. */
     public static Promotion plus(
-            Promotion promotion, int index, Step.Skip request, Instant lastRevert) {
-        Step step = promotion.steps().get(index);
+            Promotion promotion, int index, PromotionStep.Skip request, Instant lastRevert) {
+        PromotionStep step = promotion.steps().get(index);
         var patch = new Hotfix.Patch(promotion.steps().get(index - 1).revision(), step.revision());
         return promotion.with(
                 promotion
@@ -123,7 +123,7 @@ public final class HotfixRules {
         FleetChange fix = promotion.steps().get(first).own();
         Map<Long, List<FleetChange.Setting>> latest = new HashMap<>();
         Set<Long> retained = new HashSet<>();
-        for (Step step : promotion.steps().subList(first, index + 1)) {
+        for (PromotionStep step : promotion.steps().subList(first, index + 1)) {
             if (step.own().isIncomplete()) {
                 return false;
             }

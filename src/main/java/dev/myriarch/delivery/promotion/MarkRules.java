@@ -46,7 +46,7 @@ public final class MarkRules {
         marks.reversed().stream()
                 .filter(Mark::isOpen)
                 .forEach(mark -> rules.applyOpen(mark, position));
-        List<Step> steps = new ArrayList<>(promotion.steps());
+        List<PromotionStep> steps = new ArrayList<>(promotion.steps());
         rules.soaks.forEach(
                 (index, soak) -> steps.set(index, steps.get(index).with(upstream, soak)));
         return promotion.with(steps);

@@ -22,7 +22,7 @@ final class OwnValues {
 
     private record Given(int index, long value) {}
 
-    OwnValues(List<Step> steps) {
+    OwnValues(List<PromotionStep> steps) {
         editedAt = new int[steps.size()];
         Arrays.fill(editedAt, NEVER);
         Map<Long, List<Given>> current = new HashMap<>();

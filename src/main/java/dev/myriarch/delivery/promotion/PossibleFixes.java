@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 final class PossibleFixes {
     private final Promotion promotion;
-    private final List<Step> steps;
+    private final List<PromotionStep> steps;
     private final String upstream;
     private final OwnValues own;
     private final List<Integer> fixed;
@@ -62,7 +62,7 @@ final class PossibleFixes {
 
     /** Recent steps have consecutive numbers, and only those have soaks. */
     int clearedAt(int index) {
-        Step step = steps.get(index);
+        PromotionStep step = steps.get(index);
         long distance =
                 step.soak(upstream).orElseThrow().notes().clearedAt().orElseThrow() - step.number();
         return Math.clamp(index + distance, index, steps.size() - 1);
@@ -86,7 +86,7 @@ final class PossibleFixes {
     List<Requirement> ofRemovedCopies(int index) {
         List<Requirement> found = new ArrayList<>();
         for (int failed : fixed) {
-            Step step = steps.get(failed);
+            PromotionStep step = steps.get(failed);
             if (step.isPending()
                     || index <= clearedAt(failed)
                     || upstreamFixes(failed)
@@ -115,7 +115,7 @@ final class PossibleFixes {
     }
 
     /** Whether the step is a revert, and only waiting steps have what it removes of the fix. */
-    private boolean revertsOnlyPending(Step step, int fix) {
+    private boolean revertsOnlyPending(PromotionStep step, int fix) {
         // The fleet runs a hotfix although its step is pending.
         if (step.waitsFor().contains(upstream) || !HotfixRules.ahead(promotion).isEmpty()) {
             return false;
@@ -162,7 +162,7 @@ final class PossibleFixes {
         return upstreamOnly.computeIfAbsent(
                 index,
                 _ -> {
-                    Step step = steps.get(index);
+                    PromotionStep step = steps.get(index);
                     Set<Long> paths = new HashSet<>(change(index).paths());
                     if (step.isSharedWith(upstream) && !step.own().isOnlyForLaterAgents()) {
                         step.own().paths().stream()

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public record Promotion(
         String fleet,
         Fleet.After after,
-        List<Step> steps,
+        List<PromotionStep> steps,
         Map<String, Upstream.Condition> conditions,
         Instant observedAt,
         List<String> brought,
@@ -75,7 +75,7 @@ public record Promotion(
                         .orElse(-1);
     }
 
-    int lastIndex(Predicate<Step> test) {
+    int lastIndex(Predicate<PromotionStep> test) {
         int index = steps.size() - 1;
         while (index >= 0 && !test.test(steps.get(index))) {
             index--;
@@ -83,7 +83,7 @@ public record Promotion(
         return index;
     }
 
-    public List<Step> pending() {
+    public List<PromotionStep> pending() {
         return steps.subList(promotedIndex() + 1, steps.size());
     }
 
@@ -98,10 +98,10 @@ public record Promotion(
     }
 
     /** The promoted revision and the earlier ones that differed for the fleet, the latest first. */
-    List<Step> revertTargets() {
-        List<Step> targets = new ArrayList<>();
+    List<PromotionStep> revertTargets() {
+        List<PromotionStep> targets = new ArrayList<>();
         boolean differs = true;
-        for (Step step : steps.subList(0, promotedIndex() + 1).reversed()) {
+        for (PromotionStep step : steps.subList(0, promotedIndex() + 1).reversed()) {
             if (differs && step.isKnownGood()) {
                 targets.add(step);
                 differs = false;
@@ -119,7 +119,7 @@ public record Promotion(
                                         hotfixes.keptRevisions())
                                 .filter(each -> !each.isEmpty()),
                         Stream.concat(revertTargets().stream(), pending().stream())
-                                .map(Step::revision))
+                                .map(PromotionStep::revision))
                 .distinct()
                 .toList();
     }
@@ -132,7 +132,7 @@ public record Promotion(
      * Replaces the steps. If that changes the promoted revision, the agents must be evaluated
      * again.
      */
-    public Promotion with(List<Step> next) {
+    public Promotion with(List<PromotionStep> next) {
         Promotion changed =
                 new Promotion(
                         fleet,

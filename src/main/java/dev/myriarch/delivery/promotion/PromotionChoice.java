@@ -31,7 +31,7 @@ public record PromotionChoice(
         PromotionOutcome outcome,
         List<Carried> carried) {
     /** Stands in for the operator while nothing is stored. */
-    static final Step.Skip PREVIEW = new Step.Skip("", "", Instant.EPOCH);
+    static final PromotionStep.Skip PREVIEW = new PromotionStep.Skip("", "", Instant.EPOCH);
 
     private static final int MIN_PREFIX = 4;
     private static final int ID_DIGITS = 16;
@@ -129,12 +129,12 @@ public record PromotionChoice(
                 .collect(Collectors.toSet());
     }
 
-    static boolean isWaiting(Promotion promotion, Step step) {
+    static boolean isWaiting(Promotion promotion, PromotionStep step) {
         return !step.own().isEmpty() && HotfixRules.of(promotion, step).isEmpty();
     }
 
     private static Carried carried(Promotion promotion, int index, Set<String> failed) {
-        Step step = promotion.steps().get(index);
+        PromotionStep step = promotion.steps().get(index);
         Stage stage = Stages.of(promotion, step.revision()).orElseThrow();
         boolean hasFailed =
                 stage.waits().stream()
@@ -159,7 +159,7 @@ public record PromotionChoice(
     }
 
     private static Optional<String> refusal(Promotion promotion, int index) {
-        Step step = promotion.steps().get(index);
+        PromotionStep step = promotion.steps().get(index);
         if (index < HotfixRules.floor(promotion)) {
             return Optional.of(
                     "that revision lacks a hotfix of the fleet; promote %s or a later one"
@@ -182,7 +182,7 @@ public record PromotionChoice(
         }
         List<String> found =
                 promotion.pending().stream()
-                        .map(Step::revision)
+                        .map(PromotionStep::revision)
                         .filter(each ->
                                 each.equals(wanted)
                                         || (wanted.length() >= MIN_PREFIX

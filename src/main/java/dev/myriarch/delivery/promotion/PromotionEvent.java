@@ -101,7 +101,7 @@ public record PromotionEvent(Type type, String fleet, String revision, String te
                 .collect(Collectors.joining());
     }
 
-    private static boolean isPromoted(Step step, Promotion after) {
+    private static boolean isPromoted(PromotionStep step, Promotion after) {
         return after.steps().stream()
                 .anyMatch(each ->
                         each.number() == step.number() && !each.isPending() && !each.isReverted());

@@ -31,7 +31,7 @@ public final class PromotionPass {
             blockers.put(upstream, new UpstreamBlockers(promotion, upstream));
         }
         for (int index = 0; index < promotion.steps().size(); index++) {
-            Step step = promotion.steps().get(index);
+            PromotionStep step = promotion.steps().get(index);
             boolean counts = step.isPending() && step.progress().skip().isEmpty();
             boolean isReplaced = step.progress().isReplaced();
             List<Wait> waits = new ArrayList<>();

@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.promotion;
 
-import dev.myriarch.delivery.promotion.Step.Status;
+import dev.myriarch.delivery.promotion.PromotionStep.Status;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class PromotionRules {
      */
     public static Promotion advance(Promotion promotion, Optional<String> good, Instant now) {
         PromotionPass pass = new PromotionPass(promotion);
-        List<Step> steps = new ArrayList<>(promotion.steps());
+        List<PromotionStep> steps = new ArrayList<>(promotion.steps());
         int from = promotion.promotedIndex();
         int to = steps.size() - 1;
         while (to > from && !pass.isReady(to)) {
@@ -54,10 +54,10 @@ public final class PromotionRules {
 
     /** Commits for other fleets must not push out what a revert needs. */
     private static Promotion trimmed(Promotion promotion) {
-        List<Step> steps = promotion.steps();
+        List<PromotionStep> steps = promotion.steps();
         int recent = Math.max(0, promotion.promotedIndex() + 1 - MAX_PASSED);
-        List<Long> targets = promotion.revertTargets().stream().map(Step::number).toList();
-        List<Step> older =
+        List<Long> targets = promotion.revertTargets().stream().map(PromotionStep::number).toList();
+        List<PromotionStep> older =
                 steps.subList(0, recent).reversed().stream()
                         .filter(step -> !step.own().isEmpty() || targets.contains(step.number()))
                         .limit(MAX_OLDER)
@@ -67,13 +67,16 @@ public final class PromotionRules {
                 Stream.concat(older.reversed().stream(), steps.stream().skip(recent)).toList());
     }
 
-    private static List<String> changing(List<Step> steps) {
-        return steps.stream().filter(step -> !step.own().isEmpty()).map(Step::revision).toList();
+    private static List<String> changing(List<PromotionStep> steps) {
+        return steps.stream()
+                .filter(step -> !step.own().isEmpty())
+                .map(PromotionStep::revision)
+                .toList();
     }
 
     /** The pending step of this revision and those before it no longer wait. */
-    static Promotion skip(Promotion promotion, int last, Step.Skip skip) {
-        List<Step> steps = new ArrayList<>(promotion.steps());
+    static Promotion skip(Promotion promotion, int last, PromotionStep.Skip skip) {
+        List<PromotionStep> steps = new ArrayList<>(promotion.steps());
         steps.subList(promotion.promotedIndex() + 1, last + 1)
                 .replaceAll(step -> step.progress().skip().isPresent() ? step : step.skipped(skip));
         return promotion.with(steps);

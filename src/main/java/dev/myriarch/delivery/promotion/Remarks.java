@@ -21,7 +21,7 @@ final class Remarks {
     private static final int MAX_NAMED = 5;
 
     private final PromotionPass pass;
-    private final List<Step> steps;
+    private final List<PromotionStep> steps;
     private final List<List<Remark>> byStep = new ArrayList<>();
     private final Set<Remark> aboutSoak = new HashSet<>();
 
@@ -96,7 +96,7 @@ final class Remarks {
         Set<String> parts = new TreeSet<>();
         int promoted = pass.promotion().promotedIndex();
         for (int index = 0; index < steps.size(); index++) {
-            Step step = steps.get(index);
+            PromotionStep step = steps.get(index);
             int at = step.isPending() ? steps.size() - 1 : promoted;
             for (Requirement each : pass.requirements(upstream, index)) {
                 if (each.goneAt() > at && (each.isOfValue() || pass.keeps(at, index))) {
@@ -115,7 +115,7 @@ final class Remarks {
                                                 .limit(MAX_NAMED)
                                                 .collect(Collectors.joining("; "))));
             }
-            if (step.progress().status() == Step.Status.PROMOTED) {
+            if (step.progress().status() == PromotionStep.Status.PROMOTED) {
                 parts.clear();
             }
         }

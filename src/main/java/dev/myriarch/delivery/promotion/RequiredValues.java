@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * asks for the steps in order.
  */
 final class RequiredValues {
-    private final List<Step> steps;
+    private final List<PromotionStep> steps;
     private final String upstream;
     private final UpstreamValues theirs;
     private final OwnValues own;
@@ -38,7 +38,8 @@ final class RequiredValues {
      */
     private final Map<Long, List<Tracked>> counterparts = new HashMap<>();
 
-    RequiredValues(List<Step> steps, String upstream, UpstreamValues theirs, OwnValues own) {
+    RequiredValues(
+            List<PromotionStep> steps, String upstream, UpstreamValues theirs, OwnValues own) {
         this.steps = steps;
         this.upstream = upstream;
         this.theirs = theirs;
@@ -49,7 +50,7 @@ final class RequiredValues {
 
     /** Each with the first step that no longer depends on it. */
     Map<Tracked, Integer> of(int index) {
-        Step step = steps.get(index);
+        PromotionStep step = steps.get(index);
         Map<Tracked, Integer> required = new LinkedHashMap<>();
         for (Setting setting : step.own().settings()) {
             waiting.getOrDefault(setting.to(), List.of())
@@ -143,7 +144,7 @@ final class RequiredValues {
     /**
      * The step that replaces the value, and through the same edit what stands for it in the fleet.
      */
-    private int replacedInBoth(Tracked value, Step step, Set<Integer> unmatchedEnds) {
+    private int replacedInBoth(Tracked value, PromotionStep step, Set<Integer> unmatchedEnds) {
 
         if (step.own().settings().isEmpty()
                 || step.own().isOnlyForLaterAgents()

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * are indexes of steps. Immutable once it is built.
  */
 final class Requirements {
-    private final List<Step> steps;
+    private final List<PromotionStep> steps;
     private final String upstream;
     private final Duration soakTime;
     private final UpstreamValues values;
@@ -46,7 +46,7 @@ final class Requirements {
         int latest = -1;
         int incomplete = -1;
         for (int index = 0; index < steps.size(); index++) {
-            Step step = steps.get(index);
+            PromotionStep step = steps.get(index);
             latest = step.soak(upstream).isPresent() ? index : latest;
             incomplete = step.change(upstream).isIncomplete() ? index : incomplete;
             List<Requirement> found = new ArrayList<>(fixes.ofRemovedCopies(index));

@@ -39,13 +39,13 @@ public final class RevertRules {
                                 each.revision(),
                                 each.state() != FleetRevisions.State.GOOD
                                         || !record.marksOn(each.revision()).isEmpty()));
-        List<Step> steps = new ArrayList<>(promotion.steps());
+        List<PromotionStep> steps = new ArrayList<>(promotion.steps());
         boolean isFailing = false;
         boolean hasVerdict = false;
         // The first change since the last verdict; one rollout brings all from there.
         int brought = -1;
         for (int index = 0; index <= promotion.promotedIndex(); index++) {
-            Step step = steps.get(index);
+            PromotionStep step = steps.get(index);
             if (hasVerdict && brought < 0 && !step.own().isEmpty()) {
                 brought = index;
             }
@@ -65,11 +65,11 @@ public final class RevertRules {
     }
 
     /** The good steps that the change may return the fleet to, the likeliest first. */
-    static List<Step> candidates(Promotion promotion, FleetChange change) {
+    static List<PromotionStep> candidates(Promotion promotion, FleetChange change) {
         Map<Long, Long> restored = new HashMap<>();
         // By path, the values that the fleet had at the step.
         Map<Long, Set<Long>> values = new HashMap<>();
-        for (Step step : promotion.steps().reversed()) {
+        for (PromotionStep step : promotion.steps().reversed()) {
             restored.put(
                     step.number(),
                     change.settings().stream()
@@ -91,7 +91,7 @@ public final class RevertRules {
                 .toList();
     }
 
-    private static List<Step> goodTargets(Promotion promotion) {
+    private static List<PromotionStep> goodTargets(Promotion promotion) {
         return promotion.revertTargets().stream()
                 .filter(step -> !step.progress().hasFailed())
                 .toList();
@@ -118,7 +118,7 @@ public final class RevertRules {
     }
 
     private static int firstRestored(Promotion promotion, CommitRules.Commit commit) {
-        List<Step> steps = promotion.steps();
+        List<PromotionStep> steps = promotion.steps();
         if (commit.sameAs().isPresent()) {
             int same = promotion.lastIndex(step -> step.number() == commit.sameAs().get());
             return same + 1 < steps.size() ? same + 1 : -1;
@@ -143,14 +143,15 @@ public final class RevertRules {
     }
 
     /** Whether the fleet had, or could have had, the values from before this passed step. */
-    private static boolean restoresGoodValues(List<Step> steps, int index) {
+    private static boolean restoresGoodValues(List<PromotionStep> steps, int index) {
         FleetChange change = steps.get(index).own();
-        List<Step> earlier = steps.subList(0, index).reversed();
-        List<Step> doubtful =
+        List<PromotionStep> earlier = steps.subList(0, index).reversed();
+        List<PromotionStep> doubtful =
                 earlier.stream()
                         .takeWhile(step ->
                                 step.progress().hasFailed()
-                                        || step.progress().status() == Step.Status.INCLUDED)
+                                        || step.progress().status()
+                                                == PromotionStep.Status.INCLUDED)
                         .toList();
         if (doubtful.isEmpty() && earlier.getFirst().isKnownGood()) {
             return true;
@@ -161,9 +162,10 @@ public final class RevertRules {
     }
 
     /** Ends the waits of the reverted steps. */
-    static void apply(List<Step> steps, int first, CommitRules.Commit commit, Promotion before) {
+    static void apply(
+            List<PromotionStep> steps, int first, CommitRules.Commit commit, Promotion before) {
         int last = commit.sameAs().isPresent() ? steps.size() : first + 1;
-        steps.subList(first, last).replaceAll(Step::withoutWaits);
+        steps.subList(first, last).replaceAll(PromotionStep::withoutWaits);
         int promoted = before.promotedIndex();
         if (first > promoted
                 || steps.stream()
@@ -171,7 +173,8 @@ public final class RevertRules {
             return;
         }
         List<FleetChange> changes =
-                Stream.concat(steps.stream().map(Step::own), Stream.of(commit.own())).toList();
+                Stream.concat(steps.stream().map(PromotionStep::own), Stream.of(commit.own()))
+                        .toList();
         withoutOnlyReverted(before, changes, first, promoted)
                 .ifPresent(index ->
                         steps.subList(index + 1, promoted + 1)
@@ -180,13 +183,18 @@ public final class RevertRules {
 
     /** The step that the fleet returns to when the promotion of this one is withdrawn. */
     static Optional<Integer> previous(Promotion promotion, int index) {
-        List<Step> steps = promotion.steps();
+        List<PromotionStep> steps = promotion.steps();
         return withoutOnlyReverted(
-                        promotion, steps.stream().map(Step::own).toList(), index, index - 1)
+                        promotion,
+                        steps.stream().map(PromotionStep::own).toList(),
+                        index,
+                        index - 1)
                 .or(() ->
                         steps.subList(0, index).reversed().stream()
                                 .filter(step ->
-                                        step.progress().status().compareTo(Step.Status.ELIGIBLE)
+                                        step.progress()
+                                                        .status()
+                                                        .compareTo(PromotionStep.Status.ELIGIBLE)
                                                 >= 0)
                                 .map(steps::indexOf)
                                 .findFirst());
@@ -209,7 +217,7 @@ public final class RevertRules {
     }
 
     /** A version from before the fleet had upstream fleets can come without a change. */
-    private static boolean keepsVersions(List<Step> steps) {
+    private static boolean keepsVersions(List<PromotionStep> steps) {
         return IntStream.range(1, steps.size())
                 .filter(index -> steps.get(index).own().versions().isEmpty())
                 .allMatch(index -> {
@@ -243,7 +251,7 @@ public final class RevertRules {
         Map<Integer, Boolean> reverts = new TreeMap<>();
         Map<Long, Integer> byInverse = new HashMap<>();
         for (int index = 0; index < promotion.steps().size(); index++) {
-            Step step = promotion.steps().get(index);
+            PromotionStep step = promotion.steps().get(index);
             Integer reverted = byInverse.get(step.own().forward());
             if (reverted != null && step.isPending()) {
                 // A revert that is itself reverted no longer asks for anything.
@@ -251,7 +259,7 @@ public final class RevertRules {
                 if (!wasRevert
                         && step.waitsFor().isEmpty()
                         && HotfixRules.of(promotion, step).isEmpty()) {
-                    Step earlier = promotion.steps().get(reverted);
+                    PromotionStep earlier = promotion.steps().get(reverted);
                     reverts.put(
                             index,
                             earlier.isPending() && HotfixRules.of(promotion, earlier).isEmpty());

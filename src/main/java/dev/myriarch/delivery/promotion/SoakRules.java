@@ -43,10 +43,10 @@ public final class SoakRules {
         int completed = completed(promotion, good);
         boolean isAwaited =
                 promotion.pending().stream().anyMatch(step -> step.waitsFor().contains(upstream));
-        List<Step> steps = promotion.steps();
+        List<PromotionStep> steps = promotion.steps();
         return IntStream.range(0, steps.size())
                 .filter(index -> {
-                    Step step = steps.get(index);
+                    PromotionStep step = steps.get(index);
                     return step.soak(upstream)
                                     .filter(soak ->
                                             switch (soak.state()) {
@@ -78,7 +78,7 @@ public final class SoakRules {
      * @return at most {@code open}
      */
     private static int firstUnsoaked(Promotion promotion, String upstream, int open) {
-        List<Step> steps = promotion.steps();
+        List<PromotionStep> steps = promotion.steps();
         int soaked =
                 promotion.lastIndex(step ->
                         step.soak(upstream)
@@ -136,7 +136,7 @@ public final class SoakRules {
      * What the next observation does if nothing has changed but the soak time that a commit sets.
      */
     public static Promotion withPresentSoakTime(Promotion promotion) {
-        List<Step> steps = new ArrayList<>(promotion.steps());
+        List<PromotionStep> steps = new ArrayList<>(promotion.steps());
         for (String name : promotion.after().fleets()) {
             if (promotion.condition(name).health() == Health.CLEAN) {
                 steps.replaceAll(step ->
@@ -182,7 +182,7 @@ public final class SoakRules {
      */
     public static Promotion withoutFailed(Promotion promotion, String name, FleetRevisions own) {
         Optional<String> good = own.good().map(FleetRevisions.Entry::revision);
-        List<Step> unfinished =
+        List<PromotionStep> unfinished =
                 promotion
                         .steps()
                         .subList(completed(promotion, good) + 1, promotion.promotedIndex() + 1);
@@ -203,7 +203,7 @@ public final class SoakRules {
             String name,
             Optional<String> good,
             Predicate<Requirement> isLost) {
-        List<Step> steps = new ArrayList<>(promotion.steps());
+        List<PromotionStep> steps = new ArrayList<>(promotion.steps());
         Requirements required = new Requirements(promotion, name, new OwnValues(steps));
         IntStream.rangeClosed(completed(promotion, good) + 1, promotion.promotedIndex())
                 .filter(index -> steps.get(index).progress().skip().isEmpty())
@@ -212,7 +212,8 @@ public final class SoakRules {
                 .findFirst()
                 .flatMap(index -> RevertRules.previous(promotion, index))
                 .ifPresent(target ->
-                        steps.subList(target + 1, steps.size()).replaceAll(Step::pendingAgain));
+                        steps.subList(target + 1, steps.size())
+                                .replaceAll(PromotionStep::pendingAgain));
         return promotion.with(steps);
     }
 
@@ -222,7 +223,7 @@ public final class SoakRules {
 
     private static Promotion observe(
             Promotion promotion, String name, Upstream upstream, Duration elapsed) {
-        List<Step> steps = new ArrayList<>(promotion.steps());
+        List<PromotionStep> steps = new ArrayList<>(promotion.steps());
         int position = position(promotion, upstream);
         Health health = upstream.condition().health();
         Duration soakTime = promotion.after().soak();
@@ -231,7 +232,7 @@ public final class SoakRules {
         int nextSoak = steps.size();
         Set<Program> changedLater = new HashSet<>();
         for (int index = steps.size() - 1; index >= 0; index--) {
-            Step step = steps.get(index);
+            PromotionStep step = steps.get(index);
             Soak soak = step.soaks().get(name);
             if (soak == null) {
                 continue;
@@ -302,7 +303,7 @@ public final class SoakRules {
      *
      * @param steps from that of the soak to the next soak
      */
-    private static Optional<Proof> proof(Soak soak, List<Step> steps, Upstream upstream) {
+    private static Optional<Proof> proof(Soak soak, List<PromotionStep> steps, Upstream upstream) {
         List<Upstream.Evidence> own =
                 upstream.evidence().stream()
                         .filter(each ->
@@ -311,7 +312,7 @@ public final class SoakRules {
                                                 each.to().equals(soak.versions().get(program)))
                                         .orElseGet(() ->
                                                 steps.stream()
-                                                        .map(Step::revision)
+                                                        .map(PromotionStep::revision)
                                                         .anyMatch(each.to()::equals)))
                         .toList();
         boolean isIdle =
@@ -334,7 +335,7 @@ public final class SoakRules {
     }
 
     /** Empty if none of these revisions has a recent rollout. */
-    private static Optional<Boolean> ran(List<Step> steps, Upstream upstream) {
+    private static Optional<Boolean> ran(List<PromotionStep> steps, Upstream upstream) {
         return steps.stream()
                 .flatMap(step -> Stream.ofNullable(upstream.ran().get(step.revision())))
                 .reduce(Boolean::logicalOr);

@@ -40,7 +40,7 @@ public record SoakSkips(PromotionStore store, RevisionStore revisions, HotfixChe
      * @throws MyriarchException when that revision does not wait, or the preview is outdated
      */
     public PromotionChoice skip(
-            String fleet, PromotionChoice.Request request, String shown, Step.Skip skip) {
+            String fleet, PromotionChoice.Request request, String shown, PromotionStep.Skip skip) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             PromotionChoice choice = preview(fleet, request);
             if (choice.target().isEmpty()) {
@@ -72,7 +72,7 @@ public record SoakSkips(PromotionStore store, RevisionStore revisions, HotfixChe
                 "the promotion of fleet %s has changed meanwhile; try again".formatted(fleet));
     }
 
-    private static AuditEvent audit(PromotionChoice choice, Step.Skip skip) {
+    private static AuditEvent audit(PromotionChoice choice, PromotionStep.Skip skip) {
         Map<String, String> details =
                 new TreeMap<>(
                         Map.of(

@@ -25,7 +25,7 @@ public record Stage(
         boolean changesFleet,
         List<Wait> waits,
         Optional<Instant> promotedAt,
-        Optional<Step.Skip> skip,
+        Optional<PromotionStep.Skip> skip,
         List<Remark> remarks,
         Optional<String> goesWith,
         List<Remedy> remedies) {

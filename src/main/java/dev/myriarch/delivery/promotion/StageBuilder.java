@@ -68,17 +68,17 @@ final class StageBuilder {
     }
 
     private List<Stage> build() {
-        List<Step> steps = promotion.steps();
+        List<PromotionStep> steps = promotion.steps();
         List<Stage> stages = new ArrayList<>();
         // The step with which this one reaches, or has reached, the fleet.
         int target = steps.size() - 1;
         // Whether a later step shows what the target waits for.
         boolean isShown = false;
         for (int index = steps.size() - 1; index >= 0; index--) {
-            Step step = steps.get(index);
+            PromotionStep step = steps.get(index);
             if (step.isPending()
                     ? index >= floor && !pass.verdict(index).isReplaced()
-                    : step.progress().status() == Step.Status.PROMOTED) {
+                    : step.progress().status() == PromotionStep.Status.PROMOTED) {
                 target = index;
                 isShown = false;
             }
@@ -90,7 +90,8 @@ final class StageBuilder {
                                 index,
                                 State.PROMOTED,
                                 Optional.of(fix.at()),
-                                Optional.of(new Step.Skip(fix.by(), fix.reason(), fix.at()))));
+                                Optional.of(
+                                        new PromotionStep.Skip(fix.by(), fix.reason(), fix.at()))));
             } else if (!step.isPending()) {
                 stages.add(
                         ended(
@@ -108,8 +109,9 @@ final class StageBuilder {
         return stages.reversed();
     }
 
-    private Stage ended(int index, State state, Optional<Instant> at, Optional<Step.Skip> skip) {
-        Step step = promotion.steps().get(index);
+    private Stage ended(
+            int index, State state, Optional<Instant> at, Optional<PromotionStep.Skip> skip) {
+        PromotionStep step = promotion.steps().get(index);
         return new Stage(
                 step.revision(),
                 state,
@@ -123,7 +125,7 @@ final class StageBuilder {
     }
 
     private Stage replaced(int index, int target) {
-        Step step = promotion.steps().get(index);
+        PromotionStep step = promotion.steps().get(index);
         boolean isKept = pass.keeps(target, index);
         return new Stage(
                 step.revision(),
@@ -138,7 +140,7 @@ final class StageBuilder {
     }
 
     private Stage waiting(int index, int target) {
-        Step step = promotion.steps().get(index);
+        PromotionStep step = promotion.steps().get(index);
         List<Wait> waits = pass.verdict(target).waits();
         return new Stage(
                 step.revision(),
@@ -167,7 +169,7 @@ final class StageBuilder {
             return List.of();
         }
         Wait blocker = worst.get();
-        Step step = promotion.steps().get(index);
+        PromotionStep step = promotion.steps().get(index);
         List<Remedy> remedies = new ArrayList<>();
         boolean isMarked =
                 marked.containsKey(blocker.upstream())
@@ -212,13 +214,13 @@ final class StageBuilder {
                         return blocker;
                     }
                     FleetChange change = promotion.steps().get(index).own();
-                    List<Step> earlier =
+                    List<PromotionStep> earlier =
                             promotion.steps().subList(promotion.promotedIndex() + 1, index);
 
                     Set<Long> restored = change.values();
                     return earlier.stream()
                             .filter(step -> !Collections.disjoint(restored, step.own().values()))
-                            .map(Step::revision)
+                            .map(PromotionStep::revision)
                             .findFirst()
                             .orElse(blocker);
                 });
@@ -229,7 +231,7 @@ final class StageBuilder {
         return reverts.computeIfAbsent(
                 revision,
                 _ -> {
-                    List<Step> steps = promotion.steps();
+                    List<PromotionStep> steps = promotion.steps();
                     int index = promotion.indexOf(revision);
                     return IntStream.range(promotion.promotedIndex() + 1, index)
                             .anyMatch(each ->

@@ -57,7 +57,7 @@ final class UpstreamValues {
         }
     }
 
-    UpstreamValues(List<Step> steps, String upstream) {
+    UpstreamValues(List<PromotionStep> steps, String upstream) {
         for (int index = 0; index < steps.size(); index++) {
             for (List<Setting> settings : byPath(steps.get(index).change(upstream)).values()) {
                 apply(settings, index);

@@ -21,7 +21,7 @@
  *
  * <ul>
  *   <li><i>The fleet</i>, and <i>own</i>: production. <i>Upstream</i>: staging.
- *   <li>{@link Step}: one accepted revision in production's list, pending or promoted.
+ *   <li>{@link PromotionStep}: one accepted revision in production's list, pending or promoted.
  *   <li><i>Value</i>: what a rendered configuration has at one path, stored as a hash.
  *   <li>{@link Soak}: the state and the soak time of one step's change in staging.
  *   <li>{@link Requirement}: a soak that must end before a step is promoted.

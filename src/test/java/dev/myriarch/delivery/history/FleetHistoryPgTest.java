@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.promotion.HotfixCheck;
 import dev.myriarch.delivery.promotion.PromotionChoice;
+import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.SoakSkips;
-import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
@@ -409,7 +409,7 @@ final class FleetHistoryPgTest {
                         name,
                         new PromotionChoice.Request("r3", isHotfix),
                         "",
-                        new Step.Skip("user:ada", "urgent", database.clock().instant()));
+                        new PromotionStep.Skip("user:ada", "urgent", database.clock().instant()));
 
         assertThat(outcome("r3")).isEqualTo("COMING PENDING");
         histories.record();

@@ -214,7 +214,7 @@ final class PromotionLab implements AutoCloseable {
                         "production",
                         new PromotionChoice.Request(revision, isHotfix),
                         "",
-                        new Step.Skip("user:1", "outage", database.clock().instant()));
+                        new PromotionStep.Skip("user:1", "outage", database.clock().instant()));
     }
 
     Snapshot active() {

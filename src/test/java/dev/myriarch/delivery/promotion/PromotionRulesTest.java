@@ -288,7 +288,7 @@ final class PromotionRulesTest {
     @Test
     void aFailureThatTheLastReleaseStoredWithoutAMarkStaysHeldAfterAnEdit() {
         run.shared("x", 0, 1);
-        Step step = run.promotion.steps().getLast();
+        PromotionStep step = run.promotion.steps().getLast();
         run.promotion =
                 run.promotion.with(
                         List.of(
@@ -626,8 +626,8 @@ final class PromotionRulesTest {
                         checked++;
                     }
                 }
-                for (Step step : each.promotion.steps()) {
-                    if (step.progress().status().compareTo(Step.Status.ELIGIBLE) >= 0) {
+                for (PromotionStep step : each.promotion.steps()) {
+                    if (step.progress().status().compareTo(PromotionStep.Status.ELIGIBLE) >= 0) {
                         proven.addAll(production.get((int) step.number()).values());
                     }
                 }

@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.promotion.api;
 
 import dev.myriarch.delivery.promotion.Promotion;
+import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.Stage;
 import dev.myriarch.delivery.promotion.Stages;
-import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.platform.domain.FleetScope;
@@ -48,7 +48,7 @@ public final class PromotionBodies {
                         .toList(),
                 stage.expectedAt(),
                 stage.promotedAt(),
-                stage.skip().map(Step.Skip::by),
-                stage.skip().map(Step.Skip::reason));
+                stage.skip().map(PromotionStep.Skip::by),
+                stage.skip().map(PromotionStep.Skip::reason));
     }
 }

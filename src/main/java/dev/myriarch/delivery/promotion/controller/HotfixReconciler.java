@@ -2,8 +2,8 @@ package dev.myriarch.delivery.promotion.controller;
 
 import dev.myriarch.delivery.promotion.HotfixRules;
 import dev.myriarch.delivery.promotion.Promotion;
+import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.PromotionStore;
-import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.delivery.promotion.hotfix.Hotfix;
 import dev.myriarch.delivery.promotion.hotfix.HotfixComposer;
 import dev.myriarch.delivery.promotion.hotfix.HotfixSources;
@@ -57,12 +57,12 @@ record HotfixReconciler(HotfixComposer composer, PromotionStore store) {
         }
         // A later hotfix has the same file, so the revert goes on top of both, or else it waits.
         Hotfix fix = undone.getLast();
-        Step last = promotion.steps().getLast();
+        PromotionStep last = promotion.steps().getLast();
         Promotion stacked =
                 HotfixRules.plus(
                         promotion,
                         promotion.steps().size() - 1,
-                        new Step.Skip(
+                        new PromotionStep.Skip(
                                 fix.by(),
                                 "reverts hotfix " + ShortRevision.of(fix.revision()),
                                 last.seenAt()),
@@ -91,7 +91,7 @@ record HotfixReconciler(HotfixComposer composer, PromotionStore store) {
                         .subList(0, HotfixRules.indexOf(promotion, fix))
                         .reversed()
                         .stream()
-                        .map(Step::own)
+                        .map(PromotionStep::own)
                         .filter(change::touches)
                         .limit(1)
                         .anyMatch(change::isInverseOf);
@@ -99,7 +99,7 @@ record HotfixReconciler(HotfixComposer composer, PromotionStore store) {
 
     /** Files alone do not show it: a commit may move the change to another file. */
     private boolean isUndone(Promotion promotion, Hotfix fix) {
-        Step last = promotion.steps().getLast();
+        PromotionStep last = promotion.steps().getLast();
         FleetChange change = change(promotion, fix);
         return last.own().isInverseOf(change)
                 || ((change.isEmpty() || last.own().touches(change))
@@ -145,10 +145,10 @@ record HotfixReconciler(HotfixComposer composer, PromotionStore store) {
                 || composes(next)) {
             return next;
         }
-        Map<Long, Step> passed =
+        Map<Long, PromotionStep> passed =
                 before.steps().stream()
                         .filter(step -> !step.isPending())
-                        .collect(Collectors.toMap(Step::number, Function.identity()));
+                        .collect(Collectors.toMap(PromotionStep::number, Function.identity()));
         return next.with(
                 next.steps().stream()
                         .map(step ->

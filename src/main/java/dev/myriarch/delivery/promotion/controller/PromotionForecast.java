@@ -4,11 +4,11 @@ import dev.myriarch.delivery.promotion.HotfixRules;
 import dev.myriarch.delivery.promotion.Promotion;
 import dev.myriarch.delivery.promotion.PromotionPass;
 import dev.myriarch.delivery.promotion.PromotionRules;
+import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.RevertRules;
 import dev.myriarch.delivery.promotion.SoakRules;
 import dev.myriarch.delivery.promotion.Stage;
 import dev.myriarch.delivery.promotion.Stages;
-import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.delivery.promotion.upstream.UpstreamObserver;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetComparison;
@@ -89,7 +89,7 @@ public final class PromotionForecast {
                 commits.log(
                         stored.values().stream()
                                 .flatMap(each -> each.steps().stream())
-                                .map(Step::revision)
+                                .map(PromotionStep::revision)
                                 .distinct()
                                 .toList());
         Map<String, Outcome> outcomes = new HashMap<>();
@@ -158,7 +158,7 @@ public final class PromotionForecast {
     private static Outcome outcome(
             Promotion promotion, Function<String, Optional<String>> ownCommit) {
         int last = promotion.steps().size() - 1;
-        Step step = promotion.steps().get(last);
+        PromotionStep step = promotion.steps().get(last);
         boolean isInEffect =
                 RevertRules.pendingReverts(promotion).getOrDefault(last, false)
                         || HotfixRules.of(promotion, step).isPresent();

@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.promotion.pg;
 
 import dev.myriarch.delivery.promotion.Promotion;
+import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.Proof;
 import dev.myriarch.delivery.promotion.Soak;
-import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.delivery.promotion.Upstream;
 import dev.myriarch.delivery.promotion.hotfix.Hotfixes;
 import dev.myriarch.fleet.assignment.FleetChange;
@@ -31,11 +31,11 @@ import java.util.stream.Stream;
  * The column {@code fleet_promotions.state}. A write compares the stored text with that of what it
  * has read, also in the previous release. So it gets no further field; see {@link
  * PromotionDetailsCodec}. For the same reason, keys keep their released names: {@code passage} is
- * {@link Step.Status}, {@code trials} is {@link Step#soaks}, and {@code cutShort} is {@link
- * Soak#replacedEarly}.
+ * {@link PromotionStep.Status}, {@code trials} is {@link PromotionStep#soaks}, and {@code cutShort}
+ * is {@link Soak#replacedEarly}.
  */
 final class PromotionCodec {
-    /** The stored names of {@link Step.Status}, in its order. */
+    /** The stored names of {@link PromotionStep.Status}, in its order. */
     private static final List<String> STATUSES = List.of("PENDING", "CARRIED", "PROVEN", "RAN");
 
     private PromotionCodec() {}
@@ -101,8 +101,8 @@ final class PromotionCodec {
         return Value.ofTexts(texts);
     }
 
-    private static Value step(Step step) {
-        Step.Progress progress = step.progress();
+    private static Value step(PromotionStep step) {
+        PromotionStep.Progress progress = step.progress();
         Map<String, Value> entries = new TreeMap<>();
         entries.put("number", Value.of(step.number()));
         entries.put("source", step.source().toValue());
@@ -112,7 +112,10 @@ final class PromotionCodec {
         entries.put("needs", Value.ofTexts(step.waitsFor().stream().sorted().toList()));
         entries.put(
                 "passage",
-                text(STATUSES.get(List.of(Step.Status.values()).indexOf(progress.status()))));
+                text(
+                        STATUSES.get(
+                                List.of(PromotionStep.Status.values())
+                                        .indexOf(progress.status()))));
         entries.put("replaced", Value.of(progress.isReplaced()));
         if (progress.hasFailed()) {
             entries.put("failed", Value.of(true));
@@ -122,11 +125,11 @@ final class PromotionCodec {
         return new Value.Mapping(entries);
     }
 
-    private static Step step(JsonObject stored, PromotionDetailsCodec details) {
+    private static PromotionStep step(JsonObject stored, PromotionDetailsCodec details) {
         long number = stored.integer("number", 0, Long.MAX_VALUE);
         PromotedRevision source = PromotedRevision.read(stored.textMap("source"));
         String key = PromotionDetailsCodec.key(number, source.revision());
-        return new Step(
+        return new PromotionStep(
                 number,
                 source,
                 Instant.parse(stored.text("seenAt")),
@@ -135,8 +138,9 @@ final class PromotionCodec {
                         stored.object("trials"),
                         (upstream, each) -> soak(each, details.notes(key, upstream))),
                 Set.copyOf(stored.texts("needs")),
-                new Step.Progress(
-                        List.of(Step.Status.values()).get(STATUSES.indexOf(stored.text("passage"))),
+                new PromotionStep.Progress(
+                        List.of(PromotionStep.Status.values())
+                                .get(STATUSES.indexOf(stored.text("passage"))),
                         stored.optionalText("promotedAt").map(Instant::parse),
                         stored.flag("replaced"),
                         stored.entries().containsKey("failed"),

@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.promotion.pg;
 
 import dev.myriarch.delivery.promotion.Promotion;
+import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.Soak;
-import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.delivery.promotion.Upstream;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.lib.base.Value;
@@ -27,7 +27,7 @@ record PromotionDetailsCodec(JsonObject stored) {
         Map<String, Value> retained = new TreeMap<>();
         Map<String, Value> partial = new TreeMap<>();
         Map<String, Value> notes = new TreeMap<>();
-        for (Step step : promotion.steps()) {
+        for (PromotionStep step : promotion.steps()) {
             String key = key(step.number(), step.revision());
             putHashes(retained, key, step.own().retained());
             putHashes(partial, key, step.own().partial());
@@ -89,7 +89,7 @@ record PromotionDetailsCodec(JsonObject stored) {
 
     /** Changes with each commit, observation, promotion and skip. */
     private static String fingerprint(Promotion promotion) {
-        Step last = promotion.steps().getLast();
+        PromotionStep last = promotion.steps().getLast();
         return "%s %s %s %s"
                 .formatted(
                         key(last.number(), last.revision()),

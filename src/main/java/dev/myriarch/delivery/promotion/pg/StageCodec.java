@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.promotion.pg;
 
+import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.Stage;
-import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.JsonObject;
 import java.time.Instant;
@@ -52,7 +52,7 @@ final class StageCodec {
         return new Value.Mapping(entries);
     }
 
-    static Value write(Step.Skip skip) {
+    static Value write(PromotionStep.Skip skip) {
         return Value.ofTexts(
                 Map.of("by", skip.by(), "reason", skip.reason(), "at", skip.at().toString()));
     }
@@ -95,8 +95,8 @@ final class StageCodec {
                         .toList());
     }
 
-    static Step.Skip skip(JsonObject stored) {
-        return new Step.Skip(
+    static PromotionStep.Skip skip(JsonObject stored) {
+        return new PromotionStep.Skip(
                 stored.text("by"), stored.text("reason"), Instant.parse(stored.text("at")));
     }
 

@@ -3,9 +3,9 @@ package dev.myriarch.delivery.recovery.api;
 import dev.myriarch.delivery.preview.RenderLimiter;
 import dev.myriarch.delivery.promotion.Promotion;
 import dev.myriarch.delivery.promotion.PromotionChoice;
+import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.SoakSkips;
 import dev.myriarch.delivery.promotion.Stage;
-import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.delivery.promotion.api.PromotionBodies;
 import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.delivery.recovery.plan.PromotionPlan;
@@ -143,7 +143,8 @@ public record PromotionHandlers(
                         found.name(),
                         wanted,
                         planId,
-                        new Step.Skip(found.caller().reference(), reason, clock.instant()));
+                        new PromotionStep.Skip(
+                                found.caller().reference(), reason, clock.instant()));
         require(stored, found);
         bus.publish(new BusEvent.FleetVersionChanged(found.name()));
         return stored;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.preview.PlannedDeclarations;
 import dev.myriarch.delivery.promotion.HotfixCheck;
 import dev.myriarch.delivery.promotion.PromotionChoice;
+import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.SoakSkips;
-import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.delivery.recovery.FleetReverts;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
@@ -310,7 +310,7 @@ final class DeclaredChangePgTest {
                         new PromotionChoice.Request(
                                 database.snapshot().current().orElseThrow().revision(), isHotfix),
                         "",
-                        new Step.Skip("user:1", "urgent", database.clock().instant()));
+                        new PromotionStep.Skip("user:1", "urgent", database.clock().instant()));
     }
 
     private PlannedDeclarations plan(String change) {

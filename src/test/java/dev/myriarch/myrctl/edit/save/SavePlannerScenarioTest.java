@@ -2,7 +2,6 @@ package dev.myriarch.myrctl.edit.save;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.promotion.Step;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.CommandRun;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param soaks by upstream fleet that it changes
  * @param waitsFor the upstream fleets in which this change must soak; see {@link Requirements}
  */
-public record Step(
+public record PromotionStep(
         long number,
         PromotedRevision source,
         Instant seenAt,
@@ -25,7 +25,7 @@ public record Step(
         Map<String, Soak> soaks,
         Set<String> waitsFor,
         Progress progress) {
-    public Step {
+    public PromotionStep {
         soaks = Map.copyOf(soaks);
         waitsFor = Set.copyOf(waitsFor);
     }
@@ -102,46 +102,46 @@ public record Step(
         return Optional.ofNullable(soaks.get(upstream));
     }
 
-    Step with(String upstream, Soak soak) {
+    PromotionStep with(String upstream, Soak soak) {
         Map<String, Soak> next = new HashMap<>(soaks);
         next.put(upstream, soak);
         return with(next, waitsFor);
     }
 
-    Step with(Map<String, Soak> nextSoaks, Set<String> nextWaits) {
-        return new Step(number, source, seenAt, own, nextSoaks, nextWaits, progress);
+    PromotionStep with(Map<String, Soak> nextSoaks, Set<String> nextWaits) {
+        return new PromotionStep(number, source, seenAt, own, nextSoaks, nextWaits, progress);
     }
 
-    Step withoutWaits() {
+    PromotionStep withoutWaits() {
         return with(soaks, Set.of());
     }
 
-    public Step passed(Status status, Instant at) {
+    public PromotionStep passed(Status status, Instant at) {
         return with(progress.with(status, Optional.of(at)));
     }
 
-    Step ranEarlier() {
+    PromotionStep ranEarlier() {
         return with(progress.with(Status.PROMOTED, Optional.empty()));
     }
 
-    Step pendingAgain() {
+    PromotionStep pendingAgain() {
         return with(progress.with(Status.PENDING, Optional.empty()));
     }
 
-    Step replaced() {
+    PromotionStep replaced() {
         return with(progress.with(true, progress.hasFailed(), progress.skip()));
     }
 
-    Step failed(boolean hasFailed) {
+    PromotionStep failed(boolean hasFailed) {
         return with(progress.with(progress.isReplaced(), hasFailed, progress.skip()));
     }
 
-    Step skipped(Skip skip) {
+    PromotionStep skipped(Skip skip) {
         return with(progress.with(progress.isReplaced(), progress.hasFailed(), Optional.of(skip)));
     }
 
-    private Step with(Progress next) {
-        return new Step(number, source, seenAt, own, soaks, waitsFor, next);
+    private PromotionStep with(Progress next) {
+        return new PromotionStep(number, source, seenAt, own, soaks, waitsFor, next);
     }
 
     /** What it changes for an upstream fleet. */
