@@ -86,6 +86,11 @@ final class GuardTablePgTest {
                             if (fleet.has(Guard.WAVE_CHECK)) {
                                 fleet.until(() -> fleet.status().equals("paused"));
                                 assertThat(fleet.describe()).contains("errors");
+                                assertThat(fleet.show())
+                                        .containsSubsequence(
+                                                "myrctl rollout retry",
+                                                "skip the failed check",
+                                                "myrctl rollout resume");
                                 assertThat(changed.getAsBoolean()).isFalse();
                             }
                             fleet.lift();
@@ -109,9 +114,41 @@ final class GuardTablePgTest {
             BooleanSupplier moved = () -> !fleet.host(2).runs().get("batch").equals("v0");
             assertThat(fleet.within(OBSERVED_TICKS, moved)).isFalse();
             assertThat(fleet.describe()).contains("paused", "attributes/mask", "leavesPath");
+            assertThat(fleet.show())
+                    .contains("myrctl rollout rollback")
+                    .doesNotContain("commit undo");
 
             fleet.run("commit accept " + world.git.head().sha());
             fleet.until(moved);
+        }
+    }
+
+    @Test
+    void fleetIsUpToDateOnceAMoveIsRolledBackAndUndoneInGit(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            var fleet = new GuardedFleet(world, Optional.empty());
+            fleet.addFleet("masked", 2, "service.name: otelcol-contrib");
+            fleet.edit("shop", ", attributes/mask]", "]");
+            fleet.start(2);
+            fleet.delete("masked");
+            String move = fleet.push();
+            fleet.until(() -> fleet.status().equals("paused"));
+            fleet.run("rollout rollback shop");
+            fleet.until(() -> fleet.status().equals("rolled_back"));
+            world.tick();
+            List<String> status = List.of("status", "shop");
+            assertThat(world.leader().myrctl(status).transcript()).contains("1 commit behind");
+
+            fleet.addFleet("masked", 2, "service.name: otelcol-contrib");
+            fleet.push();
+            world.tick();
+            assertThat(world.leader().myrctl(status).transcript())
+                    .contains("the moved hosts have left again");
+            fleet.run("commit accept %s --fleet shop".formatted(move));
+            world.tick();
+
+            assertThat(world.leader().myrctl(status).transcript())
+                    .doesNotContain("behind", "unresolved", "commit a fix");
         }
     }
 

@@ -216,6 +216,13 @@ final class GuardedFleet {
                         Json.write(rollout.at("waiting")));
     }
 
+    /** What {@code myrctl rollout show} prints, which includes the next step. */
+    String show() {
+        return world.leader()
+                .myrctl(List.of("rollout", "show", text(rollout(), "id")))
+                .transcript();
+    }
+
     String status() {
         return text(rollout(), "status");
     }

@@ -41,6 +41,7 @@ public record Circumstances(
         FAILED_HOSTS,
         /** No host has succeeded, and none is left to continue with. */
         ONLY_FAILED_HOSTS,
+        FAILED_WAVE_CHECK,
         /** A finding pauses the rollout until an operator accepts it. */
         PAUSING_FINDING,
         /** An exporter cannot reach its destination, which an outage would explain too. */
@@ -77,6 +78,7 @@ public record Circumstances(
                 .plus(
                         Fact.ONLY_FAILED_HOSTS,
                         hasFailed && counts.failedOrRolledBack() == counts.eligible())
+                .plus(Fact.FAILED_WAVE_CHECK, rollout.hasFailedCheck())
                 .plus(Fact.PAUSING_FINDING, !DataFlowNotes.pausing(rollout).isEmpty())
                 .plus(
                         Fact.RETRYABLE_EXPORT,

@@ -131,7 +131,13 @@ final class KindProgress {
         Optional<Delivery> own = latest(index);
         if (own.filter(Delivery::wasStopped).isPresent()) {
             // A revert that has reached every host cannot be repeated.
-            return own.get().rollout().purpose() == RolloutPurpose.REVERT && hosts.lacking() == 0;
+            boolean isRevert = own.get().rollout().purpose() == RolloutPurpose.REVERT;
+            // Entries without commits have only moved hosts in. No later entry says that they left.
+            boolean isMove =
+                    index > reached
+                            && history.entries().subList(reached + 1, index + 1).stream()
+                                    .allMatch(each -> each.commits().isEmpty());
+            return (isRevert || isMove) && hosts.lacking() == 0;
         }
         return hosts.lacking() == 0
                 || (hosts.current() > 0

@@ -100,6 +100,13 @@ public record Rollout(
                 .orElse(state.currentWave());
     }
 
+    /** A retry runs that wave check again, and a resume skips it. */
+    public boolean hasFailedCheck() {
+        return !waves.isEmpty()
+                && waves.get(checkedWave()).checks().stream()
+                        .anyMatch(check -> check.standing() == CheckState.Standing.FAILED);
+    }
+
     private boolean awaitsChecks(int wave) {
         return waves.get(wave).checks().stream().anyMatch(check -> !check.result().endsWave());
     }

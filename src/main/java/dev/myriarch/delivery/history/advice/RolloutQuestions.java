@@ -104,6 +104,7 @@ final class RolloutQuestions {
     private NextStep ofStop(boolean isPaused) {
         List<NextAnswer> answers = new ArrayList<>(ifOutageOrBad());
         boolean hasFailedHosts = reason.has(Fact.FAILED_HOSTS);
+        boolean hasFailedCheck = reason.has(Fact.FAILED_WAVE_CHECK);
         if (hasFailedHosts) {
             answers.add(
                     at.onRollout(Kind.RETRY, "try the failed hosts again")
@@ -111,13 +112,18 @@ final class RolloutQuestions {
                                     reason.has(Fact.RETRYABLE_EXPORT)
                                             ? "it was down and has recovered, or you have repaired the hosts"
                                             : "you have repaired the hosts or the destination"));
+        } else if (hasFailedCheck) {
+            answers.add(
+                    at.onRollout(Kind.RETRY, "run the wave's checks again")
+                            .onlyIf("the check failed for another reason, which is gone"));
         }
         if (isPaused && reason.has(Fact.PAUSING_FINDING)) {
             accept().or(() -> at.offer(HistoryAction.Kind.OTHER, Kind.ACCEPT_FINDING))
                     .ifPresent(each -> answers.add(each.onlyIf("the effect is intended")));
         } else if (isPaused && !reason.has(Fact.ONLY_FAILED_HOSTS)) {
+            String skip = hasFailedCheck ? "skip the failed check, and " : "";
             answers.add(
-                    at.onRollout(Kind.RESUME, "continue with the remaining hosts")
+                    at.onRollout(Kind.RESUME, skip + "continue with the remaining hosts")
                             .onlyIf(
                                     hasFailedHosts
                                             ? "the change is fine, and the failed hosts can stay behind"
@@ -161,7 +167,12 @@ final class RolloutQuestions {
                             accept.onlyIf("it cannot, and the fault is gone")));
         }
         List<NextAnswer> answers = new ArrayList<>(ifOutageOrBad());
-        answers.add(accept.onlyIf("the effect is intended or harmless"));
+        answers.add(
+                accept.onlyIf(
+                        "the effect is intended or harmless"
+                                + (suspects.stream().anyMatch(this::isMove)
+                                        ? ", or the moved hosts have left again"
+                                        : "")));
         List<HistoryEntry> all = at.view().of(at.fleet()).entries();
         if (!entries.isEmpty() && !entries.contains(all.getLast())) {
             answers.add(
@@ -219,8 +230,7 @@ final class RolloutQuestions {
                     suspects.stream()
                             .filter(each -> !at.commits().isUndo(each))
                             .limit(MAX_UNDOS)
-                            .map(each ->
-                                    at.onCommit(Kind.UNDO, each).onlyIf(each.label() + " is bad"))
+                            .map(each -> undo(each).onlyIf(each.label() + " is bad"))
                             .toList();
             if (!undos.isEmpty()) {
                 return undos;
@@ -243,6 +253,26 @@ final class RolloutQuestions {
                         .map(answer::about)
                         .orElse(answer)
                         .onlyIf(subject() + " is bad"));
+    }
+
+    /**
+     * A revision that only moves hosts into the fleet has no commit of that fleet, and {@code
+     * myrctl commit undo} rejects it.
+     */
+    private boolean isMove(OwnCommit suspect) {
+        return entries.stream().noneMatch(each -> each.commits().contains(suspect));
+    }
+
+    private NextAnswer undo(OwnCommit suspect) {
+        if (!isMove(suspect)) {
+            return at.onCommit(Kind.UNDO, suspect);
+        }
+        String inGit = "undo the change in Git";
+        NextAnswer answer =
+                isOver
+                        ? at.plain(Kind.FIX, inGit)
+                        : at.onRollout(Kind.ROLLBACK, "return the changed hosts, then " + inGit);
+        return answer.about(suspect);
     }
 
     private NextAnswer repair() {

@@ -260,7 +260,7 @@ public final class ActionRules {
     private static Optional<String> again(RolloutView view, int aborted) {
         TargetCounts counts = view.rollout().counts();
         if (counts.of(TargetStatus.FAILED) + counts.of(TargetStatus.SKIPPED) + aborted == 0
-                && !CheckSteps.hasFailed(view.rollout())) {
+                && !view.rollout().hasFailedCheck()) {
             return Optional.of("no agent failed or was skipped");
         }
         return view.surroundings().replaced()

@@ -248,9 +248,4 @@ public final class CheckSteps {
                 .filter(index -> !declared(policy, index).isEmpty())
                 .findFirst();
     }
-
-    static boolean hasFailed(Rollout rollout) {
-        return rollout.waves().get(rollout.checkedWave()).checks().stream()
-                .anyMatch(check -> check.standing() == Standing.FAILED);
-    }
 }

@@ -208,7 +208,7 @@ public final class OperatorSteps {
     /** False when there is none that still is to have what the rollout brings. */
     private static boolean retry(RolloutDraft draft, Retry retry, Requested request) {
         List<AgentId> again = retry.agents();
-        if (again.isEmpty() && !CheckSteps.hasFailed(draft.context().rollout())) {
+        if (again.isEmpty() && !draft.context().rollout().hasFailedCheck()) {
             return false;
         }
         CheckSteps.reset(draft, retry.waves());
