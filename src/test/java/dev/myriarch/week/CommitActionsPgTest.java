@@ -152,6 +152,16 @@ final class CommitActionsPgTest {
                 .contains("brings back what was undone: " + first.substring(0, 7));
     }
 
+    @Test
+    void anUndoSkipsTheFirstRunOfAChangeThatWasAppliedAgainAndUndone() {
+        run("push pay.batch=v1; until pay-production.batch=v1; wait 3");
+        run("git-revert v1; until pay-production.batch=v0; wait 3");
+        run("push pay.batch=v1; until pay-production.batch=v1; wait 3");
+        run("revert pay-production; wait 3; push pay.batch=v2; until pay-production.batch=v2");
+
+        run("wait 3; undo v2; wait 4; expect pay-production.batch=v0");
+    }
+
     /** The failure of v2 restarts the soak of v1, whose loss is in every later baseline. */
     @Test
     void aRenameHoldsTheSoakAfterAnotherFleetTakesTheOldName() {

@@ -158,8 +158,15 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                                                         .label(commits.fleet(), each.revision()))));
         return candidates.stream()
                 .filter(EarlierRevision::good)
-                .findFirst()
-                .map(EarlierRevision::revision);
+                .map(EarlierRevision::revision)
+                // A skipped revision may have applied a reverted commit again. A revision from
+                // before that revert has the same fault.
+                .filter(target ->
+                        candidates.stream()
+                                .filter(each -> !each.good())
+                                .noneMatch(skipped ->
+                                        commits.revertsAnyOf(skipped.revision(), target)))
+                .findFirst();
     }
 
     /**

@@ -36,6 +36,14 @@ public record FleetCommits(
                 .anyMatch(since -> withoutReverted(since).contains(commit));
     }
 
+    /** Whether a commit that only the later revision has reverts one of the earlier revision. */
+    public boolean revertsAnyOf(String later, String earlier) {
+        List<FleetCommit> own = of(earlier);
+        return minus(of(later), own).stream()
+                .flatMap(each -> log.revertedBy(each).stream())
+                .anyMatch(sha -> own.stream().anyMatch(each -> each.sha().equals(sha)));
+    }
+
     public boolean isKnown() {
         return current.stream().allMatch(log::isCompleteSince);
     }
