@@ -229,6 +229,8 @@ final class StepPlannerTest {
                     mask patterns=a(?<!b)c>                  | lookbehind are not supported
                     mask patterns=a(?!b)                     | lookbehind are not supported
                     rename-field field=a to=a                | must differ from field
+                    deduplicate-logs interval=0s             | greater than zero
+                    deduplicate-logs interval=-1s            | greater than zero
                     """)
     void refusesAValueThatCannotWork(String command, String message) {
         CommandRun run = repository.tryAdd("linux-host", command.split(" "));

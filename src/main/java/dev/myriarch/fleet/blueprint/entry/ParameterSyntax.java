@@ -2,6 +2,7 @@ package dev.myriarch.fleet.blueprint.entry;
 
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.TextPattern;
+import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Nearest;
 import dev.myriarch.lib.base.Value;
 import java.time.ZoneId;
@@ -25,6 +26,7 @@ public enum ParameterSyntax {
     SEARCH,
     TIME_FORMAT,
     TIME_ZONE,
+    POSITIVE_DURATION,
     FIELD,
     FIELD_OR_BODY,
     /** Another field than the one in the parameter {@code field}. */
@@ -59,7 +61,7 @@ public enum ParameterSyntax {
     public boolean isDeclared() {
         return switch (this) {
             case SETTING, REGEX, REGEX_WITH_GROUPS, SEARCH, TIME_FORMAT, TIME_ZONE -> true;
-            case VALUE_PATTERNS -> true;
+            case VALUE_PATTERNS, POSITIVE_DURATION -> true;
             case MASK_KINDS, FIELDS, SIGNAL -> false;
             case FIELD, FIELD_OR_BODY, OTHER_FIELD, FIELD_AND_VALUE, SOURCE -> false;
             case FIELD_AND_PATTERN, LITERAL -> false;
@@ -104,6 +106,10 @@ public enum ParameterSyntax {
                                     || (text.contains("%") && STRPTIME.matcher(text).matches()),
                             "must be a strptime format such as %d/%b/%Y:%H:%M:%S %z, or empty for ISO 8601 and Unix time");
             case TIME_ZONE -> timeZone(text);
+            case POSITIVE_DURATION ->
+                    unless(
+                            GoDuration.parse(text).filter(each -> each.nanos() > 0).isPresent(),
+                            "must be a duration greater than zero, such as 10s");
             case FIELD -> field(text);
             case FIELD_OR_BODY -> text.equals(RecordField.BODY) ? Optional.empty() : field(text);
             case OTHER_FIELD ->

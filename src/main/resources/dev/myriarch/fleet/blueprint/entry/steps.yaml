@@ -439,7 +439,7 @@ loses:
   - On a crash, the records of one interval. They wait in memory after their source has acknowledged them.
   - While a destination's queue is full, all records of the pipeline, also those outside source and where. The processor drops them instead of making the sources wait.
 parameters:
-  - {name: interval, type: duration, description: Time for which records are collected and delayed., default: 10s}
+  - {name: interval, type: duration, syntax: positive-duration, description: Time for which records are collected and delayed., default: 10s}
   - {name: ignore, type: list, syntax: fields, description: Fields in which equal records may differ., default: [time, timestamp, ts, "@timestamp"]}
 config: |
   processors:

@@ -160,7 +160,8 @@ final class StepVersionsTest {
             case OTHER_FIELD, FIELD_AND_VALUE, FIELD_AND_PATTERN -> Optional.of(text + "=" + text);
             case REGEX_WITH_GROUPS -> Optional.of("(?P<a>" + text + ")");
             case TIME_FORMAT -> Optional.of("%Y" + text.replaceAll("[\\d%]", ""));
-            case TIME_ZONE, LITERAL, SOURCE, MASK_KINDS, SIGNAL -> Optional.empty();
+            case TIME_ZONE, POSITIVE_DURATION, LITERAL, SOURCE, MASK_KINDS, SIGNAL ->
+                    Optional.empty();
         };
     }
 
