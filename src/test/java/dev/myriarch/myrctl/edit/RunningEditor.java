@@ -47,24 +47,31 @@ public record RunningEditor(ProcessUnderTest process, URI url, HttpClient client
         return Supervisor.folder().orElseThrow().resolve(Supervisor.COLLECTOR).toString();
     }
 
-    /** With the JVM flags of the archive. Its temporary files go to {@code .tmp} in the folder. */
+    /**
+     * The program that {@code -Dedit.myrctl} names, or else the classes of the build. Those get the
+     * JVM flags of the archive, and put temporary files into {@code .tmp} in the folder.
+     */
+    private static List<String> myrctl(Path folder) throws IOException {
+        String packaged = System.getProperty("edit.myrctl", "");
+        if (!packaged.isEmpty()) {
+            return List.of(packaged);
+        }
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx1g",
+                "-XX:+UseSerialGC",
+                "-XX:+UseCompactObjectHeaders",
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + Files.createDirectories(folder.resolve(".tmp")),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Myrctl.class.getName());
+    }
+
     public static RunningEditor start(
             Path folder, String collector, Map<String, String> environment, String... options)
             throws IOException {
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString()));
-        command.addAll(
-                List.of(
-                        "-Xmx1g",
-                        "-XX:+UseSerialGC",
-                        "-XX:+UseCompactObjectHeaders",
-                        "-XX:TieredStopAtLevel=1"));
-        command.add("-Djava.io.tmpdir=" + Files.createDirectories(folder.resolve(".tmp")));
-        command.addAll(
-                List.of("-cp", System.getProperty("java.class.path"), Myrctl.class.getName()));
+        List<String> command = new ArrayList<>(myrctl(folder));
         command.addAll(
                 List.of(
                         "edit",
