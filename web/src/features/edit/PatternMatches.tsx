@@ -4,20 +4,24 @@ import { sentence } from '../../shared/lib/sentence';
 import { post } from './client';
 import styles from './Edit.module.css';
 import { Refusal } from './Notice';
+import { useKnownState } from './queries';
 import type { Matches } from './types';
 
 const TYPING_PAUSE_MILLIS = 150;
 
-/** What a pattern matches in the loaded records. myrctl matches, because a browser lacks RE2. */
-export function PatternMatches(request: {
+type MatchRequest = {
   pattern: string;
   field: string | undefined;
   step: string | undefined;
   /** For a pattern that the receiver applies to the lines of a file. */
   subject?: 'lines';
-}) {
+};
+
+/** What a pattern matches in the loaded records. myrctl matches, because a browser lacks RE2. */
+export function PatternMatches(request: MatchRequest) {
+  const version = useKnownState()?.version;
   const { data, error, isPlaceholderData } = useQuery({
-    queryKey: ['match', request],
+    queryKey: ['match', version, request],
     queryFn: async ({ signal }) => {
       await new Promise((resolve) => setTimeout(resolve, TYPING_PAUSE_MILLIS));
       signal.throwIfAborted();
@@ -28,7 +32,7 @@ export function PatternMatches(request: {
   if (!data) return <Refusal error={error} />;
   return (
     <div className={styles.matches} aria-busy={isPlaceholderData}>
-      <p role="status">{summary(data)}</p>
+      <p role="status">{summary(data, placeOf(request))}</p>
       {'examples' in data && (
         <>
           {data.examples.map(({ before, match, after, groups }, index) => (
@@ -69,10 +73,16 @@ export function ConditionMatches({ condition }: { condition: string }) {
   );
 }
 
-function summary(result: Matches): string {
+/** Where myrctl takes the records from. A new step may get others, once it has its position. */
+function placeOf({ step, field }: MatchRequest): string {
+  if (step) return 'before this step';
+  return !field || field === '.' ? 'before all steps' : 'after all steps';
+}
+
+function summary(result: Matches, place: string): string {
   if ('problem' in result) return sentence(result.problem);
   const { total, tested, matched } = result;
-  if (total === 0) return 'No loaded record has text in this field.';
+  if (total === 0) return `No loaded record has text in this field ${place}.`;
   const rest = tested < total ? ` ${countText(total - tested)} more were not tested.` : '';
-  return `Matches ${countText(matched)} of ${plural(tested, 'record')}, without the other conditions.${rest}`;
+  return `Matches ${countText(matched)} of ${plural(tested, 'record')} ${place}, without the other conditions.${rest}`;
 }

@@ -69,8 +69,12 @@ export function useEditState(): { state: EditState | undefined; error: Error | n
     void follow();
     return () => stop.abort();
   }, [client]);
-  const { data } = useQuery<EditState>({ queryKey: STATE, queryFn: skipToken, gcTime: Infinity });
-  return { state: data, error };
+  return { state: useKnownState(), error };
+}
+
+/** The newest state that has arrived. It sends no request. */
+export function useKnownState(): EditState | undefined {
+  return useQuery<EditState>({ queryKey: STATE, queryFn: skipToken, gcTime: Infinity }).data;
 }
 
 export function useChange<Path extends keyof Changes>(path: Path, onDone?: () => void) {
