@@ -16,6 +16,8 @@ processors:
 exporters:
   - gomod: go.opentelemetry.io/collector/exporter/nopexporter v0.149.0
   - gomod: go.opentelemetry.io/collector/exporter/otlphttpexporter v0.149.0
+connectors:
+  - gomod: go.opentelemetry.io/collector/connector/forwardconnector v0.149.0
 extensions:
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/extension/opampextension v0.149.0
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/extension/healthcheckextension v0.149.0
