@@ -194,7 +194,7 @@ final class StepAdditionPlanner {
                 });
     }
 
-    /** A mask fits anywhere, but a parser's pattern may not match a masked line. */
+    /** A mask can precede a parser, but the parser's pattern may not match a masked line. */
     private boolean needsResult(Step step) {
         return isLater(
                 step.use().isEmpty()

@@ -111,16 +111,20 @@ public final class StepEntries {
                 .toList();
     }
 
-    /** Empty for a step that fits anywhere. */
+    /** Empty for a step that can precede any other. */
     public Optional<Stage> stage(Step step) {
         return step.use().isEmpty()
                 ? stageOfProcessor(step.name())
                 : of(step).flatMap(CatalogueEntry::step).map(ProcessingStep::stage);
     }
 
-    /** By the entry that the ID names; see {@link InstanceName#idName}. */
+    /** The entry that the ID names, which need not exist; see {@link InstanceName#idName}. */
+    public static String entryOfProcessor(String id) {
+        return id.substring(id.indexOf('/') + 1).split("\\.", 2)[0];
+    }
+
     public Optional<Stage> stageOfProcessor(String id) {
-        return latest(id.substring(id.indexOf('/') + 1).split("\\.", 2)[0])
+        return latest(entryOfProcessor(id))
                 .map(versions::get)
                 .flatMap(CatalogueEntry::step)
                 .map(ProcessingStep::stage);

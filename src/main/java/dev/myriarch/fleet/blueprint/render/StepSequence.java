@@ -140,9 +140,17 @@ public final class StepSequence {
     }
 
     private static boolean isLater(Optional<Stage> stage, Step step) {
-        return stage.flatMap(other ->
-                        StepEntries.bundled().stage(step).filter(own -> other.compareTo(own) > 0))
-                .isPresent();
+        Optional<Stage> own =
+                isMask(step) ? Optional.of(Stage.RECORDS) : StepEntries.bundled().stage(step);
+        return stage.isPresent() && own.isPresent() && stage.get().compareTo(own.get()) > 0;
+    }
+
+    /** A mask can precede any step, but after {@link Stage#OUTPUT} a field has lost its name. */
+    private static boolean isMask(Step step) {
+        return step.use()
+                .map(Step.Use::entry)
+                .orElseGet(() -> StepEntries.entryOfProcessor(step.name()))
+                .equals("mask");
     }
 
     private static boolean mayShareData(Step one, Step other) {

@@ -186,6 +186,22 @@ final class StepExpansionTest {
     }
 
     @Test
+    void maskWarnsOnlyAfterTheMessageHasLostItsName() {
+        String parent = logs("{use: sample-logs@1}, {use: extract-message@1}");
+        String mask = "use: mask@1, with: {fields: [msg]}";
+        assertThat(StepBlueprints.of(parent, logs("{%s}".formatted(mask))).issues())
+                .filteredOn(each -> each.is(IssueCode.STEP_ORDER))
+                .singleElement()
+                .satisfies(each -> assertThat(each.message()).contains("before: extract-message"));
+        assertThat(
+                        StepBlueprints.of(
+                                        parent,
+                                        logs("{%s, before: extract-message}".formatted(mask)))
+                                .issues())
+                .noneMatch(each -> each.is(IssueCode.STEP_ORDER));
+    }
+
+    @Test
     void orderAgainstTheStagesIsKeptWithAWarning() {
         TestRepository repository =
                 StepBlueprints.of(
