@@ -195,34 +195,29 @@ async function containerLogs() {
   await see('body.msg', records);
 }
 
-/** Without records: no test collector has both logdedup and the preview's forward connector. */
 async function deduplicate() {
   await choose('dedupe', 'Deduplicate');
   await see('On a crash', dialog);
-  await press('Add', dialog);
-  await dialog.waitFor({ state: 'hidden' });
+  await submit();
+  await see('4 → 2');
   await press(/^Deduplicate logs/, steps);
   await see('On a crash');
-  assert.equal(await steps.locator('> li').count(), 3);
+  await records.getByRole('row', { name: /attributes.log_count.* 3/ }).waitFor();
+  assert.equal(await steps.locator('> li').count(), 4);
   await press('Review and save');
   await see('- use: deduplicate-logs@', dialog);
-  await page.keyboard.press('Escape');
-  await press('Remove the step');
-  await steps.getByText('Deduplicate logs').waitFor({ state: 'hidden' });
+  await press('Save the files', dialog);
+  await see('Saved, without a commit');
 }
 
 async function importedPipeline() {
-  await load('retrying');
+  await load('retrying\nretrying\nconnected\nretrying');
   await press('Actions for attributes.team');
   await press('Delete this field');
   await submit();
-  await press(/^Delete a field \(team\).*1 changed/, steps);
+  await press(/^Delete a field \(team\).*4 changed/, steps);
   await press('Move up');
   await steps.locator('> li').first().getByText('no change').waitFor();
-
-  await press('Review and save');
-  await press('Save the files', dialog);
-  await see('Saved, without a commit');
 }
 
 try {
@@ -233,8 +228,8 @@ try {
   await metricsAndSpans();
   await containerLogs();
   await page.goto(IMPORTED_URL);
-  await deduplicate();
   await importedPipeline();
+  await deduplicate();
 } catch (error) {
   await screenshotFailure(page);
   throw error;

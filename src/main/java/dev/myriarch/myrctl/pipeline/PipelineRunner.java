@@ -51,6 +51,7 @@ public final class PipelineRunner {
     private final IsolationRules rules;
     private final HttpCaller http = Outbound.ofHost(Optional.empty(), Optional.empty()).http();
     private final Map<CollectorProgram, String> components = new ConcurrentHashMap<>();
+    private final Map<CollectorProgram, String> exporterTypes = new ConcurrentHashMap<>();
 
     public PipelineRunner(IsolationRules rules) {
         this.rules = rules;
@@ -153,7 +154,7 @@ public final class PipelineRunner {
         }
         Value config =
                 isolated.build(
-                        exporterType(collector),
+                        exporterTypes.computeIfAbsent(collector, this::exporterType),
                         sinks.output().url(),
                         Optional.of(sinks.input().url())
                                 .filter(_ ->
@@ -364,10 +365,27 @@ public final class PipelineRunner {
         }
     }
 
+    /** Collector 0.149 leaves renamed types out of its list of components. */
+    private static boolean acceptsOtlpHttp(CollectorProgram collector) {
+        Value config =
+                Json.read(
+                        """
+                        {"receivers": {"otlp": {"protocols": {"http": {}}}},
+                         "exporters": {"otlp_http": {"endpoint": "http://127.0.0.1"}},
+                         "service": {"pipelines": {"logs": {"receivers": ["otlp"], "exporters": ["otlp_http"]}}}}
+                        """);
+        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+            List<String> arguments = new ArrayList<>(List.of("validate"));
+            arguments.addAll(collector.configArguments(config, scratch));
+            return collector.run(arguments, scratch, Map.of()).code() == 0;
+        }
+    }
+
     private String exporterType(CollectorProgram collector) {
         return Stream.of("otlp_http", "otlphttp")
                 .filter(type -> has(collector, type) && has(collector, "otlp"))
                 .findFirst()
+                .or(() -> Optional.of("otlp_http").filter(_ -> acceptsOtlpHttp(collector)))
                 .orElseThrow(() ->
                         CommandException.trouble(
                                 "pipeline tests need a collector with the otlp receiver and the otlp_http exporter, and %s lacks one"

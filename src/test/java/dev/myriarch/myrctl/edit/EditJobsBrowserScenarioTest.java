@@ -70,7 +70,11 @@ final class EditJobsBrowserScenarioTest {
                     .filteredOn(line -> line.contains("- use: "))
                     .hasSize(6);
             assertThat(myrctl(imported, "render", "--sample", "collector"))
-                    .containsSubsequence("- transform/delete-field", "- attributes", "- batch");
+                    .containsSubsequence(
+                            "- transform/delete-field",
+                            "- transform/team",
+                            "- logdedup/deduplicate-logs",
+                            "- batch");
             deliver(collector, previewed.size());
             assertThat(delivered).hasSize(10).containsExactlyInAnyOrderElementsOf(previewed);
             assertThat(delivered.toString())
@@ -113,11 +117,12 @@ final class EditJobsBrowserScenarioTest {
 
     /** Returns the previewed records. */
     private List<String> editInBrowser(String collector, String backend) throws IOException {
-
+        // The only test collector with logdedup.
+        String oldest = Path.of(collector).resolveSibling("otelcol-0.149.0").toString();
         Map<String, String> home =
                 Map.of("HOME", host.toString(), "XDG_CONFIG_HOME", host.toString());
         try (RunningEditor starter = RunningEditor.start(folder, collector, home, "linux-hosts");
-                RunningEditor legacy = RunningEditor.start(imported, collector, home)) {
+                RunningEditor legacy = RunningEditor.start(imported, oldest, home)) {
             Map<String, String> settings =
                     Map.of(
                             "BASE_URL",

@@ -1,10 +1,10 @@
 receivers:
   otlp: {protocols: {http: {endpoint: "127.0.0.1:4318"}}}
 processors:
-  attributes: {actions: [{key: team, value: shop, action: insert}]}
+  transform/team: {log_statements: ['set(log.attributes["team"], "shop")']}
   batch: {}
 exporters:
-  debug: {}
+  otlp_http: {endpoint: "https://otlp.example.com"}
 service:
   pipelines:
-    logs: {receivers: [otlp], processors: [attributes, batch], exporters: [debug]}
+    logs: {receivers: [otlp], processors: [transform/team, batch], exporters: [otlp_http]}
