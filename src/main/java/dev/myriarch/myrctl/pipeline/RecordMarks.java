@@ -4,6 +4,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.otlp.OtlpItem;
 import dev.myriarch.lib.otlp.OtlpSignal;
+import dev.myriarch.myrctl.collector.SettingPath;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +40,30 @@ final class RecordMarks {
                                 new PipelineTopology(config)
                                         .used(section).stream().map(config.at(section)::at))
                         .noneMatch(each -> Json.write(each).contains("dropped_attributes_count"));
+    }
+
+    /**
+     * Makes the entry sample-logs choose by a hash of the record's number. With random choices, two
+     * replays would differ in most records, whatever was changed between them.
+     */
+    Value withRepeatableSampling(Value config) {
+        return isEnabled
+                ? SettingPath.ROOT.rewrite(
+                        config, (path, value) -> Optional.of(repeatable(path.steps(), value)))
+                : config;
+    }
+
+    private static Value repeatable(List<String> path, Value value) {
+        if (path.size() < 2
+                || !path.get(1).startsWith("filter/sample-logs")
+                || !(value instanceof Value.Text(String condition))) {
+            return value;
+        }
+        // The processor's ID keeps two samplers independent.
+        String hash =
+                "SHA256(Concat([log.dropped_attributes_count, %s], \"/\"))"
+                        .formatted(path.get(1).hashCode());
+        return Value.of(condition.replace("Substring(UUID(),", "Substring(" + hash + ","));
     }
 
     List<Value> mark(String input, int numbering, List<Value> requests) {

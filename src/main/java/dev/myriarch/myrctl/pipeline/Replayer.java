@@ -71,7 +71,7 @@ public final class Replayer {
         PipelineCase marked = test.skipping(unrunnableElsewhere(config, test)).withInputs(inputs);
         StepProbes probes =
                 new StepProbes(
-                        config,
+                        marks.withRepeatableSampling(config),
                         marked.setup().skippedProcessors(),
                         runner.has(collector, "forward"));
         Optional<PipelineRunner.Capture> output =

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lines for syslog and Kubernetes, from the editor's preview to the test that it saves. */
+/** Loaded lines, from the editor's preview to the test that it saves. */
 final class LoadedLinesScenarioTest {
     @TempDir private Path folder;
 
@@ -82,6 +82,29 @@ final class LoadedLinesScenarioTest {
             assertThat(fields(editor, "paid"))
                     .contains("body.msg=paid", "resource.k8s.namespace.name=shop");
             assertThat(saveWithTest(editor)).contains("/cart/0.log").doesNotContain("MadeUp");
+        }
+    }
+
+    @Test
+    void samplersKeepTheSameLinesAfterAnUnrelatedEdit() throws IOException {
+        RunningEditor.starter(folder);
+        succeed("add", "step", "sample-logs", "--blueprint=linux-host", "--param=percent=50");
+        succeed(
+                "add",
+                "step",
+                "sample-logs",
+                "--blueprint=linux-host",
+                "--param=percent=50",
+                "--name=again");
+        try (RunningEditor editor =
+                RunningEditor.start(folder, RunningEditor.collector(), Map.of())) {
+            Value before = editor.post("records", "kind", "text", "text", "paid\n".repeat(400));
+            Value after = editor.add("delete-field", object("field", "absent"));
+
+            assertThat(number(after, "preview.total.recordsOut"))
+                    .isEqualTo(number(before, "preview.total.recordsOut"))
+                    .isBetween(70L, 130L);
+            assertThat(Json.write(after.at("preview"))).doesNotContain("dropped by source");
         }
     }
 
