@@ -68,10 +68,21 @@ public final class StepSequence {
                         .toList();
         if (names.contains(step.name())) {
             Origin other = placed.get(names.indexOf(step.name())).origin();
+            String advice =
+                    step.use().isPresent()
+                            ? "give one of them another name"
+                            : inherited.contains(step.name())
+                                    ? "delete this one, and once it is inherited, add \"before: %s\" to the steps that must precede it"
+                                            .formatted(step.name())
+                                    : "delete one of them";
             findings.add(
                     step.error(
-                            "this pipeline already has a step named %s (%s:%d); give one of them another name"
-                                    .formatted(Quote.of(step.name()), other.file(), other.line())));
+                            "this pipeline already has a step named %s (%s:%d); %s"
+                                    .formatted(
+                                            Quote.of(step.name()),
+                                            other.file(),
+                                            other.line(),
+                                            advice)));
         } else if (step.before().isPresent() && !inherited.contains(step.before().get())) {
             String hint = Nearest.hint(step.before().get(), inherited);
             findings.add(

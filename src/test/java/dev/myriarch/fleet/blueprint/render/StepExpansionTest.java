@@ -202,6 +202,17 @@ final class StepExpansionTest {
     }
 
     @Test
+    void processorThatIsAnInheritedStepGetsAdviceThatWorks() {
+        String listed = logs("{processor: transform/ours}");
+        assertThat(errors(StepBlueprints.of(listed, listed)).toString())
+                .contains("delete this one", "before: transform/ours");
+        TestRepository followed =
+                StepBlueprints.of(listed, logs("{use: parse-json@1, before: transform/ours}"));
+        assertThat(StepBlueprints.logProcessors(followed.snapshot(), Map.of()))
+                .containsSubsequence("transform/parse-json", "transform/ours");
+    }
+
+    @Test
     void orderAgainstTheStagesIsKeptWithAWarning() {
         TestRepository repository =
                 StepBlueprints.of(
