@@ -4,6 +4,7 @@ import dev.myriarch.delivery.catalogue.Addition;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.CatalogueBodies;
 import dev.myriarch.delivery.catalogue.ChartValues;
+import dev.myriarch.delivery.catalogue.FieldArguments;
 import dev.myriarch.delivery.catalogue.PlannedAddition;
 import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
@@ -213,6 +214,8 @@ public final class AddCommand implements Callable<Integer> {
         Snapshot snapshot = before.snapshot("add");
         AdditionRequest request = typed.fittedTo(snapshot);
         PlannedAddition addition = PlannedAddition.plan(snapshot, request, isStep());
+        List<String> notes = new ArrayList<>(addition.notes());
+        notes.addAll(FieldArguments.notes(snapshot, request));
         String helmValues =
                 ChartValues.of(snapshot, request).map(CatalogueText::helmValues).orElse("");
         if (usesHostSecrets && !helmValues.isEmpty()) {
@@ -223,7 +226,7 @@ public final class AddCommand implements Callable<Integer> {
         if (dryRun) {
             cli.out().print(addition.yaml());
             cli.err().print(helmValues);
-            addition.notes().forEach(note -> cli.err().println("note: " + OutputText.plain(note)));
+            notes.forEach(note -> cli.err().println("note: " + OutputText.plain(note)));
             return;
         }
         String path = addition.target().meta().origin().file();
@@ -283,7 +286,7 @@ public final class AddCommand implements Callable<Integer> {
         }
         line("fleets", users);
         cli.out().print("\n" + CatalogueText.needs(request.entry(), request.name()) + helmValues);
-        addition.notes().forEach(note -> cli.out().println("note: " + OutputText.plain(note)));
+        notes.forEach(note -> cli.out().println("note: " + OutputText.plain(note)));
         warnings.forEach(each ->
                 cli.out()
                         .println(

@@ -82,6 +82,23 @@ final class AddStepTest {
                 .contains("must be one of");
     }
 
+    @Test
+    void unknownEntryIsLookedUpInTheKeywords() {
+        assertThat(refused("step parse-nginx")).contains("parse-access-log");
+    }
+
+    @Test
+    void notesAFieldThatTheEntryWillNotFind() {
+        run("init");
+        assertThat(add("step mask --param fields=pin,body.card"))
+                .contains("write card instead of body.card")
+                .containsOnlyOnce("a key named");
+        add("step extract-message");
+        assertThat(add("count-logs --param metric=a --param matches=msg=b --param labels=path"))
+                .contains("turns the field msg into the body")
+                .containsOnlyOnce("turns the field");
+    }
+
     /** The IDs, their order and the parameters are those of release 03ced3f2. */
     @Test
     void scriptForTheReleasedInitAndAddStillWorks() throws IOException {

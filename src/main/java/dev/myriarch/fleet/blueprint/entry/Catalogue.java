@@ -70,9 +70,23 @@ public final class Catalogue {
         if (index < 0) {
             throw new MyriarchException(
                     ErrorCode.NOT_FOUND,
-                    "the catalogue has no entry " + Quote.of(name) + Nearest.hint(name, names));
+                    "the catalogue has no entry " + Quote.of(name) + hint(name, names));
         }
         return entries.get(index);
+    }
+
+    /** The nearest name, or else the entries with the last word as a keyword, as in parse-nginx. */
+    private String hint(String name, List<String> names) {
+        String nearest = Nearest.hint(name, names);
+        String word = name.substring(name.lastIndexOf('-') + 1).toLowerCase(Locale.ROOT);
+        List<String> related =
+                entries.stream()
+                        .filter(each -> each.description().keywords().contains(word))
+                        .map(CatalogueEntry::name)
+                        .toList();
+        return nearest.isEmpty() && !related.isEmpty()
+                ? "; see " + String.join(", ", related)
+                : nearest;
     }
 
     static List<CatalogueEntry> read(String file, Category category) {

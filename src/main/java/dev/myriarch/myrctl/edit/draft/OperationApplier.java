@@ -4,6 +4,7 @@ import dev.myriarch.delivery.catalogue.Addition;
 import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.ChartValues;
+import dev.myriarch.delivery.catalogue.FieldArguments;
 import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.StepEntries;
@@ -59,7 +60,7 @@ record OperationApplier(EditScope scope, List<String> notes) {
                                 pipelines)
                         .fittedTo(snapshot);
 
-        notes.addAll(ShownFields.notes(add.entry(), add.values()));
+        notes.addAll(FieldArguments.notes(snapshot, request));
 
         if (add.entry().step().isEmpty()) {
             add.entry()
@@ -84,7 +85,7 @@ record OperationApplier(EditScope scope, List<String> notes) {
 
     private DraftFiles change(DraftFiles files, DraftOperation.ChangeStep change) {
         requireOwn(files, files.rendering().item(change.pipeline(), change.step()));
-        notes.addAll(ShownFields.notes(change.seen().entry(), change.values()));
+        notes.addAll(FieldArguments.prefixNotes(change.seen().entry(), change.values()));
         return new StepEdits(change.pipeline()).change(files, change);
     }
 

@@ -127,7 +127,7 @@ config: |
 name: parse-access-log
 title: Parse an access log
 summary: Replaces a line of nginx or Apache by its fields, and sets the time and the severity.
-keywords: [httpd, web server, combined, common log format, clf, grok]
+keywords: [nginx, apache, httpd, web server, combined, common log format, clf, grok]
 signals: [logs]
 tested: end-to-end
 stage: parse
@@ -486,7 +486,7 @@ stage: output
 needs:
   - A parsed body. A record is kept as it is if it has no message, or a field with the name of one of its attributes.
 loses:
-  - The name of the message's field, so a later step or mask does not find it by that name.
+  - The name of the message's field, so a later step, a destination's condition or a counter's label does not find it by that name.
   - The distinction between fields and attributes. A line can set an attribute that a destination acts on, such as elasticsearch.index.
 parameters:
   - {name: from, type: list, syntax: fields, description: Fields with the message; the first that has a text is used., default: [message, msg, MESSAGE]}
