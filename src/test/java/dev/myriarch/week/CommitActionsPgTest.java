@@ -155,6 +155,7 @@ final class CommitActionsPgTest {
     @Test
     void anUndoSkipsTheFirstRunOfAChangeThatWasAppliedAgainAndUndone() {
         run("push pay.batch=v1; until pay-production.batch=v1; wait 3");
+        run("push pay.retry=v3; until pay-production.retry=v3; wait 3");
         run("git-revert v1; until pay-production.batch=v0; wait 3");
         run("push pay.batch=v1; until pay-production.batch=v1; wait 3");
         run("revert pay-production; wait 3; push pay.batch=v2; until pay-production.batch=v2");

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -40,8 +41,13 @@ public record FleetCommits(
     public boolean revertsAnyOf(String later, String earlier) {
         List<FleetCommit> own = of(earlier);
         return minus(of(later), own).stream()
-                .flatMap(each -> log.revertedBy(each).stream())
-                .anyMatch(sha -> own.stream().anyMatch(each -> each.sha().equals(sha)));
+                .anyMatch(revert -> own.stream().anyMatch(isRevertedBy(revert)));
+    }
+
+    /** After another edit of the same file, only its subject identifies a revert. */
+    private Predicate<FleetCommit> isRevertedBy(FleetCommit revert) {
+        String exact = log.revertedBy(revert).orElse("");
+        return each -> each.sha().equals(exact) || CommitDelta.isNamedRevert(revert, each);
     }
 
     public boolean isKnown() {
@@ -106,11 +112,9 @@ public record FleetCommits(
         List<FleetCommit> edits = log.editsOf(fleet, blueprints, parts, revision).orElse(List.of());
         Set<FleetCommit> listed = new HashSet<>();
         for (FleetCommit revert : commits) {
-            String exact = log.revertedBy(revert).orElse("");
             int end = edits.indexOf(revert);
             commits.stream()
-                    .filter(each ->
-                            each.sha().equals(exact) || CommitDelta.isNamedRevert(revert, each))
+                    .filter(isRevertedBy(revert))
                     .map(edits::indexOf)
                     .filter(start -> start >= 0 && start < end)
                     .forEach(start -> listed.addAll(edits.subList(start, end)));
