@@ -153,6 +153,106 @@ final class GuardTablePgTest {
     }
 
     @Test
+    void moveIntoAPinnedFleetWaitsForTheRevertAndKeepsItsGuards(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            var fleet = new GuardedFleet(world, Optional.of(Guard.BACKLOG));
+            fleet.addFleet("masked", 2, "host.name: web-production-2");
+            fleet.edit("shop", ", attributes/mask]", "]");
+            fleet.edit("shop", "batch.v0", "batch.v1");
+            fleet.start(2);
+            fleet.edit("shop", "batch.v1", "batch.v2");
+            fleet.push();
+            fleet.advance();
+            fleet.engage();
+            fleet.run("fleet revert shop");
+            fleet.delete("masked");
+            fleet.push();
+
+            BooleanSupplier moved = () -> !fleet.host(2).runs().get("batch").equals("v0");
+            fleet.until(() -> world.leader().get("/rollouts").toString().contains("have moved"));
+            assertThat(fleet.within(OBSERVED_TICKS, moved)).as(fleet::describe).isFalse();
+
+            fleet.lift();
+            fleet.until(() -> fleet.status().equals("paused"));
+            assertThat(fleet.describe()).contains("attributes/mask", "leavesPath");
+
+            fleet.run(
+                    "rollout accept-finding shop pipeline_changed:processor:attributes/mask:logs:leaves_path");
+            fleet.until(() -> fleet.status().equals("completed"));
+        }
+    }
+
+    @Test
+    void moveIsExcusedByTheDeclarationInItsCommit(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            var fleet = new GuardedFleet(world, Optional.empty());
+            fleet.addFleet("one", 2, "host.name: web-production-1");
+            fleet.addFleet("two", 2, "host.name: web-production-2");
+            fleet.edit("shop", ", attributes/mask]", "]");
+            fleet.start(3);
+            fleet.delete("one");
+            fleet.edit(
+                    "shop",
+                    "percent: 100}",
+                    """
+                    percent: 100}
+                    ---
+                    apiVersion: myriarch.dev/v1alpha1
+                    kind: Change
+                    metadata: {name: move}
+                    spec: {fleets: [shop], expect: [{processor: attributes/mask, effect: leavesPath}]}
+                    """);
+            fleet.push();
+            fleet.until(() -> fleet.status().equals("completed"));
+
+            fleet.delete("two");
+            fleet.push();
+            fleet.until(() -> fleet.status().equals("paused"));
+        }
+    }
+
+    @Test
+    void pauseFollowsAHostIntoAFleetWithANewerRollout(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            var fleet = new GuardedFleet(world, Optional.empty());
+            fleet.addFleet("old", 2, "host.name: web-production-2");
+            fleet.edit("old", "second,", "second, requireApproval: true,");
+            fleet.start(2);
+            GuardedWay.pushChange(fleet);
+            fleet.run("rollout pause old");
+            world.tick();
+            fleet.edit("shop", "batch.v0", "batch.v1");
+            fleet.push();
+            fleet.advance();
+            fleet.delete("old");
+            fleet.push();
+
+            assertThat(fleet.within(OBSERVED_TICKS, GuardedWay.runs(fleet, "v1"))).isFalse();
+            fleet.run("rollout resume shop");
+            fleet.until(GuardedWay.runs(fleet, "v1"));
+        }
+    }
+
+    @Test
+    void rollbackIncludesAHostThatJoinedDuringASupersededRollout(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = GuardedWay.immediate(new GuardedFleet(world, Optional.empty()));
+            fleet.start(1);
+            GuardedWay.pushChange(fleet);
+            fleet.join();
+            fleet.edit("all", "queue.v1", "queue.v2");
+            fleet.push();
+            fleet.edit("all", "queue.v2", "queue.v3");
+            fleet.push();
+            assertThat(fleet.host(2).runs().get("queue")).isEqualTo("v1");
+
+            fleet.run("rollout rollback shop");
+
+            fleet.until(GuardedWay.runs(fleet, "v0"));
+        }
+    }
+
+    @Test
     void rollbackIncludesAHostThatJoinedWithTheChange(@TempDir Path directory) {
         try (World world = new World(directory, database.emptied(), _ -> {})) {
             GuardedFleet fleet = GuardedWay.immediate(new GuardedFleet(world, Optional.empty()));

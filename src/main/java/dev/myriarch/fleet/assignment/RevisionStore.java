@@ -89,6 +89,9 @@ public interface RevisionStore {
     /** The members that got an offer since the rollout was created, and are not its targets. */
     List<AgentId> offeredOutside(UUID rollout);
 
+    /** The members that still have the configuration of another fleet. */
+    List<AgentId> movedIn(String fleet);
+
     /** The agents that have left the fleet and still have its configuration. */
     List<AgentId> formerMembers(String fleet);
 

@@ -254,7 +254,7 @@ public final class AnalysisRounds {
             return RoundInput.Mode.WATCH;
         }
         return VersionNotes.of(rollout).isAppliedByPeople()
-                        || rollout.purpose() == RolloutPurpose.REVERT
+                        || RolloutPurpose.takesChangeBack(rollout)
                 ? RoundInput.Mode.WAVES_ONLY
                 : RoundInput.Mode.ONE_FIRST;
     }

@@ -17,11 +17,13 @@ import dev.myriarch.fleet.assignment.RenderedConfigStore;
 import dev.myriarch.fleet.assignment.RenderedConfigStore.RenderedConfig;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -72,6 +74,51 @@ public record JoinedTargets(List<RolloutTarget> targets, Map<ConfigHash, Rendere
     public List<RolloutTarget> stored(RenderedConfigStore store, Instant now) {
         previous.values().forEach(each -> store.put(each, now));
         return targets;
+    }
+
+    /**
+     * No wave has judged the change on an agent that joined with it. So a rollout that supersedes
+     * that change rolls the agent back to the configuration before it.
+     *
+     * @param joined the targets for the superseded rollout
+     */
+    static Decision passedOn(Decision plan, Supplier<List<RolloutTarget>> joined) {
+        List<Change> changes =
+                plan.changes().stream()
+                        .map(each ->
+                                each instanceof Change.Create(var rollout, var targets)
+                                                && rollout.purpose() == RolloutPurpose.CHANGE
+                                        ? new Change.Create(
+                                                rollout, passedOn(rollout, targets, joined.get()))
+                                        : each)
+                        .toList();
+        return new Decision(changes, plan.effects(), plan.wakeAt(), plan.reason());
+    }
+
+    private static List<RolloutTarget> passedOn(
+            Rollout next, List<RolloutTarget> targets, List<RolloutTarget> joined) {
+        Map<AgentId, RolloutTarget.Refs> earlier = PauseGuard.refsOf(joined);
+        return targets.stream()
+                .map(each -> {
+                    RolloutTarget.Refs was = earlier.get(each.agent());
+                    if (was == null || !was.to().equals(each.refs().from())) {
+                        return each;
+                    }
+                    var refs = new RolloutTarget.Refs(was.from(), each.refs().to());
+                    return RolloutTarget.planned(
+                                    each.agent(),
+                                    each.wave(),
+                                    each.hostName(),
+                                    refs,
+                                    next.request().createdAt())
+                            .with(
+                                    each.state(),
+                                    refs.from().equals(refs.to())
+                                            ? each.observations()
+                                            : each.observations()
+                                                    .marked(Observations.Mark.UNPROVEN));
+                })
+                .toList();
     }
 
     static Decision addition(Rollout rollout, List<RolloutTarget> targets, Instant now) {

@@ -169,18 +169,12 @@ public final class RolloutExpectations implements AnalysisSource.Intents {
         }
     }
 
-    /**
-     * An agent that catches up may be so far behind that the fleet no longer keeps its revision.
-     */
     private Expectations expected(Configs configs, Agent agent, DeclarationHistory history) {
-        Expectations expected =
-                ExpectationRules.of(
-                        change(configs),
-                        basis,
-                        history.renderedFor(agent),
-                        history.upstreamFor(agent),
-                        isRevert());
-        return RolloutFlag.CATCH_UP.isOn(rollout) ? expected.lenient() : expected;
+        var own = history.renderedFor(agent);
+        var upstream = history.upstreamFor(agent);
+        return RolloutFlag.CATCH_UP.isOn(rollout)
+                ? ExpectationRules.ofCatchUp(change(configs), basis, own, upstream, isRevert())
+                : ExpectationRules.of(change(configs), basis, own, upstream, isRevert());
     }
 
     private List<Declaration> corrected(
@@ -234,6 +228,6 @@ public final class RolloutExpectations implements AnalysisSource.Intents {
     }
 
     private boolean isRevert() {
-        return rollout.purpose() == RolloutPurpose.REVERT;
+        return RolloutPurpose.takesChangeBack(rollout);
     }
 }

@@ -243,6 +243,14 @@ public final class RolloutRunner {
                 return;
             }
             Optional<FleetView.Goal> goal = declared.map(found -> goal(current, found));
+            if (goal.isPresent() && goal.get().purpose() == RolloutPurpose.REVERT) {
+                var moves =
+                        new PinnedMoves(
+                                Set.copyOf(stores.revisions().store().movedIn(fleet)),
+                                live.map(RolloutView::rollout));
+                candidates.removeIf(each -> covering.isPresent() && moves.waitsForRevert(each));
+                goal = Optional.of(moves.goal(goal.get(), policy, candidates));
+            }
             FleetView bare =
                     new FleetView(
                             fleet,
@@ -288,11 +296,16 @@ public final class RolloutRunner {
                                 current,
                                 fleet,
                                 view,
-                                withCanaries(
-                                        view,
-                                        each ->
-                                                RolloutPlanner.plan(
-                                                        each, unverified, clock.instant()))));
+                                JoinedTargets.passedOn(
+                                        withCanaries(
+                                                view,
+                                                each ->
+                                                        RolloutPlanner.plan(
+                                                                each, unverified, clock.instant())),
+                                        () ->
+                                                view.live()
+                                                        .map(live -> joinedTargets(live.rollout()))
+                                                        .orElse(List.of()))));
     }
 
     /** The agents of a fleet that the last {@link #plan} left waiting to catch up. */

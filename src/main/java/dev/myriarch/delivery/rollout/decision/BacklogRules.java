@@ -30,7 +30,7 @@ public final class BacklogRules {
      */
     public static boolean appliesTo(Rollout rollout) {
         return DataFlowNotes.interval(rollout).isPresent()
-                && rollout.purpose() != RolloutPurpose.REVERT
+                && !RolloutPurpose.takesChangeBack(rollout)
                 && !VersionNotes.of(rollout).isAppliedByPeople();
     }
 
@@ -74,7 +74,8 @@ public final class BacklogRules {
 
     /** Whether the agent has missed a revert of the fleet or in Git. */
     public static boolean isRevert(FleetView.Goal goal, MissedTarget missed) {
-        return goal.purpose() == RolloutPurpose.REVERT
+        return (goal.purpose() == RolloutPurpose.REVERT
+                        && !RolloutFlag.MOVE.isIn(goal.annotations()))
                 || missed.isRevert()
                 || isGitRevert(missed.refs(), goal.annotations());
     }

@@ -118,14 +118,14 @@ final class GapRules {
         Instant next = StartRules.nextLook(context.now(), LOOK_SECONDS);
         return agent.link()
                 .heartbeat()
-                .filter(_ -> context.rollout().purpose() != RolloutPurpose.REVERT)
+                .filter(_ -> !RolloutPurpose.takesChangeBack(context.rollout()))
                 .filter(last -> context.availability().awaitsHeartbeat(last, since, bakeTime))
                 .map(_ -> new Hold(Code.HEALTH_WAIT, since, next));
     }
 
     /** The wait of an agent that is stored as online, but may be on a replica that is dead. */
     static Optional<Verdict> unconfirmed(DecisionContext context, AgentView agent, Instant since) {
-        return context.rollout().purpose() == RolloutPurpose.REVERT
+        return RolloutPurpose.takesChangeBack(context.rollout())
                         || context.availability().confirms(agent.link().since())
                 ? Optional.empty()
                 : Optional.of(

@@ -40,8 +40,13 @@ public final class ExpectationRules {
         List<Supplier<RenderedRevision>> older = history.subList(newer.size(), history.size());
         if (older.isEmpty()) {
             // The agent may come from another fleet. That this one runs the new configuration says
-            // nothing about what the agent loses.
-            return new Expectations(List.of(), touched(change, declared), List.of(), isRevert);
+            // nothing about what the agent loses, and neither do the declarations that it has
+            // completed.
+            List<Declaration> open =
+                    isRevert
+                            ? declared
+                            : Declaration.without(declared, declarations(missed.stream()));
+            return new Expectations(List.of(), touched(change, open), List.of(), isRevert);
         }
         List<Declaration> ran = older.getFirst().get().declarations();
         Optional<RenderedRevision> restored = restored(change, older, isRevert);
@@ -94,6 +99,20 @@ public final class ExpectationRules {
                         .toList(),
                 touched(change, reverted),
                 isLenient || restored.isPresent());
+    }
+
+    /**
+     * The same for an agent that catches up. If the fleet no longer keeps its revision, it may have
+     * missed any declaration.
+     */
+    public static Expectations ofCatchUp(
+            ConfigChange change,
+            List<Declaration> declared,
+            List<Supplier<RenderedRevision>> history,
+            List<List<Supplier<RenderedRevision>>> upstream,
+            boolean isRevert) {
+        boolean isKept = read(history).anyMatch(each -> each.hash().equals(change.from()));
+        return of(change, declared, isKept ? history : List.of(), upstream, isRevert).lenient();
     }
 
     /** The revision that the change returns to. For a commit, only the last good one counts. */

@@ -113,6 +113,9 @@ public final class RevisionStorePg implements RevisionStore {
 
     private static final String ANY_MEMBER = "SELECT id FROM agents WHERE fleet_name = ? LIMIT 1";
 
+    private static final String MOVED_IN =
+            "SELECT id FROM agents WHERE fleet_name = ? AND desired_fleet <> fleet_name";
+
     private static final String FORMER_MEMBERS =
             "SELECT id FROM agents WHERE desired_fleet = ? AND fleet_name IS DISTINCT FROM desired_fleet";
 
@@ -259,6 +262,11 @@ public final class RevisionStorePg implements RevisionStore {
                 OFFERED_OUTSIDE,
                 parameters -> parameters.uuid(rollout),
                 row -> new AgentId(row.uuid("id")));
+    }
+
+    @Override
+    public List<AgentId> movedIn(String fleet) {
+        return agents(MOVED_IN, fleet);
     }
 
     @Override

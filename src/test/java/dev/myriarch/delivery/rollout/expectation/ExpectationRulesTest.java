@@ -204,6 +204,23 @@ final class ExpectationRulesTest {
     }
 
     @Test
+    void aCompletedDeclarationExcusesACatchUpButNoMove() {
+        rollOut("b x", HALF);
+        assertThat(change("other x", "b x", false, HALF)).isEqualTo(Expectations.NONE);
+        assertThat(change("other x", "b x", false, HALF, factor("move", 0.25)).factor(FILTER))
+                .contains(new Range(0.25, 1));
+
+        Expectations late =
+                ExpectationRules.ofCatchUp(
+                        ConfigChange.between(revision("old x", true), history.getFirst()),
+                        List.of(HALF),
+                        List.of(history::getFirst),
+                        List.of(),
+                        false);
+        assertThat(late.factor(FILTER)).contains(new Range(0.5, 1));
+    }
+
+    @Test
     void anUnknownEarlierRevisionRequiresNothingAndStaysStrict() {
         Expectations unknown = change("old x", "b x", false, HALF);
         assertThat(unknown.isLenient()).isFalse();

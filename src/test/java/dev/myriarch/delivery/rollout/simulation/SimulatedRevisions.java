@@ -259,6 +259,14 @@ final class SimulatedRevisions implements RevisionStore {
     }
 
     @Override
+    public List<AgentId> movedIn(String fleet) {
+        return world.store().members(fleet).stream()
+                .filter(row -> !row.desiredFleet().orElse(fleet).equals(fleet))
+                .map(AgentRow::id)
+                .toList();
+    }
+
+    @Override
     public List<AgentId> formerMembers(String fleet) {
         return world.store().agents().values().stream()
                 .filter(row ->

@@ -225,7 +225,7 @@ final class SimulatedStore {
                                 new LatestTarget(
                                         rollout.id(),
                                         rollout.state().status(),
-                                        rollout.purpose() == RolloutPurpose.REVERT,
+                                        RolloutPurpose.takesChangeBack(rollout),
                                         target,
                                         target.state().status() == TargetStatus.SKIPPED
                                                 && rollout.counts().of(TargetStatus.SUCCEEDED)
