@@ -14,6 +14,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.WaveCheck;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,9 @@ import java.util.stream.IntStream;
 public final class CheckSteps {
     /** An answer that is not there by then is lost, and somebody has to ask again. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** Annotation: the wave and the start of the checks whose missing result was last notified. */
+    private static final String NOTIFIED = "checkNotified";
 
     private CheckSteps() {}
 
@@ -115,7 +119,8 @@ public final class CheckSteps {
                 asked.get().answered(check, answer.reply(), answer.before(), answer.query(), now);
         replace(draft, next);
         switch (next.standing()) {
-            case CHECKING, OVERRIDDEN -> {}
+            case CHECKING -> notifyIfOverdue(draft, index, check, next);
+            case OVERRIDDEN -> {}
             case PASSED ->
                     event(draft, check, next, CheckTexts.PASSED, "info", CheckTexts.passed(next));
             case FAILED -> {
@@ -127,6 +132,25 @@ public final class CheckSteps {
         }
         draft.wake(next.isOpen() ? next.nextAt() : now);
         return draft.decision();
+    }
+
+    /** A check without a result never fails, so nobody would hear that the wave waits. */
+    private static void notifyIfOverdue(
+            RolloutDraft draft, int index, WaveCheck check, CheckState state) {
+        Value attempt = Value.of(index + " " + state.since());
+        if (!state.isUnanswered(check)
+                || draft.context().now().isBefore(state.timeoutAt(check))
+                || draft.annotation(NOTIFIED).equals(attempt)) {
+            return;
+        }
+        draft.annotate(NOTIFIED, attempt);
+        draft.notify(
+                "rollout.stuck",
+                "check %s in %s has no result after its timeout: %s"
+                        .formatted(
+                                check.name(),
+                                WaveSteps.label(draft, index),
+                                CheckTexts.progress(check, state, Optional.empty())));
     }
 
     private static Optional<CheckState> awaited(RolloutDraft draft, CheckAnswered answer) {

@@ -138,6 +138,24 @@ final class WaveChecksTest {
     }
 
     @Test
+    void aCheckWithoutAResultNotifiesOnceAfterItsTimeout() {
+        RolloutLab lab = atChecks(policy(refused(NoData.WAIT)));
+        var stuck =
+                new Effect.Notify(
+                        lab.kept().rollout().id(),
+                        "rollout.stuck",
+                        "check refused in wave 1 (\"canary\") has no result after its timeout: p.example answered 503");
+        answer(lab, DOWN).after(Duration.ofMinutes(15));
+        assertThat(lab.effects).doesNotContain(stuck);
+
+        answer(lab, DOWN).after(Duration.ofMinutes(15));
+        answer(lab, DOWN);
+
+        assertThat(lab.effects).containsOnlyOnce(stuck);
+        assertThat(lab.status()).isEqualTo(RolloutStatus.RUNNING);
+    }
+
+    @Test
     void aNewVersionIsCheckedAsWell() {
         PolicySnapshot policy = policy(RolloutKind.VERSION, refused(NoData.WAIT)).policy();
         RolloutLab lab =
