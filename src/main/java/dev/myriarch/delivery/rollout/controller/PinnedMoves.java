@@ -6,10 +6,14 @@ import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.decision.FleetView.Candidate;
 import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Gives the agents that move into a pinned fleet a rollout without the exemptions of a revert,
@@ -21,13 +25,19 @@ record PinnedMoves(Set<AgentId> moved, Optional<Rollout> live) {
     }
 
     /** The purpose stays, so that the rollout is not recorded as that of a commit. */
-    Goal goal(Goal revert, PolicySnapshot policy, List<Candidate> candidates) {
+    Goal goal(
+            Goal revert,
+            PolicySnapshot policy,
+            List<Candidate> candidates,
+            Supplier<Value.Mapping> authors) {
         boolean isMove =
                 live.filter(RolloutFlag.MOVE::isOn).isPresent()
                         || candidates.stream().anyMatch(this::hasMoved);
         if (isReverting() || !isMove) {
             return revert;
         }
+        Map<String, Value> annotations = new LinkedHashMap<>(revert.annotations().entries());
+        annotations.putAll(authors.get().entries());
         return new Goal(
                 revert.purpose(),
                 revert.from(),
@@ -36,7 +46,7 @@ record PinnedMoves(Set<AgentId> moved, Optional<Rollout> live) {
                 revert.by(),
                 "agents have moved into the pinned fleet",
                 policy.pausingOnFailure(),
-                RolloutFlag.MOVE.annotate(revert.annotations()));
+                RolloutFlag.MOVE.annotate(new Value.Mapping(annotations)));
     }
 
     private boolean isReverting() {

@@ -249,7 +249,17 @@ public final class RolloutRunner {
                                 Set.copyOf(stores.revisions().store().movedIn(fleet)),
                                 live.map(RolloutView::rollout));
                 candidates.removeIf(each -> covering.isPresent() && moves.waitsForRevert(each));
-                goal = Optional.of(moves.goal(goal.get(), policy, candidates));
+                goal =
+                        Optional.of(
+                                moves.goal(
+                                        goal.get(),
+                                        policy,
+                                        candidates,
+                                        () ->
+                                                annotations(
+                                                        fleet,
+                                                        RolloutKind.CONFIG,
+                                                        current.revision())));
             }
             FleetView bare =
                     new FleetView(
