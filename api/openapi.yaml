@@ -7782,7 +7782,7 @@ components:
       type: object
       required: [revision, fleet]
       properties:
-        revision: {type: string, description: The full hash of the latest revision}
+        revision: {type: string, description: The hash of the latest revision or a unique prefix of 7 or more digits}
         fleet: {type: string, description: The fleet that loses the agents}
         reason: {type: string, maxLength: 1000, description: For the audit log}
     AgentMove:
@@ -7943,6 +7943,7 @@ components:
       properties:
         fleet: {type: string}
         revision: {type: string, description: What the fleet is pinned to}
+        label: {type: string, description: "The name of `revision` in the fleet's status, after the fleet's own commits"}
         ends: {type: boolean, description: Whether the planned revision would end the pin}
         remaining:
           type: array

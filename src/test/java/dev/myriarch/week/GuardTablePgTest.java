@@ -2,6 +2,7 @@ package dev.myriarch.week;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.lib.db.Jdbc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,6 +180,65 @@ final class GuardTablePgTest {
             fleet.run(
                     "rollout accept-finding shop pipeline_changed:processor:attributes/mask:logs:leaves_path");
             fleet.until(() -> fleet.status().equals("completed"));
+        }
+    }
+
+    @Test
+    void adviceLeadsThroughAHeldMoveIntoAPinnedFleet(
+            @TempDir Path directory, @TempDir Path checkout) throws IOException {
+        var db = database.emptied();
+        try (World world = new World(directory, db, _ -> {})) {
+            var fleet = new GuardedFleet(world, Optional.empty());
+            fleet.addFleet("masked", 2, "host.name: web-production-2");
+            fleet.edit("shop", ", attributes/mask]", "]");
+            String own = fleet.push();
+            fleet.edit("masked", "  priority:", "  requireMoveApproval: true\n  priority:");
+            fleet.start(2);
+            String foreign = world.git.head().sha();
+            fleet.edit("shop", "batch.v0", "batch.v1");
+            fleet.push();
+            fleet.advance();
+            fleet.run("fleet revert shop --to " + foreign);
+            fleet.advance();
+            fleet.delete("masked");
+            String move = fleet.push();
+            world.tick();
+
+            assertThat(world.leader().myrctl(List.of("status", "masked")).transcript())
+                    .contains("myrctl plan", "approve-moves %s --fleet masked".formatted(move));
+            assertThat(world.leader().myrctl(List.of("status", "shop")).transcript())
+                    .doesNotContain("approve-moves");
+            assertThat(fleet.plan(checkout))
+                    .contains("attributes/mask", "shop is pinned to " + own.substring(0, 7));
+            String approve = "gitops approve-moves --fleet masked ";
+            assertThat(fleet.attempt(approve + move.substring(0, 6)).exitCode()).isNotZero();
+            assertThat(fleet.attempt(approve + own.substring(0, 7)).exitCode()).isNotZero();
+            fleet.run(approve + move.substring(0, 7));
+            world.push();
+            fleet.until(() -> fleet.status().equals("paused"));
+
+            assertThat(
+                            db.list(
+                                    "SELECT annotations->>'authorEmail' AS authors FROM rollouts WHERE status = 'paused'",
+                                    Jdbc.Binder.NONE,
+                                    row -> row.text("authors")))
+                    .singleElement()
+                    .asString()
+                    .contains("web@");
+            assertThat(fleet.show())
+                    .contains(
+                            "the move of hosts",
+                            "undo the move in Git",
+                            "rollout rollback",
+                            "rollout accept-finding")
+                    .doesNotContain("earlier revision", "commit accept");
+            fleet.run("rollout rollback shop");
+            fleet.until(() -> fleet.status().equals("rolled_back"));
+            assertThat(fleet.within(OBSERVED_TICKS, () -> !fleet.status().equals("rolled_back")))
+                    .isFalse();
+            assertThat(world.leader().myrctl(List.of("status", "shop")).transcript())
+                    .contains("its rollout was stopped")
+                    .doesNotContain("fleet revert");
         }
     }
 

@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -221,6 +224,14 @@ final class GuardedFleet {
         return world.leader()
                 .myrctl(List.of("rollout", "show", text(rollout(), "id")))
                 .transcript();
+    }
+
+    /** What {@code myrctl plan} prints for the current files. */
+    String plan(Path directory) throws IOException {
+        for (var file : files.entrySet()) {
+            Files.writeString(directory.resolve(file.getKey() + ".yaml"), file.getValue());
+        }
+        return world.leader().myrctl(List.of("plan", directory.toString(), "--stat")).transcript();
     }
 
     String status() {

@@ -81,7 +81,8 @@ public final class PreviewCapability implements Capability {
                         new PlanBodies(
                                 core.stores().repository().rendered(),
                                 redactor,
-                                core.hostSecrets()::grants),
+                                core.hostSecrets()::grants,
+                                HistoryWiring.labels(core)::label),
                         core.clock());
     }
 

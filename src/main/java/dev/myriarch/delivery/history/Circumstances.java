@@ -3,6 +3,7 @@ package dev.myriarch.delivery.history;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
@@ -37,6 +38,8 @@ public record Circumstances(
         SECRETS,
         CONNECTION,
         REVERT,
+        /** Hosts have moved into a pinned fleet, and get its pinned revision. */
+        PINNED_MOVE,
         RESTART,
         FAILED_HOSTS,
         /** No host has succeeded, and none is left to continue with. */
@@ -63,7 +66,9 @@ public record Circumstances(
         /** Besides this reason, the server applies no commits. */
         BLOCKED_SYNC,
         /** Everything that awaits a confirmation or an approval is a change of this fleet. */
-        OWN_HELD_CHANGE
+        OWN_HELD_CHANGE,
+        /** The held revision awaits the approval of an operator of this fleet. */
+        AWAITS_MOVE_APPROVAL
     }
 
     static Circumstances of(Fact... facts) {
@@ -113,7 +118,7 @@ public record Circumstances(
 
     private static Fact subject(Rollout rollout) {
         return switch (rollout.purpose()) {
-            case REVERT -> Fact.REVERT;
+            case REVERT -> RolloutPurpose.takesChangeBack(rollout) ? Fact.REVERT : Fact.PINNED_MOVE;
             case RESTART -> Fact.RESTART;
             case CHANGE ->
                     switch (rollout.change().kind()) {

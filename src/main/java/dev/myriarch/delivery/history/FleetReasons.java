@@ -348,9 +348,15 @@ final class FleetReasons {
         boolean isOwn =
                 !blocked.held().isEmpty()
                         && blocked.held().stream().allMatch(each -> each.fleet().equals(fleet));
+        boolean mustApprove =
+                blocked.held().stream()
+                        .anyMatch(each -> each.awaitsFleet() && each.fleet().equals(fleet));
         return reason.withDetails(details)
                 .withActions(actions)
-                .with(Circumstances.NONE.plus(Fact.OWN_HELD_CHANGE, isOwn));
+                .with(
+                        Circumstances.NONE
+                                .plus(Fact.OWN_HELD_CHANGE, isOwn)
+                                .plus(Fact.AWAITS_MOVE_APPROVAL, mustApprove));
     }
 
     static HistoryReason rejected(String revision, boolean isHeld, String text) {

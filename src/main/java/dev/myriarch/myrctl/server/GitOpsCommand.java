@@ -48,7 +48,10 @@ public final class GitOpsCommand {
             description =
                     "Lets a waiting revision take agents from a fleet with requireMoveApproval.")
     int approveMoves(
-            @Parameters(paramLabel = "REVISION", description = "The full hash.") String revision,
+            @Parameters(
+                            paramLabel = "REVISION",
+                            description = "The hash, or its first 7 or more digits.")
+                    String revision,
             @Option(
                             names = "--fleet",
                             required = true,

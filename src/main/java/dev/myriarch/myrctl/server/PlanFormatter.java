@@ -214,7 +214,10 @@ final class PlanFormatter {
     private static String pin(Value pin) {
         String pinned =
                 "%s is pinned to %s"
-                        .formatted(plain(pin, "fleet"), ShortRevision.of(plain(pin, "revision")));
+                        .formatted(
+                                plain(pin, "fleet"),
+                                ShortRevision.withLabel(
+                                        plain(pin, "revision"), plain(pin, "label")));
         if (is(pin, "ends")) {
             return pinned + "; this revision ends the pin";
         }

@@ -74,7 +74,8 @@ class OnePlanPgTest {
                                     new PlanBodies(
                                             _ -> Optional.empty(),
                                             TestRedactor.create(),
-                                            (_, _) -> false),
+                                            (_, _) -> false,
+                                            (_, revision) -> revision),
                                     fleet.clock())
                             .handlers();
             plan =

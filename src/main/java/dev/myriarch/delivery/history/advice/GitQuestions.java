@@ -10,6 +10,8 @@ import dev.myriarch.delivery.history.HistoryReason;
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.names.ShortRevision;
+import dev.myriarch.lib.base.output.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -167,16 +169,14 @@ final class GitQuestions {
             return NextStep.NOTHING;
         }
         Optional<NextAnswer> revert = at.offer(HistoryAction.Kind.GIT_REVERT, Kind.GIT_REVERT);
-        if (reason.has(Fact.OWN_HELD_CHANGE)) {
+        if (reason.has(Fact.OWN_HELD_CHANGE) || reason.has(Fact.AWAITS_MOVE_APPROVAL)) {
             return NextStep.ask(
                     "is the held change of fleet %s intended?".formatted(at.fleet()),
                     List.of(
-                            revert.orElseGet(() -> at.plain(Kind.FIX, "undo it in Git"))
+                            revert.filter(_ -> reason.has(Fact.OWN_HELD_CHANGE))
+                                    .orElseGet(() -> at.plain(Kind.FIX, "undo it in Git"))
                                     .onlyIf("it is a mistake"),
-                            at.plain(
-                                            Kind.MANUAL,
-                                            "have it confirmed or approved on the GitOps page")
-                                    .onlyIf("it is intended")));
+                            approval(at).onlyIf("it is intended")));
         }
         NextAnswer owner =
                 reason.code() == Code.HELD_BACK
@@ -192,6 +192,19 @@ final class GitQuestions {
                                 Stream.of(owner.onlyIf("they can")),
                                 revert.map(each -> each.onlyIf("they cannot")).stream())
                         .toList());
+    }
+
+    private static NextAnswer approval(Situation at) {
+        if (!at.reason().has(Fact.AWAITS_MOVE_APPROVAL)) {
+            return at.plain(Kind.MANUAL, "have it confirmed or approved on the GitOps page");
+        }
+        String revision = at.reason().cause().revision();
+        return at.answer(
+                Kind.MANUAL,
+                "run myrctl plan in a checkout of %s to see what the hosts lose, such as masking; then approve"
+                        .formatted(ShortRevision.compact(revision)),
+                "myrctl gitops approve-moves %s --fleet %s%s"
+                        .formatted(revision, ShellWords.quote(at.fleet()), HistoryAction.REASON));
     }
 
     private static NextAnswer fix(Situation at, List<OwnCommit> commits, String then) {

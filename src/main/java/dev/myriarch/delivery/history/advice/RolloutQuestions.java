@@ -74,6 +74,9 @@ final class RolloutQuestions {
                                     .onlyIf("it matters more than the queued data"));
             case "merge" ->
                     NextStep.only(at.plain(Kind.MANUAL, "review the rollout's merge request"));
+            case "check" ->
+                    NextStep.waiting(
+                            "wait for the wave's checks; one that gets an error or no data may wait until you repair it");
             case "secret" ->
                     NextStep.waiting(
                             "wait until the hosts have the secret; the rollout says what they lack");
@@ -192,6 +195,9 @@ final class RolloutQuestions {
         if (reason.has(Fact.RESTART)) {
             return "a file or secret on the hosts";
         }
+        if (reason.has(Fact.PINNED_MOVE)) {
+            return "the move of hosts into the pinned fleet";
+        }
         return reason.has(Fact.REVERT) ? "the earlier revision" : Situation.names(suspects);
     }
 
@@ -240,7 +246,11 @@ final class RolloutQuestions {
                 !isOver
                         && (reason.has(Fact.VERSION_IN_GIT)
                                 ? suspects.stream().noneMatch(at.commits()::isUndo)
-                                : Stream.of(Fact.CHOSEN_VERSION, Fact.SECRETS, Fact.CONNECTION)
+                                : Stream.of(
+                                                Fact.CHOSEN_VERSION,
+                                                Fact.SECRETS,
+                                                Fact.CONNECTION,
+                                                Fact.PINNED_MOVE)
                                         .anyMatch(reason::has));
         NextAnswer answer =
                 canRollBack
@@ -287,6 +297,9 @@ final class RolloutQuestions {
         }
         if (reason.has(Fact.CHOSEN_VERSION)) {
             return at.plain(Kind.MANUAL, "choose a working version with myrctl fleet set-version");
+        }
+        if (reason.has(Fact.PINNED_MOVE)) {
+            return at.plain(Kind.FIX, "undo the move in Git");
         }
         if (reason.has(Fact.REVERT)) {
             return at.plain(Kind.FIX, "undo an earlier commit too, or commit a fix");

@@ -59,7 +59,7 @@ record Situation(
                                 HistoryAction.REASON));
     }
 
-    private NextAnswer answer(Kind kind, String text, String command) {
+    NextAnswer answer(Kind kind, String text, String command) {
         return new NextAnswer(
                 kind,
                 "",

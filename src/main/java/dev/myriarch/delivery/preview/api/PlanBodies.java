@@ -54,17 +54,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
 
 /**
  * Turns plans into bodies of the API. Thread-safe.
  *
  * @param rendered configurations that agents have now
  * @param hostSecrets whether a fleet gets the host secret of a name
+ * @param labels what the status of a fleet calls a revision
  */
 public record PlanBodies(
         RenderedConfigs rendered,
         SecretRedactor redactor,
-        BiPredicate<String, String> hostSecrets) {
+        BiPredicate<String, String> hostSecrets,
+        BinaryOperator<String> labels) {
     /**
      * Per fleet. A template that renders differently on every host would give one change per host.
      */
@@ -113,7 +116,7 @@ public record PlanBodies(
                 preview.flatMap(each -> MoveBodies.approvals(each.moves(), FleetScope.EVERYTHING)),
                 preview.map(this::fleets).orElse(List.of()),
                 preview.filter(each -> !each.stages().isEmpty()).map(this::stages),
-                preview.map(Preview::pins).orElse(List.of()).stream().map(PlanBodies::pin).toList(),
+                preview.map(Preview::pins).orElse(List.of()).stream().map(this::pin).toList(),
                 preview.map(Preview::hostVersions)
                         .filter(changes -> !changes.isEmpty())
                         .map(changes -> changes.stream().map(PlanBodies::hostVersion).toList()),
@@ -208,13 +211,14 @@ public record PlanBodies(
                 step.waits().held());
     }
 
-    private static GitOpsPlanPinDto pin(AssignmentDryRun.PinOutcome outcome) {
+    private GitOpsPlanPinDto pin(AssignmentDryRun.PinOutcome outcome) {
         Pin pin = outcome.pin();
+        Optional<String> label = Optional.of(labels.apply(pin.fleet(), pin.revision()));
         return switch (outcome.verdict()) {
             case FleetRenderer.Verdict.Ends _ ->
-                    new GitOpsPlanPinDto(pin.fleet(), pin.revision(), true, List.of());
+                    new GitOpsPlanPinDto(pin.fleet(), pin.revision(), label, true, List.of());
             case FleetRenderer.Verdict.Stays(List<String> remaining) ->
-                    new GitOpsPlanPinDto(pin.fleet(), pin.revision(), false, remaining);
+                    new GitOpsPlanPinDto(pin.fleet(), pin.revision(), label, false, remaining);
         };
     }
 

@@ -240,8 +240,7 @@ public final class GitopsHandlers {
         MoveApprovalRequestDto body = MoveApprovalRequestDto.read(request.json());
         if (!ObjectMeta.isName(body.fleet()) || !REVISION.matcher(body.revision()).matches()) {
             throw new MyriarchException(
-                    ErrorCode.BAD_REQUEST,
-                    "give the name of a fleet and the full hash of a revision");
+                    ErrorCode.BAD_REQUEST, "give the name of a fleet and the hash of a revision");
         }
         Principal principal = request.required(Principal.class);
         principal.fleets().requireChange(body.fleet());
@@ -260,13 +259,14 @@ public final class GitopsHandlers {
 
     private boolean approveMoves(Stores stores, MoveApprovalRequestDto body, Principal principal) {
         Instant now = clock.instant();
+        String revision = stores.gitops().expand(body.revision());
         Optional<String> change =
                 stores.gitops()
                         .approveMoves(
-                                body.revision(),
+                                revision,
                                 body.fleet(),
                                 new AgentMoves.Approver(principal.displayName(), now));
-        Map<String, String> details = new TreeMap<>(Map.of("revision", body.revision()));
+        Map<String, String> details = new TreeMap<>(Map.of("revision", revision));
         change.ifPresent(text -> details.put("change", text));
         body.reason()
                 .map(String::strip)

@@ -23,10 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** GitOps state in PostgreSQL. Thread-safe. */
 public final class GitopsStorePg implements GitopsStore {
+    private static final Pattern SHORT_HASH = Pattern.compile("[0-9a-f]{7,39}");
+
     private static final String STATUS =
             """
             SELECT CASE WHEN s.syncing_since IS NULL THEN s.state ELSE 'syncing' END AS state,
@@ -314,6 +317,19 @@ public final class GitopsStorePg implements GitopsStore {
         if (!changes.isEmpty()) {
             StoredChanges.put(database, base, revision, changes, now);
         }
+    }
+
+    @Override
+    public String expand(String hash) {
+        if (!SHORT_HASH.matcher(hash).matches()) {
+            return hash;
+        }
+        List<String> found =
+                database.list(
+                        "SELECT revision FROM gitops_commits WHERE starts_with(revision, ?) LIMIT 2",
+                        parameters -> parameters.text(hash),
+                        row -> row.text("revision"));
+        return found.size() == 1 ? found.getFirst() : hash;
     }
 
     @Override

@@ -45,6 +45,9 @@ public interface GitopsStore {
     /** Whether a sync has found the revision, in the time that the history reaches back. */
     boolean hasSeen(String revision);
 
+    /** The only synced commit that begins with these 7 or more digits; otherwise the argument. */
+    String expand(String hash);
+
     /** A new revision is being read and checked; the status says so until that is recorded. */
     void recordFound(Commit commit, Instant now);
 

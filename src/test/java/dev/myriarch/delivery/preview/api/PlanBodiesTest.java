@@ -67,7 +67,8 @@ class PlanBodiesTest {
                         new PlanBodies(
                                         _ -> Optional.empty(),
                                         TestRedactor.create(),
-                                        (_, _) -> false)
+                                        (_, _) -> false,
+                                        (_, revision) -> revision)
                                 .plan(
                                         "r",
                                         Optional.empty(),
@@ -116,7 +117,11 @@ class PlanBodiesTest {
                         List.of(),
                         List.of());
         PlanBodies bodies =
-                new PlanBodies(_ -> Optional.empty(), TestRedactor.create(), (_, _) -> false);
+                new PlanBodies(
+                        _ -> Optional.empty(),
+                        TestRedactor.create(),
+                        (_, _) -> false,
+                        (_, revision) -> revision);
 
         assertThat(
                         Json.write(
@@ -172,7 +177,11 @@ class PlanBodiesTest {
                         List.of(),
                         List.of(),
                         List.of());
-        return new PlanBodies(_ -> Optional.of(now), TestRedactor.create(), (_, _) -> false)
+        return new PlanBodies(
+                        _ -> Optional.of(now),
+                        TestRedactor.create(),
+                        (_, _) -> false,
+                        (_, revision) -> revision)
                 .plan(
                         "r",
                         Optional.empty(),
