@@ -4,7 +4,7 @@ import dev.myriarch.delivery.catalogue.Addition;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.CatalogueBodies;
 import dev.myriarch.delivery.catalogue.ChartValues;
-import dev.myriarch.delivery.catalogue.FieldArguments;
+import dev.myriarch.delivery.catalogue.FieldNotes;
 import dev.myriarch.delivery.catalogue.PlannedAddition;
 import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
@@ -215,7 +215,7 @@ public final class AddCommand implements Callable<Integer> {
         AdditionRequest request = typed.fittedTo(snapshot);
         PlannedAddition addition = PlannedAddition.plan(snapshot, request, isStep());
         List<String> notes = new ArrayList<>(addition.notes());
-        notes.addAll(FieldArguments.notes(snapshot, request));
+        notes.addAll(FieldNotes.of(snapshot, request));
         String helmValues =
                 ChartValues.of(snapshot, request).map(CatalogueText::helmValues).orElse("");
         if (usesHostSecrets && !helmValues.isEmpty()) {

@@ -389,6 +389,11 @@ public enum IssueCode {
                 - use: parse-json@1
             """,
             "Move the step up. Name an inherited step in before, and list a fragment's processor after the step as processor: ID."),
+    STEP_FIELD_PREFIX(
+            Weight.INFO,
+            "A step's field starts with body, attributes, resource or scopeAttributes, so the step probably finds nothing.",
+            "with: {field: body.card}",
+            "Leave out the prefix, unless your records have a key of that name."),
     STEP_OUTDATED(
             Weight.INFO,
             "A step's entry has a newer version.",

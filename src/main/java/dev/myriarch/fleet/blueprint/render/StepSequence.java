@@ -5,6 +5,7 @@ import dev.myriarch.fleet.blueprint.Finding;
 import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.fleet.blueprint.Step;
+import dev.myriarch.fleet.blueprint.entry.ArgumentFields;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.blueprint.entry.ProcessingStep.Stage;
 import dev.myriarch.fleet.blueprint.entry.StepEntries;
@@ -21,11 +22,12 @@ import java.util.stream.Stream;
 public final class StepSequence {
     private StepSequence() {}
 
-    /** The errors of {@link #of}, and remarks on the blueprint's own outdated steps. */
+    /** The errors of {@link #of}, and remarks on the blueprint's own steps. */
     public static List<Finding> check(Chain chain, StepEntries entries) {
         List<Finding> findings = new ArrayList<>();
         var _ = of(chain, findings);
         for (Step step : chain.leaf().steps()) {
+            findings.addAll(prefixRemarks(step, entries));
             entries.upgrade(step)
                     .ifPresent(latest ->
                             findings.add(
@@ -37,6 +39,15 @@ public final class StepSequence {
                                             .advisory()));
         }
         return findings;
+    }
+
+    private static List<Finding> prefixRemarks(Step step, StepEntries entries) {
+        return entries.of(step).stream()
+                .flatMap(
+                        entry -> ArgumentFields.prefixNotesOfStep(entry, step.arguments()).stream())
+                .map(note ->
+                        Finding.info(IssueCode.STEP_FIELD_PREFIX, step.origin(), note).advisory())
+                .toList();
     }
 
     /** By pipeline, whatever their conditions. */

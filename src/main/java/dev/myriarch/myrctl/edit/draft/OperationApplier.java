@@ -4,8 +4,9 @@ import dev.myriarch.delivery.catalogue.Addition;
 import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.ChartValues;
-import dev.myriarch.delivery.catalogue.FieldArguments;
+import dev.myriarch.delivery.catalogue.FieldNotes;
 import dev.myriarch.delivery.catalogue.StepAddition;
+import dev.myriarch.fleet.blueprint.entry.ArgumentFields;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.gitops.model.Fleet;
@@ -60,7 +61,7 @@ record OperationApplier(EditScope scope, List<String> notes) {
                                 pipelines)
                         .fittedTo(snapshot);
 
-        notes.addAll(FieldArguments.notes(snapshot, request));
+        notes.addAll(FieldNotes.of(snapshot, request));
 
         if (add.entry().step().isEmpty()) {
             add.entry()
@@ -85,7 +86,7 @@ record OperationApplier(EditScope scope, List<String> notes) {
 
     private DraftFiles change(DraftFiles files, DraftOperation.ChangeStep change) {
         requireOwn(files, files.rendering().item(change.pipeline(), change.step()));
-        notes.addAll(FieldArguments.prefixNotes(change.seen().entry(), change.values()));
+        notes.addAll(ArgumentFields.prefixNotes(change.seen().entry(), change.values()));
         return new StepEdits(change.pipeline()).change(files, change);
     }
 

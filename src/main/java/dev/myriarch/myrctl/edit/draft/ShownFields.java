@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.edit.draft;
 
-import dev.myriarch.delivery.catalogue.FieldArguments;
+import dev.myriarch.fleet.blueprint.entry.ArgumentFields;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
@@ -17,7 +17,7 @@ public record ShownFields(List<Value> records) {
     /** The values of a form, with the names that the entry takes. */
     Map<String, String> translate(CatalogueEntry entry, Map<String, String> typed) {
         try {
-            return FieldArguments.mapFields(entry, typed, this::translate);
+            return ArgumentFields.mapFields(entry, typed, this::translate);
         } catch (MyriarchException e) {
             throw new EditRejectedException(String.valueOf(e.getMessage()));
         }
@@ -26,13 +26,13 @@ public record ShownFields(List<Value> records) {
     private String translate(String name) {
         if (name.equals("body")
                 && isShown(name)
-                && FieldArguments.ROOTS.stream().noneMatch(root -> isShown(root + ".body"))) {
+                && ArgumentFields.ROOTS.stream().noneMatch(root -> isShown(root + ".body"))) {
             return ".";
         }
-        return FieldArguments.withoutRoot(name)
+        return ArgumentFields.withoutRoot(name)
                 .filter(_ -> isShown(name))
                 .filter(_ ->
-                        FieldArguments.ROOTS.stream().noneMatch(root -> isShown(root + "." + name)))
+                        ArgumentFields.ROOTS.stream().noneMatch(root -> isShown(root + "." + name)))
                 .orElse(name);
     }
 

@@ -186,6 +186,16 @@ final class StepExpansionTest {
     }
 
     @Test
+    void fieldWithTheEditorsPrefixGetsARemark() {
+        String steps = logs("{use: mask@1, with: {fields: [body.card, user.name]}}");
+        assertThat(StepBlueprints.of(logs("{use: parse-json@1}"), steps).remarks())
+                .filteredOn(each -> each.is(IssueCode.STEP_FIELD_PREFIX))
+                .singleElement()
+                .satisfies(each ->
+                        assertThat(each.message()).contains("write card instead of body.card"));
+    }
+
+    @Test
     void maskWarnsOnlyAfterTheMessageHasLostItsName() {
         String parent = logs("{use: sample-logs@1}, {use: extract-message@1}");
         String mask = "use: mask@1, with: {fields: [msg]}";

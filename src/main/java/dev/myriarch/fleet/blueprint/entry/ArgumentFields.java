@@ -1,11 +1,5 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.entry;
 
-import dev.myriarch.fleet.blueprint.Step;
-import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
-import dev.myriarch.fleet.blueprint.entry.ParameterSyntax;
-import dev.myriarch.fleet.blueprint.entry.ParameterValues;
-import dev.myriarch.fleet.blueprint.entry.StepEntries;
-import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
@@ -14,34 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
-/** The names of fields in the typed arguments of an entry, and the usual mistakes in them. Pure. */
-public final class FieldArguments {
+/** The names of record fields in the typed arguments of an entry. Pure. */
+public final class ArgumentFields {
     /** The editor and the reports of myrctl show a field with one of these prefixes. */
     public static final List<String> ROOTS =
             List.of("body", "attributes", "resource", "scopeAttributes");
 
-    private static final String EXTRACT_MESSAGE = "extract-message";
-
-    private FieldArguments() {}
-
-    /** A sentence for each field that the new entry will probably not find. */
-    public static List<String> notes(Snapshot snapshot, AdditionRequest request) {
-        List<String> notes = new ArrayList<>(prefixNotes(request.entry(), request.values()));
-        if (request.entry().category() == CatalogueEntry.Category.DESTINATION) {
-            snapshot.blueprints().chain(request.blueprint()).stream()
-                    .flatMap(chain -> chain.steps().stream())
-                    .flatMap(FieldArguments::movedToBody)
-                    .distinct()
-                    .filter(names(request.entry(), request.values())::contains)
-                    .map(
-                            "extract-message turns the field %s into the body, so no condition or label finds it afterwards; matches=.=PATTERN searches the body"
-                                    ::formatted)
-                    .forEach(notes::add);
-        }
-        return notes;
-    }
+    private ArgumentFields() {}
 
     /** A sentence for each field that starts with one of {@link #ROOTS}. */
     public static List<String> prefixNotes(CatalogueEntry entry, Map<String, String> typed) {
@@ -59,20 +33,24 @@ public final class FieldArguments {
                 .toList();
     }
 
-    private static Stream<String> movedToBody(Step step) {
-        return StepEntries.bundled().of(step).stream()
-                .filter(entry -> entry.name().equals(EXTRACT_MESSAGE))
-                .flatMap(entry -> entry.parameters().stream())
-                .filter(each -> each.syntax() == ParameterSyntax.FIELDS)
-                .flatMap(each ->
-                        step
-                                .arguments()
-                                .getOrDefault(each.name(), each.value())
-                                .textsOrEmpty()
-                                .stream());
+    /** {@link #prefixNotes} for arguments as a blueprint has them. */
+    public static List<String> prefixNotesOfStep(
+            CatalogueEntry entry, Map<String, Value> arguments) {
+        List<String> notes = new ArrayList<>();
+        new TreeMap<>(arguments)
+                .forEach((name, value) -> {
+                    List<String> texts =
+                            value instanceof Value.Text(String text)
+                                    ? List.of(text)
+                                    : value.textsOrEmpty();
+                    texts.stream()
+                            .filter(each -> withoutRoot(each).isPresent())
+                            .forEach(each -> notes.addAll(prefixNotes(entry, Map.of(name, each))));
+                });
+        return notes;
     }
 
-    private static List<String> names(CatalogueEntry entry, Map<String, String> typed) {
+    public static List<String> names(CatalogueEntry entry, Map<String, String> typed) {
         List<String> names = new ArrayList<>();
         var _ =
                 mapFields(
