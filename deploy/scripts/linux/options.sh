@@ -161,6 +161,11 @@ set_option() {
 matches() {
   case $1 in *"
 "*) return 1 ;; esac
+  # A path segment has at most 255 characters. With that bound inside URL_PATH, each grep takes about a second.
+  case $2 in *"$URL_PATH"*)
+    if printf '%s\n' "${1#*://}" | grep -Eq '/[^/]{255}[^/]'; then return 1; fi
+    ;;
+  esac
   printf '%s\n' "$1" | grep -Eqx -e "$2"
 }
 
@@ -170,7 +175,7 @@ BUILT_IN='otelcol(-contrib|-k8s|-otlp)?'
 WITHOUT_OPAMP='otelcol(-otlp)?'
 LACKS_OPAMP='has no opamp extension, so no supervisor can run it: use otelcol-contrib, otelcol-k8s or your own build'
 AUTHORITY='([A-Za-z0-9.-]{1,253}|\[[0-9A-Fa-f:.]{2,45}\])(:[0-9]{1,5})?'
-URL_PATH='(/[A-Za-z0-9._:@+=-]{1,255}){1,16}'
+URL_PATH='(/[A-Za-z0-9._:@+=-]+){1,16}'
 
 # $1: option, $2: its value, $3: pattern, $4: what is accepted. An empty value was not given.
 require() {
