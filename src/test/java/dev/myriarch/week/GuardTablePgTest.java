@@ -229,6 +229,7 @@ final class GuardTablePgTest {
                     .contains(
                             "the move of hosts",
                             "undo the move in Git",
+                            "inherits",
                             "rollout rollback",
                             "rollout accept-finding")
                     .doesNotContain("earlier revision", "commit accept");
