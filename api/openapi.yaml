@@ -7892,7 +7892,7 @@ components:
           description: "pause_stays, pause_ends, freeze_holds, freeze_releases or freeze_changes; more may be added"
         fleet: {type: string}
         rolloutId: {type: string, format: uuid, description: The existing rollout}
-        text: {type: string}
+        text: {type: string, description: The notice as myrctl plan prints it}
     GitOpsPlanDeclaration:
       type: object
       description: A Change object to commit with the revision, if its effects are intended
