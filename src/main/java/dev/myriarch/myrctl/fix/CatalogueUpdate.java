@@ -7,6 +7,7 @@ import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.fleet.blueprint.entry.FlowYaml;
 import dev.myriarch.fleet.blueprint.entry.InstanceName;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,7 +163,7 @@ public final class CatalogueUpdate {
 
     private Outcome plan() {
         Addition addition = add(entry, false);
-        String text = withSameIds(addition.fragments());
+        String text = withSamePosition(withSameIds(addition.fragments()));
         List<Value> current = list(text);
         boolean unedited =
                 hasReleasedFragments(current)
@@ -191,7 +193,8 @@ public final class CatalogueUpdate {
     private boolean hasReleasedFragments(List<Value> current) {
         return released.asStep(entry)
                 .map(step ->
-                        list(withSameIds(add(step, false).fragments())).equals(group.fragments()))
+                        list(withSamePosition(withSameIds(add(step, false).fragments())))
+                                .equals(group.fragments()))
                 .orElseGet(() ->
                         released.wrote(group.fragments())
                                 && hasSharedConditionsOf(current)
@@ -251,7 +254,10 @@ public final class CatalogueUpdate {
                     .map(group.name()::expand)
                     .filter(need -> !released.wroteComment("Needs: " + need))
                     .forEach(need -> notes.add(group.name().text() + " needs: " + need));
-            notes.addAll(notes(addition));
+            // The notes of a step describe the position that myrctl add would choose.
+            if (withSamePosition(addition.fragments()).equals(addition.fragments())) {
+                notes.addAll(notes(addition));
+            }
             return new Outcome.Updated(file, entry.name(), notes, narrowedLabels());
         } catch (YamlException e) {
             return new Outcome.Kept("another part of the file uses one of its YAML anchors");
@@ -365,6 +371,23 @@ public final class CatalogueUpdate {
                                         each.meta().key().equals(rest.meta().key()) ? rest : each)
                                 .toList()),
                 new AdditionRequest(added, rest.name(), group.name(), values(), group.pipelines()));
+    }
+
+    /** A step keeps its {@code before}, although a later boundary would give a new step another. */
+    private String withSamePosition(String fragments) {
+        List<Value> anchors =
+                group.fragments().stream()
+                        .flatMap(each -> each.at("lists").elementsOrEmpty().stream())
+                        .map(edit -> edit.at("before"))
+                        .filter(each -> !(each instanceof Value.Null))
+                        .toList();
+        Matcher generated = Pattern.compile("(?m)^( +before: ).*$").matcher(fragments);
+        if (entry.step().isEmpty() || generated.results().count() != anchors.size()) {
+            return fragments;
+        }
+        Iterator<Value> next = anchors.iterator();
+        return generated.replaceAll(
+                _ -> "$1" + Matcher.quoteReplacement(FlowYaml.yaml(next.next())));
     }
 
     /** Old or new component names, as the fragment has them: renaming is a step of its own. */

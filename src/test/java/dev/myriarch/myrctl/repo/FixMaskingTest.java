@@ -79,8 +79,9 @@ final class FixMaskingTest {
     @Test
     void repairsTheFragmentsAndKeepsOrderPatternsAndBoundary() throws IOException {
         assertThat(succeed("fix"))
-                .contains("twice as much CPU")
-                .doesNotContain("kept ", "warning", "TextPatterns keeps its value");
+                .contains("twice as much CPU", "updated fragment parse-regex")
+                .doesNotContainPattern("(?m)^kept ")
+                .doesNotContain("warning", "TextPatterns keeps its value");
 
         Value config = render();
         assertThat(config.at("service").at("pipelines").at("logs").at("processors").textsOrEmpty())
