@@ -1,13 +1,13 @@
 package dev.myriarch.week;
 
-import dev.myriarch.lib.base.Value;
-import java.time.ZoneOffset;
-import java.time.LocalDateTime;
-import java.util.HashSet;
-import java.util.EnumSet;
-import java.util.Set;
-
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
+
+import dev.myriarch.lib.base.Value;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Invariant 11: the freezes of the active revision, and no others, keep hosts from starting a

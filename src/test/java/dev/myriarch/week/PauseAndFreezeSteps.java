@@ -1,8 +1,8 @@
 package dev.myriarch.week;
 
-import java.util.SplittableRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /**
  * Inserts manual pauses and edited freezes after the pushes of a week. It has its own random stream

@@ -1,13 +1,13 @@
 package dev.myriarch.week;
 
-import dev.myriarch.lib.base.Value;
-import java.util.stream.Stream;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.List;
-
 import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
+
+import dev.myriarch.lib.base.Value;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Invariant 10: no further host gets a change that an operator has paused, until an operator ends

@@ -1,22 +1,22 @@
 package dev.myriarch.week;
 
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Test;
+import static dev.myriarch.myrctl.remote.ResponseFields.list;
+import static dev.myriarch.myrctl.remote.ResponseFields.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.lib.base.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import dev.myriarch.lib.base.Value;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import static dev.myriarch.myrctl.remote.ResponseFields.list;
-import static dev.myriarch.myrctl.remote.ResponseFields.text;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** What later commits do to an operator's pause and to freezes, and what plan and status say. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -2,8 +2,8 @@ package dev.myriarch.week;
 
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
-import java.util.List;
 import dev.myriarch.lib.base.Value;
+import java.util.List;
 import java.util.Optional;
 
 /**

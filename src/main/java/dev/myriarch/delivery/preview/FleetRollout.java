@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.preview;
 
-import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.preview.Preview.PlannedRollout;
 import dev.myriarch.delivery.preview.Preview.PlannedWave;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -11,6 +10,7 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.RolloutTarget.Refs;
 import dev.myriarch.delivery.rollout.controller.Canaries;
 import dev.myriarch.delivery.rollout.controller.Forecast;
+import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.Change;
 import dev.myriarch.delivery.rollout.decision.Estimate;

@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.preview;
 
-import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
+import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.rollout.decision.Estimate;
 import dev.myriarch.fleet.assignment.AssignmentDryRun;
 import dev.myriarch.fleet.gitops.model.InventoryCoverage;

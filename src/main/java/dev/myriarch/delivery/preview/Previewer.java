@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.preview;
 
-import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.preview.DryRunResults.Members;
 import dev.myriarch.delivery.preview.Preview.FleetChange;
 import dev.myriarch.delivery.preview.Preview.VersionChange;
@@ -11,6 +10,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.controller.Canaries;
+import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.rollout.decision.FleetView;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;

@@ -1,27 +1,27 @@
 package dev.myriarch.delivery.preview;
 
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.util.List;
-import java.time.Instant;
-import dev.myriarch.lib.base.Plural;
-import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
-import dev.myriarch.delivery.rollout.policy.Zones;
-import dev.myriarch.delivery.rollout.policy.StartTimes.StartTime;
-import dev.myriarch.delivery.rollout.policy.StartTimes;
-import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
-import dev.myriarch.delivery.rollout.decision.Estimate.TargetGroup;
-import dev.myriarch.delivery.rollout.decision.DecisionContext;
-import dev.myriarch.delivery.rollout.decision.RolloutView;
-import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.OperatorPause;
-import dev.myriarch.delivery.preview.Preview.PlannedRollout;
 import dev.myriarch.delivery.preview.Preview.FleetChange;
+import dev.myriarch.delivery.preview.Preview.PlannedRollout;
 import dev.myriarch.delivery.preview.RolloutNotice.Kind;
+import dev.myriarch.delivery.rollout.OperatorPause;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.decision.DecisionContext;
+import dev.myriarch.delivery.rollout.decision.Estimate.TargetGroup;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
+import dev.myriarch.delivery.rollout.policy.StartTimes;
+import dev.myriarch.delivery.rollout.policy.StartTimes.StartTime;
+import dev.myriarch.delivery.rollout.policy.Zones;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.Plural;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds the {@link RolloutNotice}s of a revision.

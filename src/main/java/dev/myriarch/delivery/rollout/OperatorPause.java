@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.rollout;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
 import dev.myriarch.lib.base.Value;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**

@@ -3,8 +3,8 @@ package dev.myriarch.delivery.executor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.hostpackage.HostPackages;
-import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.preview.Previewer;
+import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.delivery.preview.RolloutNotice;
-import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.testing.TestRepository;
-import java.util.List;
-import java.util.Optional;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.AgentKind;
+import dev.myriarch.testing.TestRepository;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -2,12 +2,12 @@ package dev.myriarch.fleet.assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.testing.Seeds;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.preview.api;
 
-import dev.myriarch.delivery.preview.RolloutNotice;
 import dev.myriarch.delivery.preview.HostVersionChange;
 import dev.myriarch.delivery.preview.PipelineChanges;
 import dev.myriarch.delivery.preview.PlannedDeclarations;
@@ -9,6 +8,7 @@ import dev.myriarch.delivery.preview.Preview.FleetChange;
 import dev.myriarch.delivery.preview.Preview.Loss;
 import dev.myriarch.delivery.preview.Preview.PlannedRollout;
 import dev.myriarch.delivery.preview.RestartCosts;
+import dev.myriarch.delivery.preview.RolloutNotice;
 import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.controller;
 
-import dev.myriarch.delivery.rollout.policy.PolicyNames;
 import dev.myriarch.delivery.hostpackage.HostTarget;
 import dev.myriarch.delivery.rollout.EphemeralNote;
 import dev.myriarch.delivery.rollout.RolloutEvent;
@@ -10,6 +9,7 @@ import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.decision.FleetView.Goal;
 import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
+import dev.myriarch.delivery.rollout.policy.PolicyNames;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;

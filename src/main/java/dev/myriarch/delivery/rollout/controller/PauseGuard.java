@@ -1,28 +1,28 @@
 package dev.myriarch.delivery.rollout.controller;
 
-import java.util.Objects;
-import java.util.Comparator;
-import java.util.stream.Gatherers;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.time.Instant;
+import dev.myriarch.delivery.rollout.OperatorPause;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.RolloutTarget.Refs;
+import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.plan.PausedStart;
+import dev.myriarch.fleet.assignment.RevertedSettings;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
-import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.platform.domain.AgentId;
-import dev.myriarch.fleet.assignment.RevertedSettings;
-import dev.myriarch.delivery.rollout.plan.PausedStart;
-import dev.myriarch.delivery.rollout.decision.Decision;
-import dev.myriarch.delivery.rollout.decision.Change;
-import dev.myriarch.delivery.rollout.RolloutTarget.Refs;
-import dev.myriarch.delivery.rollout.RolloutTarget;
-import dev.myriarch.delivery.rollout.RolloutStore;
-import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.delivery.rollout.OperatorPause;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * Starts a new rollout paused if it has, for any agent, the whole change that an operator has

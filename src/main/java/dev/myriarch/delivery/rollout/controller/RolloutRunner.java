@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.controller;
 
-import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.EphemeralNote;
@@ -34,6 +33,7 @@ import dev.myriarch.delivery.rollout.engine.RolloutDecider;
 import dev.myriarch.delivery.rollout.engine.SeparateApproverRule;
 import dev.myriarch.delivery.rollout.plan.CatchUpRules;
 import dev.myriarch.delivery.rollout.plan.CatchUpWait;
+import dev.myriarch.delivery.rollout.plan.FreezeUpdates;
 import dev.myriarch.delivery.rollout.plan.OfflineFleet;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;

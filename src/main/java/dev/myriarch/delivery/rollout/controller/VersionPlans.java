@@ -1,8 +1,7 @@
 package dev.myriarch.delivery.rollout.controller;
 
-import dev.myriarch.delivery.rollout.policy.PolicyNames;
-import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.EphemeralNote;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -21,6 +20,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutViews;
 import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.plan.SkippedBridgeRecorder;
+import dev.myriarch.delivery.rollout.policy.PolicyNames;
 import dev.myriarch.delivery.version.DistributionHistory;
 import dev.myriarch.delivery.version.MemberVersions;
 import dev.myriarch.delivery.version.SelectionKeeper;

@@ -1,10 +1,10 @@
 package dev.myriarch.delivery.rollout.pg;
 
-import java.util.List;
-import dev.myriarch.lib.db.Database;
-import dev.myriarch.delivery.rollout.RolloutKind;
-import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.OperatorPause;
+import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.lib.db.Database;
+import java.util.List;
 
 /** Reads open {@link OperatorPause}s from the timelines of rollouts. */
 final class OperatorPausesPg {

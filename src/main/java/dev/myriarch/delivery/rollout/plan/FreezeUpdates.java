@@ -1,20 +1,20 @@
 package dev.myriarch.delivery.rollout.plan;
 
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.util.List;
-import java.time.Instant;
-import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
-import dev.myriarch.delivery.rollout.policy.PolicyNames;
-import dev.myriarch.delivery.rollout.policy.PolicyJson;
-import dev.myriarch.delivery.rollout.decision.RolloutView;
-import dev.myriarch.delivery.rollout.decision.Decision;
-import dev.myriarch.delivery.rollout.decision.Change;
-import dev.myriarch.delivery.rollout.RolloutOrigin;
-import dev.myriarch.delivery.rollout.RolloutEvent;
-import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.delivery.rollout.RolloutOrigin;
+import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
+import dev.myriarch.delivery.rollout.policy.PolicyJson;
+import dev.myriarch.delivery.rollout.policy.PolicyNames;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Copies the freezes of the active revision into the policy that a live rollout stores. The engine,

@@ -1,18 +1,18 @@
 package dev.myriarch.delivery.rollout.plan;
 
-import java.util.Optional;
-import java.util.List;
-import java.util.ArrayList;
-import java.time.Instant;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.delivery.rollout.decision.Effect;
-import dev.myriarch.delivery.rollout.decision.Decision;
-import dev.myriarch.delivery.rollout.decision.Change;
-import dev.myriarch.delivery.rollout.RolloutStatus;
-import dev.myriarch.delivery.rollout.RolloutEvent;
-import dev.myriarch.delivery.rollout.RolloutChange;
-import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.OperatorPause;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutChange;
+import dev.myriarch.delivery.rollout.RolloutEvent;
+import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.decision.Change;
+import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.Effect;
+import dev.myriarch.lib.base.Value;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Makes the rollout that a plan creates start with an operator's earlier pause. Pure. */
 public final class PausedStart {

@@ -1,11 +1,11 @@
 package dev.myriarch.delivery.rollout.policy;
 
-import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Source;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Timing;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot.Windows;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.FailureThreshold;
+import dev.myriarch.fleet.gitops.model.RolloutPolicy.Freeze;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Gates;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Joining;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.OnFailure;

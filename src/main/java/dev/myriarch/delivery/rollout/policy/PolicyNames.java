@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.rollout.policy;
 
-import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.fleet.gitops.model.Fleet;
 
 /** Which of a fleet's policies applies to a rollout. */
 public final class PolicyNames {

@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.rollout.simulation;
 
-import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.recovery.EarlierRevision;
 import dev.myriarch.delivery.recovery.RevertStore;
 import dev.myriarch.delivery.rollout.KeptRollout;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
