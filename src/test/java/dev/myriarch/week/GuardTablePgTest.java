@@ -229,7 +229,6 @@ final class GuardTablePgTest {
                     .contains(
                             "the move of hosts",
                             "undo the move in Git",
-                            "inherits",
                             "rollout rollback",
                             "rollout accept-finding")
                     .doesNotContain("earlier revision", "commit accept");
@@ -240,6 +239,41 @@ final class GuardTablePgTest {
             assertThat(world.leader().myrctl(List.of("status", "shop")).transcript())
                     .contains("its rollout was stopped")
                     .doesNotContain("fleet revert");
+        }
+    }
+
+    @Test
+    void fleetThatIsRestoredAfterAMoveIntoAPinnedFleetInheritsNoPin(
+            @TempDir Path directory, @TempDir Path checkout) throws IOException {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            var fleet = new GuardedFleet(world, Optional.empty());
+            fleet.addFleet("masked", 2, "host.name: web-production-2");
+            fleet.edit("shop", ", attributes/mask]", "]");
+            fleet.edit("shop", "batch.v0", "batch.v1");
+            fleet.start(2);
+            fleet.edit("shop", "batch.v1", "batch.v2");
+            fleet.push();
+            fleet.advance();
+            fleet.run("fleet revert shop");
+            fleet.advance();
+            fleet.delete("masked");
+            fleet.push();
+            fleet.until(() -> fleet.status().equals("paused"));
+            BooleanSupplier moved = () -> !fleet.host(2).runs().get("batch").equals("v0");
+            assertThat(moved.getAsBoolean()).isTrue();
+            fleet.run("rollout rollback shop");
+            fleet.until(() -> fleet.status().equals("rolled_back"));
+
+            fleet.addFleet("masked", 2, "host.name: web-production-2");
+            assertThat(fleet.plan(checkout))
+                    .contains("shop is pinned")
+                    .doesNotContain("masked is pinned");
+            fleet.push();
+
+            assertThat(fleet.within(OBSERVED_TICKS, moved)).isFalse();
+            assertThat(fleet.plan(checkout))
+                    .contains("shop is pinned")
+                    .doesNotContain("masked is pinned");
         }
     }
 

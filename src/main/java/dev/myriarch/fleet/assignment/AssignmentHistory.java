@@ -136,6 +136,19 @@ public record AssignmentHistory(
         return source(revision, names).map(each -> each.pinned(evaluated, reverted, change.at()));
     }
 
+    /**
+     * Whether the evaluated revision restores a fleet that existed beside the pin's, in the pinned
+     * or the reverted revision. That is no split: the pinned configuration was never that fleet's,
+     * and may lack its masking. False if the pin's fleet is gone, which may be a rename.
+     */
+    boolean restoresBeside(Pin pin, String fleet) {
+        return evaluated.fleet(pin.fleet()).isPresent()
+                && revision(pin.reverted().checked()).flatMap(each -> each.fleet(fleet)).isEmpty()
+                && Stream.concat(pinned(pin).stream(), reverted(pin).stream())
+                        .filter(then -> !then.fleet().name().equals(fleet))
+                        .anyMatch(then -> then.revision().fleet(fleet).isPresent());
+    }
+
     /** The pin's fleet with its latest known selector. */
     Optional<FleetSource> lastDeclared(Pin pin) {
         return source(pin.reverted().checked(), pin.fleet()).or(() -> reverted(pin));

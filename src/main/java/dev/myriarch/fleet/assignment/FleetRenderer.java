@@ -86,6 +86,7 @@ public final class FleetRenderer {
         return commit.fleets().stream()
                 .filter(fleet -> before.flatMap(each -> each.fleet(fleet.name())).isEmpty())
                 .filter(fleet -> isDeleted || history.of(fleet.name()).entries().isEmpty())
+                .filter(fleet -> !history.restoresBeside(pin, fleet.name()))
                 .filter(fleet ->
                         pinned.filter(each -> replaces(fleet, each, hadMoved)).isPresent()
                                 || configuredBy(pin)

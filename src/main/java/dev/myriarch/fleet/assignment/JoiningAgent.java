@@ -175,10 +175,12 @@ record JoiningAgent(
         if (own.hasOwnGood() || own.isReverted() || selected(own)) {
             return own;
         }
+        Predicate<Pin> maySplit = pin -> !history.restoresBeside(pin, fleet.name());
         Predicate<String> isReplaced =
                 name ->
                         history.evaluated().fleet(name).isEmpty()
-                                || (own.entries().isEmpty() && history.pin(name).isPresent());
+                                || (own.entries().isEmpty()
+                                        && history.pin(name).filter(maySplit).isPresent());
         return history.state().get().fleets().keySet().stream()
                 .filter(isReplaced)
                 .sorted()

@@ -299,9 +299,7 @@ final class RolloutQuestions {
             return at.plain(Kind.MANUAL, "choose a working version with myrctl fleet set-version");
         }
         if (reason.has(Fact.PINNED_MOVE)) {
-            return at.plain(
-                    Kind.FIX,
-                    "undo the move in Git; if the move deleted their fleet, wait until the pin has ended, or the restored fleet inherits it and the hosts change again");
+            return at.plain(Kind.FIX, "undo the move in Git");
         }
         if (reason.has(Fact.REVERT)) {
             return at.plain(Kind.FIX, "undo an earlier commit too, or commit a fix");
