@@ -40,7 +40,7 @@ public final class WaveSteps {
         }
     }
 
-    /** Whether a wave is over, or nothing stands before the current one's approval any more. */
+    /** Whether a wave has finished, or the current wave is ready for approval. */
     static boolean isDue(RolloutDraft draft) {
         OptionalInt retried = settledAfterRetry(draft);
         if (retried.isPresent()) {
