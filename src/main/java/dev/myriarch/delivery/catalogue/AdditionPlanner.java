@@ -38,7 +38,6 @@ import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +50,10 @@ public final class AdditionPlanner {
     /** A second receiver of these types reports the same data again. */
     private static final Set<String> ONE_PER_HOST =
             Set.of("host_metrics", "docker_stats", "kubelet_stats", "k8s_cluster", "journald");
+
+    /** With one of these receivers, a collector does not start on any other {@code os.type}. */
+    private static final Map<String, String> OPERATING_SYSTEMS =
+            Map.of("journald", "linux", "windows_event_log", "windows");
 
     private final Snapshot snapshot;
     private final AdditionRequest request;
@@ -176,6 +179,25 @@ public final class AdditionPlanner {
         }
     }
 
+    private void noteOtherSystems(String receiver, String os) {
+        samplesByFleet()
+                .forEach((fleet, samples) ->
+                        samples.stream()
+                                .filter(each ->
+                                        !each.attributes().getOrDefault("os.type", os).equals(os))
+                                .findFirst()
+                                .ifPresent(sample ->
+                                        notes.add(
+                                                "%s needs os.type %s, so the collector would not start on hosts like the sample agent %s; set %s: false in the parameters of the fleet %s, or add the entry to a blueprint for %s only"
+                                                        .formatted(
+                                                                receiver,
+                                                                os,
+                                                                sample.name(),
+                                                                request.name().parameter("enabled"),
+                                                                fleet,
+                                                                os))));
+    }
+
     private void addComponent(ComponentKind kind, String id, Map<String, Condition> pipelines) {
         requireFreeId(kind, id);
         String type = ComponentAliases.presentName(kind, BlueprintOutline.type(id));
@@ -188,6 +210,7 @@ public final class AdditionPlanner {
                                 .formatted(kind.singular(), existing));
             }
         }
+        Optional.ofNullable(OPERATING_SYSTEMS.get(type)).ifPresent(os -> noteOtherSystems(id, os));
         Condition withoutHostName = Condition.NEVER;
         String actions = "";
         for (var pipeline : pipelines.entrySet()) {
@@ -361,19 +384,27 @@ public final class AdditionPlanner {
     private List<SampleAgent> affectedSamples() {
         List<String> fleets =
                 snapshot.fleetsByBlueprint().getOrDefault(request.blueprint(), List.of());
-        List<SampleAgent> affected = new ArrayList<>();
-        Set<String> covered = new HashSet<>();
+        Map<String, List<SampleAgent>> samples = samplesByFleet();
+        return fleets.isEmpty() || !samples.keySet().containsAll(fleets)
+                ? snapshot.samples()
+                : samples.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Of the blueprint's fleets that have a sample agent. */
+    private Map<String, List<SampleAgent>> samplesByFleet() {
+        List<String> fleets =
+                snapshot.fleetsByBlueprint().getOrDefault(request.blueprint(), List.of());
+        Map<String, List<SampleAgent>> samples = new TreeMap<>();
         for (SampleAgent sample : snapshot.samples()) {
             Map<String, String> view =
                     snapshot.hypothetical(sample.attributes(), sample.labels(), Optional.empty())
                             .attributes();
             if (snapshot.match(view) instanceof FleetMatcher.Match.Member(Fleet fleet)
                     && fleets.contains(fleet.name())) {
-                affected.add(sample);
-                covered.add(fleet.name());
+                samples.computeIfAbsent(fleet.name(), _ -> new ArrayList<>()).add(sample);
             }
         }
-        return fleets.isEmpty() || !covered.containsAll(fleets) ? snapshot.samples() : affected;
+        return samples;
     }
 
     private static Set<String> ids(String config, ComponentKind kind) {

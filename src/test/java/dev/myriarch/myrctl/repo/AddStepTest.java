@@ -99,6 +99,16 @@ final class AddStepTest {
                 .containsOnlyOnce("turns the field");
     }
 
+    @Test
+    void notesASourceThatCannotStartOnASampleAgentsSystem() {
+        run("init");
+        assertThat(add("journald")).doesNotContain("would not start");
+        assertThat(add("windows-event-log"))
+                .contains(
+                        "would not start on hosts like the sample agent linux",
+                        "windowsEventLogEnabled: false");
+    }
+
     /** The IDs, their order and the parameters are those of release 03ced3f2. */
     @Test
     void scriptForTheReleasedInitAndAddStillWorks() throws IOException {
