@@ -159,17 +159,25 @@ public final class ChangeCoverage {
         boolean onlyGroups =
                 SampleReplay.isTransparent(part.id())
                         || IsolationRules.type(part.id()).equals("groupbytrace");
-        // Some of a counter's processors change only times and grouping, which a replay ignores.
-        boolean preparesCounts =
-                part.id().endsWith(ExportNames.SUFFIX)
-                        && !IsolationRules.type(part.id()).equals("filter");
         return !part.isProcessor()
-                        || preparesCounts
+                        || preparesCounts(part, after)
+                        || preparesCounts(part, before)
                         || onlyGroups
                         || hasEffect(part, after)
                         || hasEffect(part, before)
                 ? Optional.empty()
                 : Optional.of("it affected no record");
+    }
+
+    /** Some of a counter's processors change only times and grouping, which a replay ignores. */
+    private static boolean preparesCounts(Part part, Replay replay) {
+        var topology = new PipelineTopology(replay.config());
+        return part.id().endsWith(ExportNames.SUFFIX)
+                && !IsolationRules.type(part.id()).equals("filter")
+                && union(
+                                topology.listed(part.pipeline(), "receivers"),
+                                topology.listed(part.pipeline(), "exporters"))
+                        .anyMatch(id -> id.startsWith("count/") && id.endsWith(ExportNames.SUFFIX));
     }
 
     private static boolean hasEffect(Part part, Replay replay) {

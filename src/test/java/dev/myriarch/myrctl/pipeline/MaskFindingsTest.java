@@ -322,6 +322,10 @@ final class MaskFindingsTest {
 
         assertThat(ChangeCoverage.of(without, idle).gaps()).containsExactly(gap);
         assertThat(ChangeCoverage.of(idle, without).gaps()).containsExactly(gap);
+        assertThat(
+                        ChangeCoverage.of(without, replay("transform/a.export", "", input, input))
+                                .gaps())
+                .containsExactly(gap.replace("filter", "transform/a.export"));
         assertThat(ChangeCoverage.of(dropping, idle).gaps()).isEmpty();
         assertThat(ChangeCoverage.of(dropping, without).gaps()).isEmpty();
         assertThat(
