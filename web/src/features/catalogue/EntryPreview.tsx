@@ -27,6 +27,8 @@ export function EntryPreview({
   const chosen = request.fleet !== '';
   const preview = useQuery({ ...cataloguePreviewQuery(entry.name, request), enabled: chosen });
   const { helmValues } = preview.data ?? entry;
+  // During a rolling update, an older replica sends no loses.
+  const loses = entry.loses ?? [];
   return (
     <div className={styles.column}>
       <Panel title="Requirements">
@@ -45,10 +47,10 @@ export function EntryPreview({
           )}
         </ul>
       </Panel>
-      {entry.loses.length > 0 && (
+      {loses.length > 0 && (
         <Panel title="What is lost">
           <ul className={styles.needs}>
-            {entry.loses.map((loss) => (
+            {loses.map((loss) => (
               <li key={loss}>{loss}</li>
             ))}
           </ul>
