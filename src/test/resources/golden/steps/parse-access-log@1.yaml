@@ -1,9 +1,9 @@
 # The SHA-256 for each set of arguments, then the configuration for the first.
-# 82740d8e94f54a67069043bf34f64873c6ce7eb259f7a3e37725d71fe8816111 {}
-# 82740d8e94f54a67069043bf34f64873c6ce7eb259f7a3e37725d71fe8816111 {"field":"."}
-# 2727529141d467fadb75ad44cf463148b77e780dbd80be5334d64910e79686d6 {"field":"a.b.c"}
-# 05a684da787b03b711344c09397e07504e1f43492b5096679a3e84e465194cde {"source":"app"}
-# db8a4ea26e7df573e999caec1f68bdf6e3fed78a54d0e0bbb5b0ab39a056c2cb {"where":"a.b=$c"}
+# 2c1c5f6d9e37b18d287c4dc98a4562cea8a616f2d02ec2f891e6606fdaa1a852 {}
+# 2c1c5f6d9e37b18d287c4dc98a4562cea8a616f2d02ec2f891e6606fdaa1a852 {"field":"."}
+# 1de47c1714057b0b02ea6f04e22e278e7ce0ee0738f0e4e24719a2d408286294 {"field":"a.b.c"}
+# 0c532e35034606a3267df7bf2144162f71b67fee9fc448111e15d56cfa70aef9 {"source":"app"}
+# 90e323ef37829b5e50f6896ff8128c7f54f45816414ccd2e6c85cb960e325794 {"where":"a.b=$c"}
 exporters:
   nop: {}
 processors:
@@ -50,7 +50,7 @@ processors:
           - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(info|information|informational|notice)$")
           - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(warn|warning)$")
           - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(error|err|severe)$")
-          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|alert|emerg|emergency)$")
+          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
           - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
           - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
 receivers:

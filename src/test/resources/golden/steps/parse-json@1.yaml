@@ -1,9 +1,9 @@
 # The SHA-256 for each set of arguments, then the configuration for the first.
-# bb13caa8f1d32feaf6126014da8c2671daebb58e55bc2f8e8ac46e82a8023833 {}
-# bb13caa8f1d32feaf6126014da8c2671daebb58e55bc2f8e8ac46e82a8023833 {"field":"."}
-# bbeb19f325f15ef50f2452d508cdcce8cc12e258d737d2a4c7046bdaf1423ea0 {"field":"a.b.c"}
-# 209355de2c88b2d0b848472e92fc8e6cead8e04cc390e5017c91d3cb2a59b79f {"source":"app"}
-# 3cc44f994ad597dc262cbad7c2d6e481d3dfba9e6bb4c341ec61ba5980d84f29 {"where":"a.b=$c"}
+# 4199c69d1d174f8337dfe55eb5340d427a4e98f640eac03bb620aaaca2e83bf4 {}
+# 4199c69d1d174f8337dfe55eb5340d427a4e98f640eac03bb620aaaca2e83bf4 {"field":"."}
+# 48dd0ece8713e2eb8fcc65fe8c08751bf2688caadc9aaa9b4c611ccccd9182ba {"field":"a.b.c"}
+# 5b220d49714ebb71d4a8997baaf17249dce6c7e64645d03076b306e0d12683da {"source":"app"}
+# 73f32edf6eacb48b9e550fbcb2753cf57467e8b9f93eaba35f7d2e0a0158d012 {"where":"a.b=$c"}
 exporters:
   nop: {}
 processors:
@@ -34,7 +34,7 @@ processors:
           - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(info|information|informational|notice)$")
           - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(warn|warning)$")
           - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(error|err|severe)$")
-          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|alert|emerg|emergency)$")
+          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
           - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
           - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
 receivers:

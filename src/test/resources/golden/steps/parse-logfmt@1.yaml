@@ -1,9 +1,9 @@
 # The SHA-256 for each set of arguments, then the configuration for the first.
-# 60f32f6b8cff3bc9dadcf8354795ac8931b6e1649ec9de799f24bfbc09c76a2c {}
-# 60f32f6b8cff3bc9dadcf8354795ac8931b6e1649ec9de799f24bfbc09c76a2c {"field":"."}
-# 09d80baa8080cdb11d297b378e6cf3eeb034700c7178a6a5bb726564080d96bf {"field":"a.b.c"}
-# 896bc5ab606f6d0c754890db8fb62f7b5bad0c04febffc884a1e557ec1592e82 {"source":"app"}
-# 5add0a04b3c5d677fa322d837dd206d74f25d99b20a5e04469f042dd1b3e2f2a {"where":"a.b=$c"}
+# 115ccc35bdd1e8aab36268e3e5ffd0c37edd9d3939b4b22eac8b6a411ac8f74f {}
+# 115ccc35bdd1e8aab36268e3e5ffd0c37edd9d3939b4b22eac8b6a411ac8f74f {"field":"."}
+# 43a34e8a82cd600bdb7b5e12178969e72f16d414a75730065047c9f7e2da716b {"field":"a.b.c"}
+# 7b84411d646fa9a794c4f0c7b835904cf51188b74d4b53a31a6a4ba03acd6dd1 {"source":"app"}
+# 3ad856d893cc4fb2b3830a3b3e1a4d40f6b0818c2dc461adea52443b59f7c060 {"where":"a.b=$c"}
 exporters:
   nop: {}
 processors:
@@ -32,7 +32,7 @@ processors:
           - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(info|information|informational|notice)$")
           - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(warn|warning)$")
           - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(error|err|severe)$")
-          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|alert|emerg|emergency)$")
+          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
           - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
           - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
 receivers:

@@ -1,9 +1,9 @@
 # The SHA-256 for each set of arguments, then the configuration for the first.
-# 1a9a042f125b479d3f0bac4beb6f3f6f4ef58da40040a7e0af0a37b663ad8eb5 {"pattern":"(?s)^(?P<time>\\S+) (?P<level>\\w+) (?P<message>.*)"}
-# 1a9a042f125b479d3f0bac4beb6f3f6f4ef58da40040a7e0af0a37b663ad8eb5 {"field":".","pattern":"(?s)^(?P<time>\\S+) (?P<level>\\w+) (?P<message>.*)"}
-# 1123cf9268795cfe0f03d683b23ad7bace92a865abf56b24718a56f12acfe7d4 {"field":"a.b.c","pattern":"(?s)^(?P<time>\\S+) (?P<level>\\w+) (?P<message>.*)"}
-# 83efc787405d3525903467688cf187af50c39b252ad24981894653996668c59b {"pattern":"(?s)^(?P<time>\\S+) (?P<level>\\w+) (?P<message>.*)","source":"app"}
-# 7d9fa91463fa7f99993be17fc3a1291f66e531ee18f51ca55b61b87c2df2c58a {"pattern":"(?s)^(?P<time>\\S+) (?P<level>\\w+) (?P<message>.*)","where":"a.b=$c"}
+# f73f7aac29a0c688c63d5fbb53631ca4b22d19f8c9224254ab00af4c73588ea1 {"pattern":"(?s)^(?P<time>\\S+) (?P<level>\\w+) (?P<message>.*)"}
+# f73f7aac29a0c688c63d5fbb53631ca4b22d19f8c9224254ab00af4c73588ea1 {"field":".","pattern":"(?s)^(?P<time>\\S+) (?P<level>\\w+) (?P<message>.*)"}
+# d6f54f2cc839a609bf0a9fd6f7659bf7e131f650ca07e1516053db4b7f464c0f {"field":"a.b.c","pattern":"(?s)^(?P<time>\\S+) (?P<level>\\w+) (?P<message>.*)"}
+# f836a41b3eddda20a676e068afc321df9b482dbca72308cb2516d22ca110932f {"pattern":"(?s)^(?P<time>\\S+) (?P<level>\\w+) (?P<message>.*)","source":"app"}
+# 668d9029d81dbd7abfb54b543e02a9dae608dcf7925558a6d0afd465b73b1626 {"pattern":"(?s)^(?P<time>\\S+) (?P<level>\\w+) (?P<message>.*)","where":"a.b=$c"}
 exporters:
   nop: {}
 processors:
@@ -32,7 +32,7 @@ processors:
           - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(info|information|informational|notice)$")
           - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(warn|warning)$")
           - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(error|err|severe)$")
-          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|alert|emerg|emergency)$")
+          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
           - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
           - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
 receivers:

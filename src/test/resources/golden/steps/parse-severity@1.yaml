@@ -1,9 +1,9 @@
 # The SHA-256 for each set of arguments, then the configuration for the first.
-# 497c17bb28cbdcb0fe2c63da44ed08efdef9393c51281e147f92e083aa1a4a70 {}
-# 1aab9402634d6729f674856ec42b1c6055564f71c29c3f6e3a37348910fd3a46 {"field":"name"}
-# c29df7ad93e2369d0c0efbd743930c681d2f2dae1a458808f9d561948fecb165 {"field":"a.$b.c"}
-# 7a572fe1d23ff22a263caa6e49fce4b18478a786956d9bcd50f756ff0aa62777 {"source":"app"}
-# 6febc4e5e1be2541df0e733fd59e56a21c2f59d591a69319dd2c3ec5c9ac53f7 {"where":"a.b=$c"}
+# 494f3cf166dc698f6eba08c2d72dfd6a80e6819c50b5a97668a85654002459a8 {}
+# 6485d44c7ca5abd83ae8f7015da3b729131691d8a3d139c9e934dfdcaa2e9a52 {"field":"name"}
+# 39b22952c32a46e389348a138147a618868d7bdb6d00e1c69729c598a106b07d {"field":"a.$b.c"}
+# 48dc8d851967543c30bc15122ec2af993217473fe6d9f0be97f8fe249e7c0f2f {"source":"app"}
+# 77d53b833f4ed580ea68e130a5169c5ff955ee02bbae0e23258791ab88fa1f21 {"where":"a.b=$c"}
 exporters:
   nop: {}
 processors:
@@ -22,13 +22,13 @@ processors:
           - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["class"], "(?i)^(?:info|information|informational|notice)$")
           - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["class"], "(?i)^(?:warn|warning)$")
           - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["class"], "(?i)^(?:error|err|severe)$")
-          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["class"], "(?i)^(?:fatal|critical|crit|panic|alert|emerg|emergency)$")
+          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["class"], "(?i)^(?:fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
           - set(log.cache["number"], SEVERITY_NUMBER_TRACE) where IsMatch(log.cache["level"], "(?i)^(?:trace)$")
           - set(log.cache["number"], SEVERITY_NUMBER_DEBUG) where IsMatch(log.cache["level"], "(?i)^(?:debug|dbg)$")
           - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(?:info|information|informational|notice)$")
           - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(?:warn|warning)$")
           - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(?:error|err|severe)$")
-          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(?:fatal|critical|crit|panic|alert|emerg|emergency)$")
+          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(?:fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
           - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
           - set(log.cache["index"], log.cache["number"] / 4) where log.cache["number"] != nil and IsMatch(log.cache["level"], "^-?[\\d.]+$")
           - set(log.cache["names"], ["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"]) where log.cache["index"] != nil

@@ -1,9 +1,9 @@
 # The SHA-256 for each set of arguments, then the configuration for the first.
-# 8d9ab1d5bfd59ff4d22ea42c4619390fce9cfc4d0e44ce05ffae09af88b612ba {}
-# 8d9ab1d5bfd59ff4d22ea42c4619390fce9cfc4d0e44ce05ffae09af88b612ba {"field":"."}
-# cce94e44209df333647b6d4de0e67ae1ead33f77b0bdedb14ec38e2c1c81ea3b {"field":"a.b.c"}
-# 2f4fbaf5a8a36b485e955633c20182de029dd70448b290b04b74593a633b6ee1 {"source":"app"}
-# a3dab015efc21b60456db01b219097bba994e35301eb087fe4f36d8d28e4f356 {"where":"a.b=$c"}
+# 7119528cc62c792c8e2a0b43d3d84953b85147603121803a127c7b08e30a8bf5 {}
+# 7119528cc62c792c8e2a0b43d3d84953b85147603121803a127c7b08e30a8bf5 {"field":"."}
+# d67c1f368a1101c41dd38812fdc110ec20f0d43ccf37b6fde58a0feaae5480a1 {"field":"a.b.c"}
+# cdba4c3979062f6a701f6d44165b5697ef14e3d000bdcaef935366b8983584e4 {"source":"app"}
+# 5e44f75b2494b36cfcfa2ec0d4c6d29e41e7c6ef6013e8e14d9a9d6bc4b8c67e {"where":"a.b=$c"}
 exporters:
   nop: {}
 processors:
@@ -46,7 +46,7 @@ processors:
           - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(info|information|informational|notice)$")
           - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(warn|warning)$")
           - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(error|err|severe)$")
-          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|alert|emerg|emergency)$")
+          - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
           - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
           - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
 receivers:

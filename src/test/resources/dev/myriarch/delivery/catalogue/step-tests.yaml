@@ -251,9 +251,11 @@ input:
       - '{"status":"403"}'
       - '{"status":404}'
       - '{"status":5030}'
+      - '{"level":"dpanic"}'
 expect:
-  count: 6
+  count: 7
   contains:
+    - {severityText: dpanic, severityNumber: 21}
     - {severityText: alert, severityNumber: 21}
     - {severityText: emerg, severityNumber: 21}
     - {severityText: EMERGENCY, severityNumber: 21}

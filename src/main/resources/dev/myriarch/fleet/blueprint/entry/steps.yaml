@@ -67,6 +67,7 @@ tested: end-to-end
 stage: parse
 needs:
   - One JSON object per record. Other records, and lines that nest more than 20 levels, are kept as they are.
+  - For a severity, a level with a name. A number, such as pino's 50, needs parse-severity; otherwise sample-logs also samples errors.
 loses:
   - The order of the keys. Integers become floating-point numbers, or strings from 16 digits on.
 parameters:
@@ -215,7 +216,7 @@ parameters:
   - {name: info, type: list, description: Values that mean INFO., default: [info, information, informational, notice]}
   - {name: warn, type: list, description: Values that mean WARN., default: [warn, warning]}
   - {name: error, type: list, description: Values that mean ERROR., default: [error, err, severe]}
-  - {name: fatal, type: list, description: Values that mean FATAL., default: [fatal, critical, crit, panic, alert, emerg, emergency]}
+  - {name: fatal, type: list, description: Values that mean FATAL., default: [fatal, critical, crit, panic, dpanic, alert, emerg, emergency]}
 config: |
   processors:
     transform/<id>:
