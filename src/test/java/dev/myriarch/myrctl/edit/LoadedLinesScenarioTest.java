@@ -108,6 +108,29 @@ final class LoadedLinesScenarioTest {
         }
     }
 
+    @Test
+    void samplingWarnsUntilANumericLevelIsParsed() throws IOException {
+        RunningEditor.starter(folder);
+        try (RunningEditor editor =
+                RunningEditor.start(folder, RunningEditor.collector(), Map.of())) {
+            editor.add("parse-json", object());
+            editor.add("sample-logs", object("percent", "0"));
+            Value before =
+                    editor.post(
+                            "records",
+                            "kind",
+                            "text",
+                            "text",
+                            "{\"level\":50}\n{\"level\":\"info\"}\n");
+            Value after = editor.add("parse-severity", object("error", "50"));
+
+            assertThat(Json.write(before.at("preview")))
+                    .contains("drops 1 record without a severity");
+            assertThat(Json.write(after.at("preview"))).doesNotContain("may include errors");
+            assertThat(number(after, "preview.total.recordsOut")).isEqualTo(1);
+        }
+    }
+
     private static List<String> fields(RunningEditor editor, String search) {
         return list(list(editor.get("rows?search=" + search), "rows").getFirst(), "after.fields")
                 .stream()

@@ -23,6 +23,7 @@ record DraftFindings(
         List<ReplayFinding> changes,
         List<ReplayFinding> masks,
         List<PreviewFinding> unmasked,
+        List<PreviewFinding> sampled,
         List<String> gaps,
         MaskedValues masked) {
     /**
@@ -43,6 +44,7 @@ record DraftFindings(
                         .toList(),
                 MaskFindings.of(draft, redactor),
                 UnmaskedValues.of(draft, name -> masked.redact(name, redactor)),
+                SampledWithoutSeverity.of(draft),
                 before.map(each -> ChangeCoverage.of(each, draft).gaps()).orElse(List.of()),
                 masked);
     }
@@ -71,7 +73,9 @@ record DraftFindings(
                 Stream.concat(
                         changes.stream().filter(ReplayFinding::isWarning).map(ofChange),
                         masks.stream().map(DraftFindings::sentence));
-        return Stream.concat(texts.map(PreviewFinding::of), unmasked.stream()).distinct();
+        return Stream.of(texts.map(PreviewFinding::of).toList(), unmasked, sampled)
+                .flatMap(List::stream)
+                .distinct();
     }
 
     /** The page capitalizes the first word, which therefore must not be an ID. */
