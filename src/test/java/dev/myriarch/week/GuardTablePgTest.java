@@ -2,7 +2,6 @@ package dev.myriarch.week;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.lib.db.Jdbc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,40 +153,120 @@ final class GuardTablePgTest {
     }
 
     @Test
-    void moveIntoAPinnedFleetWaitsForTheRevertAndKeepsItsGuards(@TempDir Path directory) {
+    void hostThatMovesIntoAPinnedFleetChangesOnlyAfterThePin(@TempDir Path directory) {
         try (World world = new World(directory, database.emptied(), _ -> {})) {
-            var fleet = new GuardedFleet(world, Optional.of(Guard.BACKLOG));
-            fleet.addFleet("masked", 2, "host.name: web-production-2");
-            fleet.edit("shop", ", attributes/mask]", "]");
-            fleet.edit("shop", "batch.v0", "batch.v1");
-            fleet.start(2);
-            fleet.edit("shop", "batch.v1", "batch.v2");
-            fleet.push();
-            fleet.advance();
-            fleet.engage();
+            GuardedFleet fleet = besideMaskedFleet(world, Optional.of(Guard.BACKLOG));
+            String first = world.git.head().sha();
+            complete(fleet, "batch.v1", "batch.v2");
+            complete(fleet, "batch.v2", "batch.v3");
             fleet.run("fleet revert shop");
             fleet.delete("masked");
             fleet.push();
+            assertHeld(fleet, "shop", "v2");
 
-            BooleanSupplier moved = () -> !fleet.host(2).runs().get("batch").equals("v0");
-            fleet.until(() -> world.leader().get("/rollouts").toString().contains("have moved"));
-            assertThat(fleet.within(OBSERVED_TICKS, moved)).as(fleet::describe).isFalse();
+            fleet.rename();
+            fleet.push();
+            assertHeld(fleet, "store", "v2");
 
+            assertThat(fleet.attempt("fleet revert store --dry-run --to " + first).transcript())
+                    .contains("1 of 2 agents");
+            fleet.run("fleet revert store --to " + first);
+            assertHeld(fleet, "store", "v1");
+
+            fleet.engage();
+            fleet.edit("shop", "batch.v3", "batch.v1");
+            String fix = fleet.push();
+            assertThat(fleet.within(OBSERVED_TICKS, hasMoved(fleet))).as(fleet::describe).isFalse();
             fleet.lift();
             fleet.until(() -> fleet.status().equals("paused"));
             assertThat(fleet.describe()).contains("attributes/mask", "leavesPath");
-
-            fleet.run(
-                    "rollout accept-finding shop pipeline_changed:processor:attributes/mask:logs:leaves_path");
+            fleet.run("commit accept " + fix);
             fleet.until(() -> fleet.status().equals("completed"));
         }
     }
 
     @Test
+    void revertLeavesOutAHostWhoseMoveWasRolledBack(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = besideMaskedFleet(world, Optional.empty());
+            String first = world.git.head().sha();
+            complete(fleet, "batch.v1", "batch.v2");
+            fleet.delete("masked");
+            fleet.push();
+            fleet.until(() -> fleet.status().equals("paused"));
+            fleet.run("rollout rollback shop");
+            fleet.until(() -> fleet.status().equals("rolled_back"));
+
+            fleet.run("fleet revert shop --to " + first);
+            assertHeld(fleet, "shop", "v1");
+
+            fleet.edit("shop", "batch.v2", "batch.v3");
+            fleet.push();
+            fleet.until(() -> fleet.status().equals("paused"));
+            assertThat(fleet.describe()).contains("attributes/mask", "leavesPath");
+        }
+    }
+
+    @Test
+    void revertIncludesAMovedHostThatRunsTheRevertedChange(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = besideMaskedFleet(world, Optional.empty());
+            fleet.edit("all", "queue.v0", "queue.v1");
+            fleet.push();
+            fleet.advance();
+            fleet.until(GuardedWay.runs(fleet, "v1"));
+            fleet.run("fleet revert shop");
+            fleet.delete("masked");
+            fleet.push();
+
+            fleet.until(GuardedWay.runs(fleet, "v0"));
+        }
+    }
+
+    @Test
+    void revertLeavesOutAMovedHostThatAlwaysHadTheRevertedValue(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = besideMaskedFleet(world, Optional.empty());
+            complete(fleet, "batch.v1", "batch.v0");
+            fleet.run("fleet revert shop");
+            fleet.delete("masked");
+            fleet.push();
+
+            assertHeld(fleet, "shop", "v1");
+        }
+    }
+
+    /** The second host is in a fleet with a processor that the first one's lacks. */
+    private static GuardedFleet besideMaskedFleet(World world, Optional<Guard> guard) {
+        var fleet = new GuardedFleet(world, guard);
+        fleet.addFleet("masked", 2, "host.name: web-production-2");
+        fleet.edit("shop", ", attributes/mask]", "]");
+        fleet.edit("shop", "batch.v0", "batch.v1");
+        fleet.start(2);
+        return fleet;
+    }
+
+    private static void complete(GuardedFleet fleet, String before, String after) {
+        fleet.edit("shop", before, after);
+        fleet.push();
+        fleet.advance();
+    }
+
+    private static BooleanSupplier hasMoved(GuardedFleet fleet) {
+        return () -> !fleet.host(2).runs().get("batch").equals("v0");
+    }
+
+    private static void assertHeld(GuardedFleet fleet, String name, String pinned) {
+        assertThat(fleet.within(OBSERVED_TICKS, hasMoved(fleet))).as(fleet::describe).isFalse();
+        assertThat(fleet.host(1).runs().get("batch")).isEqualTo(pinned);
+        assertThat(fleet.world.leader().myrctl(List.of("status", name)).transcript())
+                .contains("web-production-2", "until the pin ends");
+    }
+
+    @Test
     void adviceLeadsThroughAHeldMoveIntoAPinnedFleet(
             @TempDir Path directory, @TempDir Path checkout) throws IOException {
-        var db = database.emptied();
-        try (World world = new World(directory, db, _ -> {})) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
             var fleet = new GuardedFleet(world, Optional.empty());
             fleet.addFleet("masked", 2, "host.name: web-production-2");
             fleet.edit("shop", ", attributes/mask]", "]");
@@ -215,30 +294,7 @@ final class GuardTablePgTest {
             assertThat(fleet.attempt(approve + own.substring(0, 7)).exitCode()).isNotZero();
             fleet.run(approve + move.substring(0, 7));
             world.push();
-            fleet.until(() -> fleet.status().equals("paused"));
-
-            assertThat(
-                            db.list(
-                                    "SELECT annotations->>'authorEmail' AS authors FROM rollouts WHERE status = 'paused'",
-                                    Jdbc.Binder.NONE,
-                                    row -> row.text("authors")))
-                    .singleElement()
-                    .asString()
-                    .contains("web@");
-            assertThat(fleet.show())
-                    .contains(
-                            "the move of hosts",
-                            "undo the move in Git",
-                            "rollout rollback",
-                            "rollout accept-finding")
-                    .doesNotContain("earlier revision", "commit accept");
-            fleet.run("rollout rollback shop");
-            fleet.until(() -> fleet.status().equals("rolled_back"));
-            assertThat(fleet.within(OBSERVED_TICKS, () -> !fleet.status().equals("rolled_back")))
-                    .isFalse();
-            assertThat(world.leader().myrctl(List.of("status", "shop")).transcript())
-                    .contains("its rollout was stopped")
-                    .doesNotContain("fleet revert");
+            assertHeld(fleet, "shop", "v0");
         }
     }
 
@@ -246,23 +302,12 @@ final class GuardTablePgTest {
     void fleetThatIsRestoredAfterAMoveIntoAPinnedFleetInheritsNoPin(
             @TempDir Path directory, @TempDir Path checkout) throws IOException {
         try (World world = new World(directory, database.emptied(), _ -> {})) {
-            var fleet = new GuardedFleet(world, Optional.empty());
-            fleet.addFleet("masked", 2, "host.name: web-production-2");
-            fleet.edit("shop", ", attributes/mask]", "]");
-            fleet.edit("shop", "batch.v0", "batch.v1");
-            fleet.start(2);
-            fleet.edit("shop", "batch.v1", "batch.v2");
-            fleet.push();
-            fleet.advance();
+            GuardedFleet fleet = besideMaskedFleet(world, Optional.empty());
+            complete(fleet, "batch.v1", "batch.v2");
             fleet.run("fleet revert shop");
             fleet.advance();
             fleet.delete("masked");
             fleet.push();
-            fleet.until(() -> fleet.status().equals("paused"));
-            BooleanSupplier moved = () -> !fleet.host(2).runs().get("batch").equals("v0");
-            assertThat(moved.getAsBoolean()).isTrue();
-            fleet.run("rollout rollback shop");
-            fleet.until(() -> fleet.status().equals("rolled_back"));
 
             fleet.addFleet("masked", 2, "host.name: web-production-2");
             assertThat(fleet.plan(checkout))
@@ -270,7 +315,7 @@ final class GuardTablePgTest {
                     .doesNotContain("masked is pinned");
             fleet.push();
 
-            assertThat(fleet.within(OBSERVED_TICKS, moved)).isFalse();
+            assertThat(fleet.within(OBSERVED_TICKS, hasMoved(fleet))).isFalse();
             assertThat(fleet.plan(checkout))
                     .contains("shop is pinned")
                     .doesNotContain("masked is pinned");

@@ -59,6 +59,7 @@ import dev.myriarch.fleet.agent.AgentStore;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.JoinedAgents;
 import dev.myriarch.fleet.assignment.KnownRejections;
+import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.StoppedChanges;
 import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
@@ -233,6 +234,10 @@ public final class RolloutCapability implements Capability {
                                 new StoppedChanges(
                                         core.stores().inventory().agents(),
                                         core.repository().revisions()),
+                                new MovedAgents(
+                                        core.stores().inventory().agents(),
+                                        core.repository().revisions(),
+                                        core.stores().repository().rendered()),
                                 core.repository().revisions(),
                                 new KnownRejections(
                                                 core.stores().inventory().agents(),

@@ -10,6 +10,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.delivery.rollout.plan.CatchUpWait;
 import dev.myriarch.lib.base.Plural;
 import java.util.List;
 import java.util.Optional;
@@ -76,16 +77,20 @@ final class CatchUpReasons {
         if (facts.followed().areChangesStopped()) {
             return FleetReasons.CHANGES_STOPPED;
         }
-        if (latest.isPresent() && latest.get().state().status().isLive()) {
+        Optional<CatchUpWait> waiting =
+                facts.catchUps().stream()
+                        .filter(each ->
+                                kind == RolloutKind.CONFIG && each.host().equals(host.name()))
+                        .findFirst();
+        if (latest.isPresent()
+                && latest.get().state().status().isLive()
+                && waiting.filter(CatchUpWait::isForPin).isEmpty()) {
             return RolloutReasons.live(latest.get(), facts);
         }
         if (host.lack() != Lack.NOT_OFFERED) {
             return ofHost(host.lack());
         }
-        return facts.catchUps().stream()
-                .filter(each -> kind == RolloutKind.CONFIG && each.host().equals(host.name()))
-                .findFirst()
-                .map(wait ->
+        return waiting.map(wait ->
                         Code.CATCH_UP
                                 .because(wait.because())
                                 .with(

@@ -3,7 +3,6 @@ package dev.myriarch.delivery.history;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
-import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
@@ -38,8 +37,6 @@ public record Circumstances(
         SECRETS,
         CONNECTION,
         REVERT,
-        /** Hosts have moved into a pinned fleet, and get its pinned revision. */
-        PINNED_MOVE,
         RESTART,
         FAILED_HOSTS,
         /** No host has succeeded, and none is left to continue with. */
@@ -118,7 +115,7 @@ public record Circumstances(
 
     private static Fact subject(Rollout rollout) {
         return switch (rollout.purpose()) {
-            case REVERT -> RolloutPurpose.takesChangeBack(rollout) ? Fact.REVERT : Fact.PINNED_MOVE;
+            case REVERT -> Fact.REVERT;
             case RESTART -> Fact.RESTART;
             case CHANGE ->
                     switch (rollout.change().kind()) {

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.hostpackage.HostTarget;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -17,6 +18,7 @@ import dev.myriarch.delivery.rollout.engine.RolloutWaiting;
 import dev.myriarch.delivery.rollout.plan.CatchUpWait;
 import dev.myriarch.fleet.assignment.FleetChange;
 import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.names.HostPackage;
 import java.time.Instant;
@@ -125,6 +127,10 @@ public record FleetObserver(
             Fleet fleet, FleetRevisions own, String followed, List<Rollout> recent) {
         Map<RolloutKind, Hosts> hosts = new EnumMap<>(RolloutKind.class);
         Hosts configs = stored(fleet, RolloutKind.CONFIG, recent);
+        if (own.pin().filter(Pin::holds).isPresent()
+                && catchUps.apply(fleet.name()).stream().anyMatch(CatchUpWait::isForPin)) {
+            configs = withHeldMoves(configs, recent);
+        }
         // The planner also recognizes a stopped change on hosts whose last target was another one.
         hosts.put(
                 RolloutKind.CONFIG,
@@ -158,6 +164,21 @@ public record FleetObserver(
                 .ifPresent(
                         _ -> hosts.put(RolloutKind.UPDATER, program(fleet, HostPackage.UPDATER)));
         return hosts;
+    }
+
+    /**
+     * Hosts that wait for the end of a pin get no rollout, and their stopped move does not keep the
+     * revert open.
+     */
+    private static Hosts withHeldMoves(Hosts hosts, List<Rollout> recent) {
+        Optional<RolloutId> stoppedRevert =
+                recent.stream()
+                        .filter(each -> each.purpose() == RolloutPurpose.REVERT)
+                        .map(Rollout::id)
+                        .filter(id -> hosts.stopped().equals(Optional.of(id)))
+                        .findFirst();
+        return new Hosts(
+                hosts.current(), hosts.lacking(), hosts.examples(), false, stoppedRevert, "");
     }
 
     private Hosts stored(Fleet fleet, RolloutKind kind, List<Rollout> recent) {

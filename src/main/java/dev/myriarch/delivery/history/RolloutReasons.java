@@ -6,7 +6,6 @@ import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryReason.Outlook;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
@@ -154,9 +153,6 @@ public final class RolloutReasons {
         if (kind.isVersioned()) {
             return "rollout of %s %s".formatted(kind.text(), rollout.change().to());
         }
-        if (RolloutFlag.MOVE.isOn(rollout)) {
-            return "rollout to the moved hosts";
-        }
         return rollout.purpose() == RolloutPurpose.CHANGE ? "rollout" : rollout.purpose().text();
     }
 
@@ -212,7 +208,7 @@ public final class RolloutReasons {
     /** A restart has no rollback, and that of a revert would restore the reverted change. */
     private static List<HistoryAction> decisions(Rollout rollout) {
         List<HistoryAction> actions = new ArrayList<>();
-        if (rollout.purpose() == RolloutPurpose.CHANGE || RolloutFlag.MOVE.isOn(rollout)) {
+        if (rollout.purpose() == RolloutPurpose.CHANGE) {
             actions.add(
                     HistoryAction.ofRollout(
                             Kind.ROLLBACK,

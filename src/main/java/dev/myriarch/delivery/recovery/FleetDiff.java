@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * What an action changes on the agents of a fleet.
@@ -43,8 +44,14 @@ public record FleetDiff(
     /** Where each host has its own configuration, the first ones stand for the others. */
     public static final int MAX_GROUPS = 200;
 
+    /**
+     * @param isLeftOut such an agent counts as unchanged
+     */
     public static FleetDiff of(
-            Iterator<Agent> members, Function<Agent, RenderResult> render, BooleanSupplier isOver) {
+            Iterator<Agent> members,
+            Predicate<Agent> isLeftOut,
+            Function<Agent, RenderResult> render,
+            BooleanSupplier isOver) {
         Map<RolloutTarget.Refs, RolloutStore.RefChange> groups = new LinkedHashMap<>();
         Map<ConfigHash, byte[]> texts = new HashMap<>();
         int agents = 0;
@@ -55,6 +62,9 @@ public record FleetDiff(
         while (members.hasNext() && !isOver.getAsBoolean()) {
             Agent agent = members.next();
             agents++;
+            if (isLeftOut.test(agent)) {
+                continue;
+            }
             switch (render.apply(agent)) {
                 case RenderResult.Failed failed -> error = errors++ == 0 ? failed.summary() : error;
                 case RenderResult.Rendered rendered -> {

@@ -53,22 +53,29 @@ public final class FleetReverts {
                 new RevertTargets(name, context.store().earlier(own.replacements()), pin);
         Optional<String> revision =
                 to.isEmpty() ? targets.byDefault() : Optional.of(targets.resolve(to, labels));
+        Optional<Pin.Reverted> change =
+                revision.map(each ->
+                        own.undoneBy(each, active.revisionOf(name), "", context.clock().instant()));
         Optional<FleetSource> source =
-                revision.flatMap(each ->
-                        history.pinned(
-                                own.undoneBy(
-                                        each,
-                                        active.revisionOf(name),
-                                        "",
-                                        context.clock().instant()),
-                                each,
-                                own.nameIn(each)));
+                revision.flatMap(
+                        each -> history.pinned(change.orElseThrow(), each, own.nameIn(each)));
         FleetDiff diff =
-                source.map(each ->
-                                FleetDiff.of(
-                                        context.renderer().members(name).iterator(),
-                                        agent -> context.renderer().render(each, agent),
-                                        isOver))
+                source.map(
+                                each -> {
+                                    var isHeld =
+                                            context.requested()
+                                                    .moved()
+                                                    .heldBy(
+                                                            history,
+                                                            own,
+                                                            each,
+                                                            change.orElseThrow());
+                                    return FleetDiff.of(
+                                            context.renderer().members(name).iterator(),
+                                            isHeld,
+                                            agent -> context.renderer().render(each, agent),
+                                            isOver);
+                                })
                         .orElse(FleetDiff.NONE);
         Optional<String> refusal;
         if (revision.isEmpty()

@@ -10,8 +10,6 @@ public enum RolloutFlag {
     CATCH_UP("catchUp"),
     /** It takes a change off a fleet because its promotion was withdrawn. */
     WITHDRAWAL("withdrawsPromotion"),
-    /** It brings a pinned revision to agents from other fleets, for which that is a change. */
-    MOVE("move"),
     /** It started when the first agent of an offline fleet returned. */
     AFTER_OUTAGE("afterOutage");
 

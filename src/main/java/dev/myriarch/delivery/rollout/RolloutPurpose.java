@@ -37,13 +37,6 @@ public enum RolloutPurpose {
         }
     }
 
-    /**
-     * Whether the rollout has the exemptions of a revert, which a move into a pinned fleet lacks.
-     */
-    public static boolean takesChangeBack(Rollout rollout) {
-        return rollout.purpose() == REVERT && !RolloutFlag.MOVE.isOn(rollout);
-    }
-
     public static boolean isExpedited(Rollout rollout) {
         return rollout.annotations().entries().containsKey(EXPEDITED);
     }

@@ -89,8 +89,21 @@ public interface RevisionStore {
     /** The members that got an offer since the rollout was created, and are not its targets. */
     List<AgentId> offeredOutside(UUID rollout);
 
-    /** The members that still have the configuration of another fleet. */
-    List<AgentId> movedIn(String fleet);
+    /**
+     * Where an agent's offered configuration comes from.
+     *
+     * @param fleet the other fleet that made the offer, or else the one that first rendered it
+     * @param isOwnOffer the agent's fleet made the offer, as it does in the rollback of a move
+     */
+    record ConfigOrigin(ConfigHash config, String fleet, boolean isOwnOffer) {}
+
+    /**
+     * The members that lack their assigned configuration, and have one that another fleet offered
+     * or first rendered.
+     *
+     * @param names those under which the fleet has rendered configurations
+     */
+    Map<AgentId, ConfigOrigin> configuredElsewhere(String fleet, Set<String> names);
 
     /** The agents that have left the fleet and still have its configuration. */
     List<AgentId> formerMembers(String fleet);

@@ -43,6 +43,7 @@ import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.AssignmentService;
 import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.StoppedChanges;
 import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.VersionFit;
@@ -237,6 +238,10 @@ public final class VersionLab implements AutoCloseable {
                                 new StoppedChanges(
                                         new AgentStorePg(database()),
                                         TestRevisions.cache(database(), clock)),
+                                new MovedAgents(
+                                        new AgentStorePg(database()),
+                                        TestRevisions.cache(database(), clock),
+                                        new RenderedConfigStorePg(database())),
                                 TestRevisions.cache(database(), clock),
                                 (_, _, _) -> List.of(),
                                 new Canaries(

@@ -613,7 +613,8 @@ class RevertedChangePgTest {
         lab.commit("r4", "bad");
         lab.apply();
 
-        assertThat(lab.offers()).containsOnly("good");
+        // The pinned revision was never that of the third host, so it waits for the end of the pin.
+        assertThat(lab.offers()).containsExactly("good", "good", "other");
         assertThat(lab.pin().map(each -> each.declaredAs())).hasValue("f");
         assertThat(plan.pins()).extracting(each -> each.pin().declaredAs()).containsExactly("f");
     }

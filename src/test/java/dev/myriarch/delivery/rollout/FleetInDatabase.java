@@ -48,6 +48,7 @@ import dev.myriarch.fleet.assignment.FleetComparison;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.KnownRejections;
+import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.RevisionChoice;
 import dev.myriarch.fleet.assignment.StoppedChanges;
@@ -179,6 +180,7 @@ public final class FleetInDatabase implements AutoCloseable {
                         rollouts(),
                         new CommitAuthorsPg(database, AuthorAliases.NONE),
                         new StoppedChanges(agents, revisions),
+                        new MovedAgents(agents, revisions, new RenderedConfigStorePg(database)),
                         database.equals(database())
                                 ? revisions
                                 : TestRevisions.cache(database, clock),

@@ -195,9 +195,6 @@ final class RolloutQuestions {
         if (reason.has(Fact.RESTART)) {
             return "a file or secret on the hosts";
         }
-        if (reason.has(Fact.PINNED_MOVE)) {
-            return "the move of hosts into the pinned fleet";
-        }
         return reason.has(Fact.REVERT) ? "the earlier revision" : Situation.names(suspects);
     }
 
@@ -246,11 +243,7 @@ final class RolloutQuestions {
                 !isOver
                         && (reason.has(Fact.VERSION_IN_GIT)
                                 ? suspects.stream().noneMatch(at.commits()::isUndo)
-                                : Stream.of(
-                                                Fact.CHOSEN_VERSION,
-                                                Fact.SECRETS,
-                                                Fact.CONNECTION,
-                                                Fact.PINNED_MOVE)
+                                : Stream.of(Fact.CHOSEN_VERSION, Fact.SECRETS, Fact.CONNECTION)
                                         .anyMatch(reason::has));
         NextAnswer answer =
                 canRollBack
@@ -297,9 +290,6 @@ final class RolloutQuestions {
         }
         if (reason.has(Fact.CHOSEN_VERSION)) {
             return at.plain(Kind.MANUAL, "choose a working version with myrctl fleet set-version");
-        }
-        if (reason.has(Fact.PINNED_MOVE)) {
-            return at.plain(Kind.FIX, "undo the move in Git");
         }
         if (reason.has(Fact.REVERT)) {
             return at.plain(Kind.FIX, "undo an earlier commit too, or commit a fix");

@@ -230,6 +230,7 @@ public record ActionPlanner(
         FleetRenderer renderer = context.renderer();
         return FleetDiff.of(
                 renderer.members(fleet.name()).iterator(),
+                _ -> false,
                 agent -> renderer.render(source, agent),
                 isOver);
     }

@@ -254,7 +254,7 @@ public final class AnalysisRounds {
             return RoundInput.Mode.WATCH;
         }
         return VersionNotes.of(rollout).isAppliedByPeople()
-                        || RolloutPurpose.takesChangeBack(rollout)
+                        || rollout.purpose() == RolloutPurpose.REVERT
                 ? RoundInput.Mode.WAVES_ONLY
                 : RoundInput.Mode.ONE_FIRST;
     }

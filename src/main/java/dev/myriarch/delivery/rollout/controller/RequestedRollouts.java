@@ -10,6 +10,7 @@ import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutViews;
 import dev.myriarch.delivery.rollout.plan.RolloutPlanner;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
+import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -18,6 +19,7 @@ import dev.myriarch.platform.domain.AgentId;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Creates the rollouts that operators ask for: reverts and restarts. Thread-safe. */
 public final class RequestedRollouts {
@@ -38,6 +40,11 @@ public final class RequestedRollouts {
      */
     public record Scope(Snapshot active, Fleet fleet, List<AgentId> agents) {}
 
+    /** Finds the agents that a revert leaves out. */
+    public MovedAgents moved() {
+        return runner.moved();
+    }
+
     /** The fleet's policy for configurations. */
     public PolicySnapshot policy(Snapshot active, Fleet fleet) {
         return runner.policy(active, fleet.updates().configPolicy(), RolloutKind.CONFIG);
@@ -50,9 +57,15 @@ public final class RequestedRollouts {
     public void revert(RolloutId id, Scope scope, Pin pin) {
         FleetView.Goal goal =
                 runner.goal(scope.active(), scope.fleet(), pin, pin.request().expedited());
+        Set<AgentId> held = moved().heldBy(scope.active(), pin);
+        var own =
+                new Scope(
+                        scope.active(),
+                        scope.fleet(),
+                        scope.agents().stream().filter(each -> !held.contains(each)).toList());
         for (int attempt = 0; attempt < RolloutRunner.ATTEMPTS; attempt++) {
             Optional<RolloutView> live = runner.live(scope.fleet().name(), RolloutKind.CONFIG);
-            if (runner.write(plan(id, scope, goal, live), pin.request().by())) {
+            if (runner.write(plan(id, own, goal, live), pin.request().by())) {
                 return;
             }
         }

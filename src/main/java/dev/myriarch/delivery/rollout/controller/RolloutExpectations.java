@@ -228,6 +228,6 @@ public final class RolloutExpectations implements AnalysisSource.Intents {
     }
 
     private boolean isRevert() {
-        return RolloutPurpose.takesChangeBack(rollout);
+        return rollout.purpose() == RolloutPurpose.REVERT;
     }
 }

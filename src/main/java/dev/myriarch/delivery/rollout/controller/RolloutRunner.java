@@ -40,6 +40,7 @@ import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.MovedAgents;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.StoppedChanges;
@@ -112,6 +113,7 @@ public final class RolloutRunner {
             RolloutStore rollouts,
             CommitAuthors authors,
             StoppedChanges stopped,
+            MovedAgents moved,
             RevisionCache revisions,
             Rejections rejections,
             Canaries canaries,
@@ -243,24 +245,14 @@ public final class RolloutRunner {
                 return;
             }
             Optional<FleetView.Goal> goal = declared.map(found -> goal(current, found));
-            if (goal.isPresent() && goal.get().purpose() == RolloutPurpose.REVERT) {
-                var moves =
-                        new PinnedMoves(
-                                Set.copyOf(stores.revisions().store().movedIn(fleet)),
-                                live.map(RolloutView::rollout));
-                candidates.removeIf(each -> covering.isPresent() && moves.waitsForRevert(each));
-                goal =
-                        Optional.of(
-                                moves.goal(
-                                        goal.get(),
-                                        policy,
-                                        candidates,
-                                        () ->
-                                                annotations(
-                                                        fleet,
-                                                        RolloutKind.CONFIG,
-                                                        current.revision())));
-            }
+            Set<AgentId> held =
+                    pin != null && pin.holds() ? moved().heldBy(current, pin) : Set.of();
+            List<CatchUpWait> waits =
+                    candidates.stream()
+                            .filter(each -> held.contains(each.agent().id()))
+                            .map(each -> CatchUpWait.forPin(each.agent().id(), each.hostName()))
+                            .collect(Collectors.toCollection(ArrayList::new));
+            candidates.removeIf(each -> held.contains(each.agent().id()));
             FleetView bare =
                     new FleetView(
                             fleet,
@@ -277,7 +269,8 @@ public final class RolloutRunner {
                     declared.map(found -> planOf(current, found, view, unverified))
                             .orElseGet(() -> RolloutPlanner.planDeleted(view, clock.instant()));
             if (inParts(plan).stream().allMatch(part -> write(part, GITOPS))) {
-                catchUpWaits.put(fleet, CatchUpRules.decide(view, now).waits(), now);
+                waits.addAll(CatchUpRules.decide(view, now).waits());
+                catchUpWaits.put(fleet, waits, now);
                 withheld.put(fleet, view.stopped().isEmpty() ? "" : current.revisionOf(fleet));
                 return;
             }
@@ -332,6 +325,10 @@ public final class RolloutRunner {
 
     public CatchUpWaits catchUpWaits() {
         return catchUpWaits;
+    }
+
+    MovedAgents moved() {
+        return stores.moved();
     }
 
     /** See {@link PauseGuard}. */

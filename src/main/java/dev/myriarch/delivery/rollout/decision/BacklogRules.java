@@ -30,7 +30,7 @@ public final class BacklogRules {
      */
     public static boolean appliesTo(Rollout rollout) {
         return DataFlowNotes.interval(rollout).isPresent()
-                && !RolloutPurpose.takesChangeBack(rollout)
+                && rollout.purpose() != RolloutPurpose.REVERT
                 && !VersionNotes.of(rollout).isAppliedByPeople();
     }
 
@@ -74,8 +74,7 @@ public final class BacklogRules {
 
     /** Whether the agent has missed a revert of the fleet or in Git. */
     public static boolean isRevert(FleetView.Goal goal, MissedTarget missed) {
-        return (goal.purpose() == RolloutPurpose.REVERT
-                        && !RolloutFlag.MOVE.isIn(goal.annotations()))
+        return goal.purpose() == RolloutPurpose.REVERT
                 || missed.isRevert()
                 || isGitRevert(missed.refs(), goal.annotations());
     }

@@ -118,14 +118,14 @@ final class GapRules {
         Instant next = StartRules.nextLook(context.now(), LOOK_SECONDS);
         return agent.link()
                 .heartbeat()
-                .filter(_ -> !RolloutPurpose.takesChangeBack(context.rollout()))
+                .filter(_ -> context.rollout().purpose() != RolloutPurpose.REVERT)
                 .filter(last -> context.availability().awaitsHeartbeat(last, since, bakeTime))
                 .map(_ -> new Hold(Code.HEALTH_WAIT, since, next));
     }
 
     /** The wait of an agent that is stored as online, but may be on a replica that is dead. */
     static Optional<Verdict> unconfirmed(DecisionContext context, AgentView agent, Instant since) {
-        return RolloutPurpose.takesChangeBack(context.rollout())
+        return context.rollout().purpose() == RolloutPurpose.REVERT
                         || context.availability().confirms(agent.link().since())
                 ? Optional.empty()
                 : Optional.of(

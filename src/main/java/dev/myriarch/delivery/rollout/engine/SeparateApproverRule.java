@@ -3,7 +3,6 @@ package dev.myriarch.delivery.rollout.engine;
 import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
@@ -69,14 +68,9 @@ public final class SeparateApproverRule {
         }
         if (request.origin() == RolloutOrigin.UI) {
             RolloutPurpose purpose = view.rollout().purpose();
-            Optional<String> refusal =
-                    purpose == RolloutPurpose.CHANGE
-                            ? refusal(request.createdBy(), person.reference())
-                            : refusal(purpose, request.createdBy(), person.reference());
-            // A move into a pinned fleet has authors besides the operator who chose the revision.
-            if (refusal.isPresent() || !RolloutFlag.MOVE.isOn(view.rollout())) {
-                return refusal;
-            }
+            return purpose == RolloutPurpose.CHANGE
+                    ? refusal(request.createdBy(), person.reference())
+                    : refusal(purpose, request.createdBy(), person.reference());
         }
         if (view.rollout().annotations().at(HOTFIX_BY) instanceof Value.Text(String operators)) {
             if (operators.lines().anyMatch(person.reference()::equals)) {

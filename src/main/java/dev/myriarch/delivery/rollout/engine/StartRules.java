@@ -69,7 +69,7 @@ final class StartRules {
         Optional<Verdict> unconfirmed =
                 GapRules.unconfirmed(context, agent, since)
                         .or(() -> GapRules.untilReported(context, agent));
-        if (unconfirmed.isPresent() && !RolloutPurpose.takesChangeBack(context.rollout())) {
+        if (unconfirmed.isPresent() && context.rollout().purpose() != RolloutPurpose.REVERT) {
             return unconfirmed.get();
         }
         if (view.secretWait().isPresent()) {

@@ -93,7 +93,7 @@ final class UnprovenWaves {
 
     /** A revert restores what has run before, so hosts that were already broken do not stop it. */
     private static boolean isIgnored(RolloutDraft draft, WaveDraft wave) {
-        return RolloutPurpose.takesChangeBack(draft.context().rollout())
+        return draft.context().rollout().purpose() == RolloutPurpose.REVERT
                 && wave.unhealthyBefore() > 0
                 && !wave.hasSuccess()
                 && wave.count(TargetStatus.FAILED) == 0;

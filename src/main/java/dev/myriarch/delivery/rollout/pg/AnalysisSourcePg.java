@@ -231,7 +231,7 @@ public record AnalysisSourcePg(
                         row.optionalInstant("completed_at"),
                         row.optionalInstant("lost_at").filter(_ -> !isReplaced),
                         AgentViewRow.heartbeat(row)
-                                .filter(_ -> !RolloutPurpose.takesChangeBack(rollout))),
+                                .filter(_ -> rollout.purpose() != RolloutPurpose.REVERT)),
                 row.optionalText("outcome")
                         .map(text -> FlowFinding.Outcome.valueOf(text.toUpperCase(Locale.ROOT))));
     }
@@ -354,7 +354,7 @@ public record AnalysisSourcePg(
     public List<SenderFailure> senders(List<AgentId> changed, Instant since) {
         // A revert follows an outage, in which senders begin to drop as their queues fill up.
         boolean isReverting =
-                RolloutPurpose.takesChangeBack(rollout) && rollout.state().status().isLive();
+                rollout.purpose() == RolloutPurpose.REVERT && rollout.state().status().isLive();
         return isReverting
                 ? List.of()
                 : senderFailures.find(rollout.change().fleet(), changed, since);

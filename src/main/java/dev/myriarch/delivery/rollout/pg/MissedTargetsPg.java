@@ -20,7 +20,7 @@ final class MissedTargetsPg {
               FROM rollouts r JOIN rollout_targets t ON t.rollout_id = r.id
               WHERE r.id = ANY (?::uuid[]) AND r.status = 'completed' AND t.status = 'skipped' AND t.reason = 'offline'
               ORDER BY t.agent_id, r.created_at DESC)
-            SELECT s.agent_id, s.from_ref, s.to_ref, s.purpose = 'revert' AND s.annotations -> 'move' IS NULL AS is_revert,
+            SELECT s.agent_id, s.from_ref, s.to_ref, s.purpose = 'revert' AS is_revert,
               s.annotations -> 'catchUp' IS NULL AND NOT EXISTS (SELECT 1 FROM rollout_counts c
                 WHERE c.rollout_id = s.rollout_id AND c.status = 'succeeded' AND c.targets > 0) AS is_unproven
             FROM skipped s CROSS JOIN LATERAL (SELECT * FROM agents WHERE id = s.agent_id LIMIT 1) a

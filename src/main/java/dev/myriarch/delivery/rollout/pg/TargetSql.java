@@ -220,7 +220,7 @@ final class TargetSql {
                  ORDER BY r.created_at DESC, o.rollout_id DESC LIMIT 1)) AS place
               FROM unnest((SELECT ?::uuid[])) AS wanted (id))
             SELECT CASE WHEN r.fleet = (SELECT fleet FROM asked) OR r.status = 'completed' THEN r.status ELSE 'superseded' END AS rollout_status,
-              r.purpose = 'revert' AND r.annotations -> 'move' IS NULL AS is_revert, %s,
+              r.purpose = 'revert' AS is_revert, %s,
               CASE WHEN t.status = 'skipped' AND r.annotations -> 'catchUp' IS NULL THEN (SELECT true FROM rollout_counts c WHERE c.rollout_id = r.id
                 AND c.status = 'succeeded' AND c.targets > 0 LIMIT 1) IS NULL ELSE false END AS skipped_unproven
             FROM rollout_targets t JOIN rollouts r ON r.id = t.rollout_id

@@ -6,11 +6,20 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Why an agent is not yet offered the change of a completed rollout that skipped it.
+ * Why an agent is not yet offered the change of a completed rollout that skipped it, or the
+ * configuration of the pinned fleet that it has moved into.
  *
  * @param until when the freeze ends or the window opens
  */
 public record CatchUpWait(AgentId agent, String host, Waiting.Code code, Optional<Instant> until) {
+    public static CatchUpWait forPin(AgentId agent, String host) {
+        return new CatchUpWait(agent, host, Waiting.Code.OPERATOR, Optional.empty());
+    }
+
+    public boolean isForPin() {
+        return code == Waiting.Code.OPERATOR;
+    }
+
     /** A clause about the host, to follow "because". */
     public String because() {
         return switch (code) {
@@ -20,6 +29,8 @@ public record CatchUpWait(AgentId agent, String host, Waiting.Code code, Optiona
             case BACKLOG -> "a restart could lose its queued data";
             case CONCURRENCY -> "the policy limits how many hosts change at once";
             case SITE_LIMIT -> "the policy limits how many hosts of its site change at once";
+            case OPERATOR ->
+                    "it has moved in, and keeps its previous configuration until the pin ends";
             default -> throw new IllegalStateException("no catch-up waits for " + code);
         };
     }

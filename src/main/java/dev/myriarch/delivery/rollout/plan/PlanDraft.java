@@ -270,12 +270,7 @@ final class PlanDraft {
                                                             + words(
                                                                     VersionNotes.target(
                                                                             create.rollout()));
-                                            case REVERT ->
-                                                    (RolloutPurpose.takesChangeBack(
-                                                                            create.rollout())
-                                                                    ? "be reverted to "
-                                                                    : "give the moved hosts its pinned ")
-                                                            + words(goal.to());
+                                            case REVERT -> "be reverted to " + words(goal.to());
                                             case RESTART -> "be restarted";
                                         },
                                         Plural.of(lacking.size(), "agent"))));

@@ -113,8 +113,16 @@ public final class RevisionStorePg implements RevisionStore {
 
     private static final String ANY_MEMBER = "SELECT id FROM agents WHERE fleet_name = ? LIMIT 1";
 
-    private static final String MOVED_IN =
-            "SELECT id FROM agents WHERE fleet_name = ? AND desired_fleet <> fleet_name";
+    private static final String CONFIGURED_ELSEWHERE =
+            """
+            SELECT * FROM (
+              SELECT id, desired_config_hash, is_own, CASE WHEN is_own
+                THEN (SELECT fleet FROM rendered_configs WHERE hash = desired_config_hash) ELSE desired_fleet END AS origin
+              FROM agents, LATERAL (SELECT (desired_fleet = fleet_name OR desired_fleet = ANY (?::text[])) IS NOT FALSE AS is_own) offer
+              WHERE fleet_name = ? AND assigned_config_hash IS NOT NULL AND desired_config_hash IS NOT NULL
+                AND assigned_config_hash IS DISTINCT FROM desired_config_hash) member
+            WHERE origin <> ALL (?::text[])
+            """;
 
     private static final String FORMER_MEMBERS =
             "SELECT id FROM agents WHERE desired_fleet = ? AND fleet_name IS DISTINCT FROM desired_fleet";
@@ -265,8 +273,20 @@ public final class RevisionStorePg implements RevisionStore {
     }
 
     @Override
-    public List<AgentId> movedIn(String fleet) {
-        return agents(MOVED_IN, fleet);
+    public Map<AgentId, ConfigOrigin> configuredElsewhere(String fleet, Set<String> names) {
+        return database
+                .list(
+                        CONFIGURED_ELSEWHERE,
+                        parameters -> parameters.texts(names).text(fleet).texts(names),
+                        row ->
+                                Map.entry(
+                                        new AgentId(row.uuid("id")),
+                                        new ConfigOrigin(
+                                                new ConfigHash(row.text("desired_config_hash")),
+                                                row.text("origin"),
+                                                row.bool("is_own"))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutLab;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
@@ -18,7 +17,6 @@ import dev.myriarch.delivery.rollout.decision.EngineEvent.Requested;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
@@ -222,55 +220,24 @@ class SeparateApproverRulePgTest {
         assertThat(refusalOfChoice("token:2", "user:1")).get().asString().contains("with a token");
     }
 
-    @Test
-    void aMoveIntoAPinnedFleetExcludesItsAuthorAndWhoeverPinned() {
-        commitBy(Optional.of("ada@example.com"));
-        assertThat(refusalOfMove("user:1", "bob@example.com"))
-                .get()
-                .asString()
-                .contains("you started");
-        assertThat(refusalOfMove("user:2", "ada@example.com"))
-                .get()
-                .asString()
-                .contains("you wrote");
-        assertThat(refusalOfMove("user:3", "eve@example.com")).isEmpty();
-    }
-
-    private Optional<String> refusalOfMove(String approver, String email) {
-        return refusalOfRequest(
-                RolloutPurpose.REVERT,
-                "user:1",
-                RolloutFlag.MOVE.annotate(fleet.rollout().annotations()),
-                new Person(approver, Optional.of(email)));
-    }
-
     private Optional<String> refusalOfChoice(String chosenBy, String approver) {
-        return refusalOfRequest(
-                RolloutPurpose.CHANGE,
-                chosenBy,
-                fleet.rollout().annotations(),
-                new Person(approver, Optional.empty()));
-    }
-
-    private Optional<String> refusalOfRequest(
-            RolloutPurpose purpose, String chosenBy, Value.Mapping annotations, Person approver) {
         Rollout commit = fleet.rollout();
         Rollout choice =
                 new Rollout(
                         commit.id(),
                         commit.change(),
                         new Rollout.Request(
-                                purpose,
+                                RolloutPurpose.CHANGE,
                                 RolloutOrigin.UI,
                                 chosenBy,
                                 "",
                                 commit.request().createdAt()),
                         commit.policy(),
-                        annotations,
+                        commit.annotations(),
                         commit.state(),
                         commit.waves());
         RolloutView view =
                 RolloutView.of(choice, List.of(), RolloutView.Surroundings.calm(RolloutLab.GRACE));
-        return SeparateApproverRule.refusal(view, approver);
+        return SeparateApproverRule.refusal(view, new Person(approver, Optional.empty()));
     }
 }

@@ -67,7 +67,8 @@ final class Assignments {
                         Optional.empty(),
                         _ -> Optional.empty(),
                         world.mind().history(world.revisions().cache().before(active)));
-        decision.renderings().forEach(each -> world.store().put(each.hash(), each.body()));
+        decision.renderings()
+                .forEach(each -> world.store().put(each.hash(), each.body(), each.fleet()));
         AssignmentChange change = decision.change();
         world.promotions().check(row, change);
         JoiningRules.check(world, row, change);

@@ -148,7 +148,7 @@ final class Replica {
                         RolloutKind.CONFIG,
                         PlannerGoals.of(
                                 world.services().runner(), world.promotions().active(), fleet),
-                        world.store().lacking(fleet),
+                        candidates(fleet),
                         world.store().live(fleet, world.surroundings()),
                         Optional.empty(),
                         world.nextId(),
@@ -169,6 +169,18 @@ final class Replica {
             }
             follow(decision);
         });
+    }
+
+    private List<FleetView.Candidate> candidates(String fleet) {
+        var moved = world.services().context().requested().moved();
+        Set<AgentId> held =
+                world.revisions()
+                        .holding(fleet)
+                        .map(pin -> moved.heldBy(world.promotions().active(), pin))
+                        .orElse(Set.of());
+        return world.store().lacking(fleet).stream()
+                .filter(each -> !held.contains(each.agent().id()))
+                .toList();
     }
 
     private void advance(RolloutId id, int round) {

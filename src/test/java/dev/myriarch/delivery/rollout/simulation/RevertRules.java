@@ -227,6 +227,41 @@ final class RevertRules {
         }
     }
 
+    boolean awaitsEndOfPin(AgentRow row) {
+        String fleet = row.view().fleet().orElseThrow();
+        return world.revisions().holding(fleet).isPresent()
+                && otherTeamsConfig(row, fleet).isPresent();
+    }
+
+    /** Teams share no backend, but can make the same change of a timeout or of IDs. */
+    void checkMembers(Change.Create create) {
+        String fleet = create.rollout().change().fleet();
+        Optional<Pin> pin = world.revisions().holding(fleet);
+        if (create.rollout().purpose() != RolloutPurpose.REVERT || pin.isEmpty()) {
+            return;
+        }
+        String team = FleetSpec.teamOf(fleet);
+        FleetSpec good = world.git().find(pin.get().revision()).spec(team);
+        FleetSpec bad = world.git().find(pin.get().reverted().revision()).spec(team);
+        boolean mayBeShared = good.timeout() != bad.timeout() || good.naming() != bad.naming();
+        for (RolloutTarget target : create.targets()) {
+            unless(
+                    mayBeShared
+                            || world.store()
+                                    .agent(target.agent())
+                                    .flatMap(row -> otherTeamsConfig(row, fleet))
+                                    .isEmpty(),
+                    "a revert includes %s, which came from another fleet",
+                    target.hostName());
+        }
+    }
+
+    private Optional<Rendering> otherTeamsConfig(AgentRow row, String fleet) {
+        return row.desired()
+                .map(world.store()::rendering)
+                .filter(each -> !FleetSpec.teamOf(each.fleet()).equals(FleetSpec.teamOf(fleet)));
+    }
+
     static void checkStatus(Rollout before, Rollout after, Optional<EngineEvent> event) {
         unless(
                 isRollbackOfARevert(before)

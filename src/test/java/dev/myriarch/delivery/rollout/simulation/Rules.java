@@ -94,6 +94,7 @@ final class Rules {
                 case Change.Create create -> {
                     WaveRules.checkPartition(create, world.store().policy(create.rollout()), world);
                     world.revertRules().checkRollbackTargets(create);
+                    world.revertRules().checkMembers(create);
                     world.approvalRules().checkWaiting(KeptRollout.of(create));
                     noteRequested(create);
                 }
@@ -347,6 +348,7 @@ final class Rules {
         for (AgentRow row : world.store().agents().values()) {
             Optional<ConfigHash> assigned = row.view().wanted().assigned();
             if (assigned.equals(row.desired())
+                    || world.revertRules().awaitsEndOfPin(row)
                     || world.assignments()
                             .stopped(row.view().fleet().orElseThrow())
                             .contains(row.id())) {

@@ -17,6 +17,7 @@ import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -259,11 +260,21 @@ final class SimulatedRevisions implements RevisionStore {
     }
 
     @Override
-    public List<AgentId> movedIn(String fleet) {
-        return world.store().members(fleet).stream()
-                .filter(row -> !row.desiredFleet().orElse(fleet).equals(fleet))
-                .map(AgentRow::id)
-                .toList();
+    public Map<AgentId, ConfigOrigin> configuredElsewhere(String fleet, Set<String> names) {
+        Map<AgentId, ConfigOrigin> found = new HashMap<>();
+        for (AgentRow row : world.store().members(fleet)) {
+            if (row.isWaiting() && row.desired().isPresent()) {
+                ConfigHash config = row.desired().get();
+                Optional<String> other =
+                        row.desiredFleet()
+                                .filter(each -> !each.equals(fleet) && !names.contains(each));
+                String origin = other.orElse(world.store().rendering(config).fleet());
+                if (!names.contains(origin)) {
+                    found.put(row.id(), new ConfigOrigin(config, origin, other.isEmpty()));
+                }
+            }
+        }
+        return found;
     }
 
     @Override

@@ -81,8 +81,8 @@ final class SimulatedStore {
         news.add(row.id());
     }
 
-    void put(ConfigHash hash, byte[] body) {
-        renderings.computeIfAbsent(hash, _ -> Rendering.of(body));
+    void put(ConfigHash hash, byte[] body, String fleet) {
+        renderings.computeIfAbsent(hash, _ -> Rendering.of(body, fleet));
     }
 
     Rendering rendering(ConfigHash hash) {
@@ -225,7 +225,7 @@ final class SimulatedStore {
                                 new LatestTarget(
                                         rollout.id(),
                                         rollout.state().status(),
-                                        RolloutPurpose.takesChangeBack(rollout),
+                                        rollout.purpose() == RolloutPurpose.REVERT,
                                         target,
                                         target.state().status() == TargetStatus.SKIPPED
                                                 && rollout.counts().of(TargetStatus.SUCCEEDED)

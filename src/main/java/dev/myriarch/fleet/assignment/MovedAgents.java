@@ -1,0 +1,189 @@
+package dev.myriarch.fleet.assignment;
+
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.assignment.RevisionStore.ConfigOrigin;
+import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.platform.domain.AgentId;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the agents that a revert leaves out, because they still have another fleet's configuration.
+ * The pinned revision is new to them and may lack their masking, and a revert skips the guards that
+ * would notice. They change in an ordinary rollout when the pin has ended. Thread-safe.
+ */
+public final class MovedAgents {
+    private static final int MAX_CACHED = 100_000;
+
+    private final FleetRenderer renderer;
+    private final RevisionCache revisions;
+    private final RenderedConfigs configs;
+
+    /** The planner asks about the same agents until the pin ends. */
+    private final Map<Question, Boolean> answers = new ConcurrentHashMap<>();
+
+    private record Question(UUID pin, AgentId agent, ConfigOrigin origin) {}
+
+    /**
+     * @param undone what the revert takes back; empty if that revision is unreadable
+     */
+    private record Revert(
+            AssignmentHistory history,
+            FleetRevisions own,
+            FleetSource to,
+            Optional<FleetSource> undone) {
+        /**
+         * The fleet's names in its revisions. A name that it got while pinned is not among them.
+         */
+        Set<String> names() {
+            return Stream.concat(
+                            own.entries().stream().map(FleetRevisions.Entry::declaredAs),
+                            Stream.concat(Stream.of(to), undone.stream())
+                                    .map(each -> each.fleet().name()))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    public MovedAgents(AgentStore agents, RevisionCache revisions, RenderedConfigs configs) {
+        this.renderer = new FleetRenderer(agents, revisions);
+        this.revisions = revisions;
+        this.configs = configs;
+    }
+
+    /** The members of the pin's fleet that keep their configuration while it holds. */
+    public Set<AgentId> heldBy(Snapshot active, Pin pin) {
+        AssignmentHistory history = revisions.before(active).readingOnce();
+        Optional<FleetSource> to = history.pinned(pin);
+        if (to.isEmpty()) {
+            return Set.of();
+        }
+        var revert = new Revert(history, history.of(pin.fleet()), to.get(), history.reverted(pin));
+        Set<AgentId> held = new HashSet<>();
+        Map<AgentId, Question> open = new HashMap<>();
+        origins(revert)
+                .forEach((agent, origin) -> {
+                    var question = new Question(pin.id(), agent, origin);
+                    Boolean known = answers.get(question);
+                    if (known == null) {
+                        open.put(agent, question);
+                    } else if (known) {
+                        held.add(agent);
+                    }
+                });
+        if (answers.size() + open.size() > MAX_CACHED) {
+            answers.clear();
+        }
+        renderer.load(List.copyOf(open.keySet()))
+                .forEach(agent -> {
+                    Question question = Objects.requireNonNull(open.get(agent.id()));
+                    boolean isHeld = isHeld(revert, agent, question.origin());
+                    answers.put(question, isHeld);
+                    if (isHeld) {
+                        held.add(agent.id());
+                    }
+                });
+        return held;
+    }
+
+    /** The same for the plan of a revert, which has no pin yet. */
+    public Predicate<Agent> heldBy(
+            AssignmentHistory history, FleetRevisions own, FleetSource to, Pin.Reverted change) {
+        var revert =
+                new Revert(
+                        history,
+                        own,
+                        to,
+                        history.pinned(
+                                change, change.revision(), change.declaredAs(), own.fleet()));
+        Map<AgentId, ConfigOrigin> origins = origins(revert);
+        return agent ->
+                Optional.ofNullable(origins.get(agent.id()))
+                        .filter(origin -> isHeld(revert, agent, origin))
+                        .isPresent();
+    }
+
+    private Map<AgentId, ConfigOrigin> origins(Revert revert) {
+        return revisions.store().configuredElsewhere(revert.own().fleet(), revert.names());
+    }
+
+    private boolean isHeld(Revert revert, Agent agent, ConfigOrigin origin) {
+        return !isOwnConfig(revert, agent, origin) && !hasRevertedChange(revert, agent, origin);
+    }
+
+    /**
+     * Fleets can render the same bytes, as staging and production do. If another fleet made the
+     * offer, revisions before the pinned one do not count: the revert does not take them back.
+     */
+    private boolean isOwnConfig(Revert revert, Agent agent, ConfigOrigin origin) {
+        String pinned = revert.to().revision().revision();
+        List<FleetRevisions.Entry> entries =
+                revert.own().entries().stream()
+                        .dropWhile(each -> !origin.isOwnOffer() && !each.ran(pinned))
+                        .toList();
+        Predicate<FleetSource> renders =
+                source -> renderer.hash(source, agent).equals(Optional.of(origin.config()));
+        return revert.undone().filter(renders).isPresent()
+                || entries.reversed().stream()
+                        .anyMatch(
+                                each -> revert.history().source(each).filter(renders).isPresent());
+    }
+
+    /**
+     * The other fleet must have got the change too, as through a shared blueprint. It does not
+     * count if that fleet always had the added value, or never had the removed one.
+     */
+    private boolean hasRevertedChange(Revert revert, Agent agent, ConfigOrigin origin) {
+        Optional<Value> good = tree(revert.to(), agent);
+        Optional<Value> bad = revert.undone().flatMap(each -> tree(each, agent));
+        Optional<Value> present =
+                configs.find(origin.config())
+                        .map(body ->
+                                YamlReader.read(body, YamlLimits.defaults()).getFirst().toValue());
+        if (good.isEmpty()
+                || bad.isEmpty()
+                || present.isEmpty()
+                || RevertedSettings.remaining(good.get(), bad.get(), present.get()).isEmpty()) {
+            return false;
+        }
+        if (origin.isOwnOffer() && revert.to().selects(agent)) {
+            // A member whose attributes have changed, so that no revision renders its bytes now.
+            return true;
+        }
+        Snapshot then = revert.to().revision();
+        Value earlier =
+                then.fleet(origin.fleet())
+                        .flatMap(other -> tree(new FleetSource(then, other), agent))
+                        .orElse(Value.emptyMapping());
+        return !Collections.disjoint(added(good.get(), bad.get()), added(earlier, present.get()))
+                || !Collections.disjoint(
+                        added(bad.get(), good.get()), added(present.get(), earlier));
+    }
+
+    private static Set<ConfigLeaf> added(Value before, Value after) {
+        Set<ConfigLeaf> leaves = new HashSet<>(ConfigLeaf.below(after));
+        leaves.removeAll(ConfigLeaf.below(before));
+        return leaves;
+    }
+
+    private Optional<Value> tree(FleetSource source, Agent agent) {
+        return renderer.render(source, agent) instanceof RenderResult.Rendered rendered
+                ? Optional.of(FleetRenderer.tree(rendered))
+                : Optional.empty();
+    }
+}
