@@ -53,6 +53,9 @@ final class PauseAndFreezeSteps {
 
     private void pause(String fleet) {
         steps.add("pause " + fleet);
+        if (random.nextInt(4) == 0) {
+            steps.add((random.nextBoolean() ? "abort " : "rollback ") + fleet);
+        }
         for (int commits = random.nextInt(3); commits > 0; commits--) {
             steps.add(random.nextInt(4) == 0 ? "rename " + fleet : edit(fleet));
             steps.add("wait " + random.nextInt(1, 5));

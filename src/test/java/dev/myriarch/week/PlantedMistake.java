@@ -74,6 +74,11 @@ enum PlantedMistake {
             "paused change spreads",
             "start init; push pay-production.queue=v1; pause pay-production; push pay-production.retry=v2; wait 3",
             inFiles("(?s)queue\\.v1(?=.*retry\\.v2)", "queue.v1.edited")),
+    ENDS_A_PAUSE_AT_AN_ABORT(
+            10,
+            "paused change spreads",
+            "start init; push pay-production.queue=v1; pause pay-production; abort pay-production; push pay-production.retry=v2; wait 3",
+            inFiles("(?s)queue\\.v1(?=.*retry\\.v2)", "queue.v1.edited")),
     IGNORES_AN_EXTENDED_FREEZE(
             11,
             "change in a freeze",

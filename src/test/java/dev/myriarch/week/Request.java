@@ -3,7 +3,6 @@ package dev.myriarch.week;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import dev.myriarch.lib.base.Value;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,8 +39,9 @@ record Request(
         return kind == Kind.ACCEPT || kind == Kind.RESUME;
     }
 
+    /** A pause outlasts an abort and a rollback, because Git still has the change. */
     boolean endsPause() {
-        return List.of(Kind.RESUME, Kind.RETRY, Kind.ABORT, Kind.ROLLBACK).contains(kind);
+        return kind == Kind.RESUME || kind == Kind.RETRY;
     }
 
     boolean skipsSoak() {
