@@ -26,6 +26,6 @@ public final class KeptChangeNote {
         return rollout.annotations().entries().get(KEY) instanceof Value.Text(String revision)
                 ? "this change was rolled back, but agents that succeeded in an earlier, unfinished rollout keep revision %s"
                         .formatted(ShortRevision.of(revision))
-                : "all agents were rolled back";
+                : "all agents of this rollout were rolled back";
     }
 }

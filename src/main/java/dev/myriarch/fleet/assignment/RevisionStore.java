@@ -86,7 +86,11 @@ public interface RevisionStore {
 
     boolean hasMembers(String fleet);
 
-    /** The members that got an offer since the rollout was created, and are not its targets. */
+    /**
+     * The members that are not the rollout's targets, and got an offer since it was created. An
+     * offer during an earlier rollout from the same good revision counts too, unless such a rollout
+     * has started the agent.
+     */
     List<AgentId> offeredOutside(UUID rollout);
 
     /**

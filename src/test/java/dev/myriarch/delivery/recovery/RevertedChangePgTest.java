@@ -368,7 +368,7 @@ class RevertedChangePgTest {
         assertThat(lab.offers()).containsOnly("good");
         assertThat(fleet.rollouts().live()).isEmpty();
         assertThat(fleet.rollouts().find(id).orElseThrow().state().reason())
-                .isEqualTo("all agents were rolled back");
+                .isEqualTo("all agents of this rollout were rolled back");
     }
 
     @ParameterizedTest

@@ -106,8 +106,17 @@ public final class RevisionStorePg implements RevisionStore {
     /** An offer sets {@code failures_count_from} to its time. */
     private static final String OFFERED_OUTSIDE =
             """
-            SELECT a.id FROM rollouts r JOIN agents a ON a.fleet_name = r.fleet
-            WHERE r.id = ? AND a.desired_fleet = r.fleet AND a.failures_count_from >= r.created_at
+            WITH r AS (SELECT * FROM rollouts WHERE id = ?),
+            earlier AS MATERIALIZED (
+              SELECT e.id, e.created_at FROM r JOIN rollouts e ON e.fleet = r.fleet AND e.kind = r.kind
+              WHERE e.purpose = 'change' AND e.created_at <= r.created_at
+                AND e.annotations -> 'previousRevision' = r.annotations -> 'previousRevision')
+            SELECT a.id FROM r JOIN agents a ON a.fleet_name = r.fleet
+            WHERE a.desired_fleet = r.fleet
+              AND (a.failures_count_from >= r.created_at
+                OR a.failures_count_from >= (SELECT min(created_at) FROM earlier)
+                  AND (SELECT true FROM earlier e WHERE (SELECT t.started_at IS NOT NULL OR t.status = 'succeeded'
+                    FROM rollout_targets t WHERE t.rollout_id = e.id AND t.agent_id = a.id) LIMIT 1) IS NULL)
               AND (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id) IS NULL
             """;
 
