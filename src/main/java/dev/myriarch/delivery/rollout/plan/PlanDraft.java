@@ -75,7 +75,7 @@ final class PlanDraft {
             if (RolloutFlag.CATCH_UP.isOn(live.get().rollout())) {
                 // Any other agent would bypass the waves and approvals.
                 addLate(live.get(), returned);
-            } else if (isOfThisCommit(live.get())) {
+            } else if (isOfThisCommit(live.get()) && !hasOutlastedItsPin(live.get())) {
                 addLate(live.get(), lacking);
             }
         } else if (!lacking.isEmpty()
@@ -301,6 +301,15 @@ final class PlanDraft {
                 || view.goal()
                         .filter(goal -> goal.to().equals(live.rollout().change().to()))
                         .isPresent();
+    }
+
+    /**
+     * The withdrawal of a promotion can end a pin while its revert runs. An agent from another
+     * fleet must not join that revert, which would not pause if the agent lost its masking.
+     */
+    private boolean hasOutlastedItsPin(RolloutView live) {
+        return live.rollout().purpose() == RolloutPurpose.REVERT
+                && view.goal().filter(goal -> goal.purpose() == RolloutPurpose.REVERT).isEmpty();
     }
 
     private void addLate(RolloutView live, List<Candidate> lacking) {
