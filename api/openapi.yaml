@@ -7949,6 +7949,7 @@ components:
           type: array
           description: Reverted settings that the planned revision still has
           items: {type: string}
+        waitingAgents: {type: integer, description: Number of agents from other fleets that keep their configuration until the pin ends; absent if there are none}
     GitOpsPlanLoss:
       type: object
       description: Agents that keep what they run and get nothing new

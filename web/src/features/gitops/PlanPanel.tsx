@@ -107,12 +107,14 @@ function Plan({ plan }: { plan: GitopsPlan }) {
               RolloutPolicy, agents that enter it go through its waves.
             </li>
           ))}
-        {plan.pins?.map(({ fleet, ends, remaining }) => (
+        {plan.pins?.map(({ fleet, ends, remaining, waitingAgents }) => (
           <li key={`pin ${fleet}`}>
             <strong>{fleet} is pinned</strong> and would {ends ? 'follow Git again' : 'stay pinned'}
             {remaining.length > 0 &&
               `: the revision still has the reverted ${remaining.join(', ')}`}
             .
+            {waitingAgents !== undefined &&
+              ` Its agents from other fleets (${String(waitingAgents)}) would change only when the pin ends.`}
           </li>
         ))}
         {plan.confirmation && <li>{sentence(plan.confirmation)}.</li>}

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs every cell of the table in docs/reference/guards.md against a server. {@code
@@ -183,6 +185,89 @@ final class GuardTablePgTest {
             fleet.run("commit accept " + fix);
             fleet.until(() -> fleet.status().equals("completed"));
         }
+    }
+
+    /** The pin ends by a revert in Git, a fix, or an unpin. */
+    @ParameterizedTest
+    @ValueSource(strings = {"batch.v1", "batch.v3", "unpin"})
+    void adviceReturnsAHostWhoseMovePausesAfterThePin(
+            String end, @TempDir Path directory, @TempDir Path checkout) throws IOException {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = besideMaskedFleet(world, Optional.empty());
+            complete(fleet, "batch.v1", "batch.v2");
+            fleet.run("fleet revert shop");
+            fleet.advance();
+            fleet.delete("masked");
+            assertThat(fleet.plan(checkout))
+                    .contains(
+                            "1 agent from another fleet would change only when the pin ends",
+                            "attributes/mask")
+                    .doesNotContain("waves of the policy");
+            fleet.push();
+            assertThat(statusOf(fleet))
+                    .containsSubsequence("move them back in Git", "git revert")
+                    .doesNotContain("fixes the fault");
+
+            if (end.equals("unpin")) {
+                fleet.run("fleet unpin shop");
+            } else {
+                fleet.edit("shop", "batch.v2", end);
+                assertThat(fleet.plan(checkout))
+                        .contains("waves of the policy")
+                        .doesNotContain("only when the pin ends");
+                fleet.push();
+            }
+            fleet.until(() -> fleet.status().equals("paused"));
+            assertThat(List.of(statusOf(fleet), fleet.show()))
+                    .allSatisfy(text ->
+                            assertThat(text)
+                                    .contains("the move of hosts", "rollout rollback")
+                                    .doesNotContain("commit undo"));
+
+            fleet.run("rollout rollback shop");
+            fleet.until(() -> fleet.status().equals("rolled_back"));
+            assertThat(fleet.within(OBSERVED_TICKS, hasMoved(fleet))).isFalse();
+            assertThat(statusOf(fleet)).contains("back in Git");
+
+            fleet.addFleet("masked", 2, "host.name: web-production-2");
+            fleet.push();
+            assertThat(fleet.within(OBSERVED_TICKS, hasMoved(fleet))).isFalse();
+            if (end.equals("batch.v1")) {
+                assertThat(statusOf(fleet)).contains("the moved hosts have left again");
+            }
+        }
+    }
+
+    @Test
+    void movedHostStaysOutOfARevertWhosePinAWithdrawalHasEnded(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = besideMaskedFleet(world, Optional.empty());
+            fleet.addFleet("staging", 2, "host.name: web-production-3");
+            fleet.edit("staging", "blueprint: staging", "blueprint: shop");
+            fleet.edit(
+                    "shop",
+                    "configPolicy: shop",
+                    "configPolicy: shop, after: {fleets: [staging], soak: 10s}");
+            fleet.edit("shop", "healthWait: 5s", "healthWait: 30s");
+            fleet.start(1);
+            fleet.edit("shop", "batch.v1", "batch.v2");
+            String bad = fleet.push();
+            fleet.until(() -> fleet.host(1).runs().get("batch").equals("v2"));
+            fleet.run("commit undo --yes " + bad);
+            world.tick();
+            assertThat(fleet.status()).isEqualTo("running");
+            fleet.delete("masked");
+            fleet.push();
+
+            fleet.until(() -> fleet.status().equals("paused"));
+            assertThat(statusOf(fleet))
+                    .contains("attributes/mask", "rollout rollback", "rollout accept-finding");
+        }
+    }
+
+    private static String statusOf(GuardedFleet fleet) {
+        fleet.world.tick();
+        return fleet.world.leader().myrctl(List.of("status", "shop")).transcript();
     }
 
     @Test
@@ -384,6 +469,29 @@ final class GuardTablePgTest {
             fleet.push();
             fleet.edit("all", "queue.v2", "queue.v3");
             fleet.push();
+            assertThat(fleet.host(2).runs().get("queue")).isEqualTo("v1");
+
+            fleet.run("rollout rollback shop");
+
+            fleet.until(GuardedWay.runs(fleet, "v0"));
+        }
+    }
+
+    @Test
+    void rollbackIncludesAJoinedHostThatTheSupersedingRolloutDoesNotChange(
+            @TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = GuardedWay.immediate(new GuardedFleet(world, Optional.empty()));
+            fleet.start(1);
+            GuardedWay.pushChange(fleet);
+            fleet.join();
+            world.tick();
+            fleet.edit(
+                    "shop",
+                    "batch.v0",
+                    "'batch.v[[ if eq (attr \"host.name\") \"web-production-1\" ]]1[[ else ]]0[[ end ]]'");
+            fleet.push();
+            assertThat(fleet.host(1).runs().get("batch")).isEqualTo("v1");
             assertThat(fleet.host(2).runs().get("queue")).isEqualTo("v1");
 
             fleet.run("rollout rollback shop");

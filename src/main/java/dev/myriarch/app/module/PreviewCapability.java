@@ -44,6 +44,7 @@ public final class PreviewCapability implements Capability {
                                 agents,
                                 assignments,
                                 core.repository().revisions(),
+                                core.stores().repository().rendered(),
                                 core.versions().targets()::version),
                         rollouts.promotionForecast(),
                         new Previewer.Rollouts(

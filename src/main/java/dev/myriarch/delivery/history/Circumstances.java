@@ -2,6 +2,7 @@ package dev.myriarch.delivery.history;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -38,6 +39,10 @@ public record Circumstances(
         CONNECTION,
         REVERT,
         RESTART,
+        /** See {@link RolloutFlag#MOVED_AGENTS}. */
+        MOVED_HOSTS,
+        /** Hosts from another fleet keep their configuration until the pin ends. */
+        MOVE_AWAITS_PIN,
         FAILED_HOSTS,
         /** No host has succeeded, and none is left to continue with. */
         ONLY_FAILED_HOSTS,
@@ -76,6 +81,7 @@ public record Circumstances(
         TargetCounts counts = rollout.counts();
         boolean hasFailed = counts.of(TargetStatus.FAILED) > 0;
         return of(subject(rollout))
+                .plus(Fact.MOVED_HOSTS, RolloutFlag.MOVED_AGENTS.isOn(rollout))
                 .plus(Fact.FAILED_HOSTS, hasFailed)
                 .plus(
                         Fact.ONLY_FAILED_HOSTS,
@@ -94,11 +100,12 @@ public record Circumstances(
      */
     static Circumstances of(List<Mark> marks, List<Rollout> recent) {
         Mark first = marks.getFirst();
-        Fact subject =
+        Optional<Rollout> rollout =
                 recent.stream()
                         .filter(each -> each.id().uuid().equals(first.rollout()))
-                        .findFirst()
-                        .map(Circumstances::subject)
+                        .findFirst();
+        Fact subject =
+                rollout.map(Circumstances::subject)
                         .orElse(
                                 switch (first.origin().trigger()) {
                                     case CONFIGURATION -> Fact.CONFIGURATION;
@@ -106,6 +113,7 @@ public record Circumstances(
                                     case RESTART -> Fact.RESTART;
                                 });
         return of(subject)
+                .plus(Fact.MOVED_HOSTS, rollout.filter(RolloutFlag.MOVED_AGENTS::isOn).isPresent())
                 .plus(
                         Fact.RETRYABLE_EXPORT,
                         marks.stream()

@@ -48,7 +48,8 @@ public record FleetHistory(
     /**
      * @param running the entry whose configuration the fleet runs
      * @param assigned the entry whose configuration its agents are assigned
-     * @param catchUp why hosts lack what has completed
+     * @param catchUp why hosts lack what has completed, or why its rollout to moved hosts has
+     *     stopped
      * @param knownGood the entries that an undo may return to; earlier releases stored none
      * @param brought see {@link BroughtCommits}; earlier releases stored none
      */

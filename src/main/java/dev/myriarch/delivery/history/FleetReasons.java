@@ -7,6 +7,7 @@ import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryReason.Outlook;
 import dev.myriarch.delivery.promotion.Stage;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.plan.CatchUpWait;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.Pin;
@@ -144,9 +145,12 @@ final class FleetReasons {
                 .with(Cause.of(pin.reverted().revision()))
                 .with(
                         new Circumstances(
-                                Set.of(),
-                                partialUndos,
-                                UndoReason.commitIn(pin.request().reason())))
+                                        Set.of(),
+                                        partialUndos,
+                                        UndoReason.commitIn(pin.request().reason()))
+                                .plus(
+                                        Circumstances.Fact.MOVE_AWAITS_PIN,
+                                        facts.catchUps().stream().anyMatch(CatchUpWait::isForPin)))
                 .withDetails(details)
                 .withActions(
                         List.of(

@@ -82,7 +82,7 @@ final class HistoryRules {
                 new FleetHistory.Summary(
                         history.numberAt(running),
                         history.numberAt(assigned),
-                        renderError().or(this::catchUp),
+                        renderError().or(of(RolloutKind.CONFIG)::stoppedMove).or(this::catchUp),
                         facts.followed().rejection(),
                         facts.knownGoodIn(history));
         return new FleetHistory(

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.history;
 import dev.myriarch.delivery.history.HistoryEntry.State;
 import dev.myriarch.delivery.history.HistoryStore.Lack;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
@@ -137,7 +138,11 @@ final class KindProgress {
                     index > reached
                             && history.entries().subList(reached + 1, index + 1).stream()
                                     .allMatch(each -> each.commits().isEmpty());
-            return (isRevert || isMove) && hosts.lacking() == 0;
+            // If no member lacks a change that was rolled back, it was one only for moved hosts.
+            boolean wasMove =
+                    own.get().status() == RolloutStatus.ROLLED_BACK
+                            && RolloutFlag.MOVED_AGENTS.isOn(own.get().rollout());
+            return (isRevert || isMove || wasMove) && hosts.lacking() == 0;
         }
         return hosts.lacking() == 0
                 || (hosts.current() > 0
@@ -330,6 +335,15 @@ final class KindProgress {
                                 .filter(each -> each.change().kind() == kind)
                                 .findFirst());
         return Optional.of(CatchUpReasons.of(kind, facts, rollout));
+    }
+
+    /** Hosts that move in get the promoted revision, so their rollout may have no open entry. */
+    Optional<HistoryReason> stoppedMove() {
+        return live().filter(each ->
+                        isSettled()
+                                && RolloutFlag.MOVED_AGENTS.isOn(each)
+                                && each.state().status().isStopped())
+                .map(each -> RolloutReasons.live(each, facts));
     }
 
     boolean isSettled() {

@@ -34,6 +34,16 @@ public record RevisionStatus(
         if (!isCurrent) {
             return behind(history, index, State.WAITING, FleetReasons.UNRECORDED);
         }
+        // Hosts may be exporting unmasked data, which matters more than a commit that waits.
+        Optional<HistoryReason> stoppedMove =
+                history.summary()
+                        .catchUp()
+                        .filter(each ->
+                                each.code() == Code.ROLLOUT_PAUSED
+                                        || each.code() == Code.STOPPED_ROLLOUT);
+        if (stoppedMove.isPresent()) {
+            return behind(history, index, State.STOPPED, stoppedMove.get());
+        }
         if (open.isPresent()) {
             return behind(history, index, open.get());
         }

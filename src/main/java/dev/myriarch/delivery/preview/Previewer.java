@@ -156,7 +156,7 @@ public final class Previewer {
                 .forEach((name, members) ->
                         candidate
                                 .fleet(name)
-                                .flatMap(fleet -> change(candidate, fleet, members, results))
+                                .flatMap(fleet -> change(candidate, fleet, members, results, pins))
                                 .ifPresent(fleets::add));
         return new Preview(
                 MassRemoval.objection(active.get(), candidate, _ -> results.moves())
@@ -210,7 +210,14 @@ public final class Previewer {
 
     /** Empty when nothing changes in the fleet. */
     private Optional<FleetChange> change(
-            Snapshot candidate, Fleet fleet, Members members, DryRunResults results) {
+            Snapshot candidate,
+            Fleet fleet,
+            Members members,
+            DryRunResults results,
+            List<AssignmentDryRun.PinOutcome> pins) {
+        boolean waitsForPin =
+                pins.stream()
+                        .anyMatch(each -> each.waiting().containsAll(members.touched().keySet()));
         FleetRollout rollout =
                 members.touched().isEmpty()
                         ? new FleetRollout(List.of(), 0, Optional.empty())
@@ -229,7 +236,7 @@ public final class Previewer {
                                 rollout.atOnce(),
                                 rollout.changes(),
                                 results.newReferences(rollout.changes(), rollouts.rendered()),
-                                rollout.rollout(),
+                                rollout.rollout().filter(_ -> !waitsForPin),
                                 version,
                                 results.restartCosts(
                                         members, rollout.changes(), rollouts.rendered()),

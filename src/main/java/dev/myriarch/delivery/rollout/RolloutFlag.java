@@ -10,6 +10,8 @@ public enum RolloutFlag {
     CATCH_UP("catchUp"),
     /** It takes a change off a fleet because its promotion was withdrawn. */
     WITHDRAWAL("withdrawsPromotion"),
+    /** Some of its agents had another fleet's configuration, which only its rollback restores. */
+    MOVED_AGENTS("movedAgents"),
     /** It started when the first agent of an offline fleet returned. */
     AFTER_OUTAGE("afterOutage");
 

@@ -9,6 +9,7 @@ import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Evaluates every agent against a candidate revision with the code that assigns agents, and stores
@@ -27,6 +29,7 @@ public final class AssignmentDryRun {
     private final RevisionCache revisions;
     private final FleetRenderer renderer;
     private final StoppedChanges stopped;
+    private final MovedAgents moved;
     private final Function<Fleet, Optional<SemanticVersion>> versions;
 
     /** Receives the decision for each agent, on the calling thread. */
@@ -42,17 +45,23 @@ public final class AssignmentDryRun {
             AgentStore agents,
             AssignmentStore assignments,
             RevisionCache revisions,
+            RenderedConfigs configs,
             Function<Fleet, Optional<SemanticVersion>> versions) {
         this.agents = new AgentScan(agents, assignments);
         this.components = new ComponentSets(agents);
         this.revisions = revisions;
         this.renderer = new FleetRenderer(agents, revisions);
         this.stopped = new StoppedChanges(agents, revisions);
+        this.moved = new MovedAgents(agents, revisions, configs);
         this.versions = versions;
     }
 
-    /** What a revision would mean for a pin. */
-    public record PinOutcome(Pin pin, FleetRenderer.Verdict verdict) {}
+    /**
+     * What a revision would mean for a pin.
+     *
+     * @param waiting the {@link MovedAgents} that would keep their configuration until it ends
+     */
+    public record PinOutcome(Pin pin, FleetRenderer.Verdict verdict, Set<AgentId> waiting) {}
 
     /** Whether a revert that the leader has yet to start makes this change in the agent's fleet. */
     public boolean isLeftToRevert(Snapshot active, Agent agent, AssignmentChange change) {
@@ -75,6 +84,7 @@ public final class AssignmentDryRun {
             Snapshot candidate, BiPredicate<String, String> isWithdrawn, Listener listener) {
         Map<String, Pin> then = new TreeMap<>(revisions.reloadPins());
         Map<String, PinOutcome> pins = new TreeMap<>();
+        Map<String, Pin> staying = new TreeMap<>();
         for (Pin pin : then.values().stream().filter(Pin::stands).toList()) {
             List<Pin> next = new ArrayList<>();
             renderer.successors(pin, candidate)
@@ -93,19 +103,44 @@ public final class AssignmentDryRun {
                     continue;
                 }
                 if (stays || pin.holds()) {
-                    pins.put(each.fleet(), new PinOutcome(each, verdict));
+                    pins.put(each.fleet(), new PinOutcome(each, verdict, Set.of()));
+                }
+                if (stays) {
+                    staying.put(each.fleet(), pin);
                 }
                 // The pin of a deleted fleet still holds while its agents move to other fleets.
                 boolean holds = stays || (pin.holds() && candidate.fleet(each.fleet()).isEmpty());
                 then.put(each.fleet(), each.with(holds ? Pin.State.ACTIVE : Pin.State.RELEASED));
             }
         }
-        AssignmentHistory history = revisions.beforePreview(candidate, then);
-        agents.each(agent ->
-                listener.onDecision(
-                        agent,
-                        AssignmentDecider.decide(agent, components.of(agent), versions, history)));
+        Map<String, Set<AgentId>> waiting =
+                decide(revisions.beforePreview(candidate, then), staying, listener);
+        pins.replaceAll((fleet, each) ->
+                new PinOutcome(each.pin(), each.verdict(), waiting.getOrDefault(fleet, Set.of())));
         return List.copyOf(pins.values());
+    }
+
+    /**
+     * Returns by fleet the agents that would wait for the end of its pin.
+     *
+     * @param staying by fleet, the present pin that it would keep or inherit
+     */
+    private Map<String, Set<AgentId>> decide(
+            AssignmentHistory history, Map<String, Pin> staying, Listener listener) {
+        Map<String, Predicate<Agent>> isHeld = new TreeMap<>();
+        staying.forEach((fleet, pin) -> isHeld.put(fleet, moved.heldAfter(history, pin)));
+        Map<String, Set<AgentId>> waiting = new TreeMap<>();
+        agents.each(agent -> {
+            var decision = AssignmentDecider.decide(agent, components.of(agent), versions, history);
+            listener.onDecision(agent, decision);
+            AssignmentChange change = decision.change();
+            change.fleet()
+                    .filter(_ -> !change.desired().equals(change.assigned()))
+                    .filter(fleet -> isHeld.getOrDefault(fleet, _ -> false).test(agent))
+                    .ifPresent(fleet ->
+                            waiting.computeIfAbsent(fleet, _ -> new HashSet<>()).add(agent.id()));
+        });
+        return waiting;
     }
 
     /** What a revision would render with for an agent, without the components that it has now. */

@@ -9,6 +9,7 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -116,6 +117,63 @@ public final class MovedAgents {
                 Optional.ofNullable(origins.get(agent.id()))
                         .filter(origin -> isHeld(revert, agent, origin))
                         .isPresent();
+    }
+
+    /** The same for the plan of a revision, which may move further agents into the pin's fleet. */
+    Predicate<Agent> heldAfter(AssignmentHistory history, Pin pin) {
+        Optional<FleetSource> to = history.pinned(pin);
+        if (to.isEmpty()) {
+            return _ -> false;
+        }
+        var revert = new Revert(history, history.of(pin.fleet()), to.get(), history.reverted(pin));
+        Map<AgentId, ConfigOrigin> origins = origins(revert);
+        Set<String> names = new HashSet<>(revert.names());
+        names.add(pin.fleet());
+        return agent ->
+                Optional.ofNullable(origins.get(agent.id()))
+                        .or(() -> offerOf(agent).filter(offer -> !names.contains(offer.fleet())))
+                        .filter(origin -> isHeld(revert, agent, origin))
+                        .isPresent();
+    }
+
+    private static Optional<ConfigOrigin> offerOf(Agent agent) {
+        return agent.assignment()
+                .desiredFleet()
+                .map(fleet ->
+                        new ConfigOrigin(agent.assignment().desired().orElseThrow(), fleet, false));
+    }
+
+    /**
+     * Whether a rollback would return any of these members to another fleet's configuration.
+     *
+     * @param previous what each one would return to
+     * @param isUnderWay a rollout has begun a move, so that its agents may have this fleet's offer
+     */
+    public boolean isAnyAmong(
+            Snapshot active, String fleet, Map<AgentId, ConfigHash> previous, boolean isUnderWay) {
+        AssignmentHistory history = revisions.before(active).readingOnce();
+        FleetRevisions own = history.of(fleet);
+        Set<String> names = new HashSet<>(Set.of(fleet));
+        own.entries().forEach(each -> names.add(each.declaredAs()));
+        Map<AgentId, ConfigOrigin> origins = revisions.store().configuredElsewhere(fleet, names);
+        Map<ConfigHash, AgentId> samples = new HashMap<>();
+        previous.forEach((agent, config) -> {
+            if (isUnderWay || origins.containsKey(agent)) {
+                samples.putIfAbsent(config, agent);
+            }
+        });
+        return renderer.load(List.copyOf(samples.values()))
+                .anyMatch(agent -> {
+                    ConfigOrigin origin = origins.get(agent.id());
+                    List<FleetRevisions.Entry> entries =
+                            origin == null || origin.isOwnOffer()
+                                    ? own.entries()
+                                    : own.good().stream().toList();
+                    return entries.reversed().stream()
+                            .flatMap(each -> history.source(each).stream())
+                            .flatMap(source -> renderer.hash(source, agent).stream())
+                            .noneMatch(hash -> hash.equals(previous.get(agent.id())));
+                });
     }
 
     private Map<AgentId, ConfigOrigin> origins(Revert revert) {

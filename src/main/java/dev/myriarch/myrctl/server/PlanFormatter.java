@@ -137,7 +137,15 @@ final class PlanFormatter {
             ResponseFields.list(fleet, "newReferences")
                     .forEach(each -> lines.add(newReference(fleet, each)));
         }
-        ResponseFields.list(plan, "pins").forEach(pin -> lines.add(pin(pin)));
+        for (Value pin : ResponseFields.list(plan, "pins")) {
+            lines.add(pin(pin));
+            long waiting = ResponseFields.number(pin, "waitingAgents");
+            if (waiting > 0) {
+                lines.add(
+                        "%s: %s from another fleet would change only when the pin ends"
+                                .formatted(plain(pin, "fleet"), Plural.of(waiting, "agent")));
+            }
+        }
         ResponseFields.list(plan, "rolloutNotices")
                 .forEach(each -> lines.add(plain(each, "fleet") + ": " + plain(each, "text")));
         lines.addAll(PlanDeclarations.warnings(plan));

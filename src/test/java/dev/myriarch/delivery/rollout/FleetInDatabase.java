@@ -300,7 +300,12 @@ public final class FleetInDatabase implements AutoCloseable {
         AssignmentStorePg assignments = new AssignmentStorePg(database());
         return new Previewer(
                 snapshot::current,
-                new AssignmentDryRun(agents, assignments, revisions, targets::version),
+                new AssignmentDryRun(
+                        agents,
+                        assignments,
+                        revisions,
+                        new RenderedConfigStorePg(database()),
+                        targets::version),
                 promotions().forecast(new CommitHistoryPg(database())),
                 new Previewer.Rollouts(
                         new RolloutViewsPg(database()),

@@ -24,15 +24,43 @@ final class GitQuestions {
 
     private GitQuestions() {}
 
+    /** Every answer that ends the pin also starts the move of the hosts that wait for it. */
+    static NextStep ofPin(Situation at) {
+        NextStep step = ofRevertedChange(at);
+        if (!at.reason().has(Fact.MOVE_AWAITS_PIN)) {
+            return step;
+        }
+        List<NextAnswer> otherwise =
+                step.answers().isEmpty()
+                        ? List.of(at.plain(Kind.WAIT, step.text()))
+                        : step.answers();
+        NextAnswer moveBack =
+                at.plain(Kind.FIX, "move them back in Git before the pin ends")
+                        .onlyIf("they should not");
+        return NextStep.ask(
+                "the hosts that moved in change when the pin ends, and myrctl plan shows what they lose, such as masking; should they stay in the fleet?"
+                        + (step.kind() == NextStep.Kind.QUESTION ? " If so, " + step.text() : ""),
+                Stream.concat(
+                                Stream.of(moveBack),
+                                otherwise.stream()
+                                        .map(each ->
+                                                each.onlyIf(
+                                                        each.when().isEmpty()
+                                                                ? "they should"
+                                                                : "they should, and "
+                                                                        + each.when())))
+                        .toList());
+    }
+
     /**
      * An unpin assigns the promoted revision, so it is no answer while the fix awaits its
      * promotion.
      */
-    static NextStep ofPin(Situation at) {
+    private static NextStep ofRevertedChange(Situation at) {
         CommitStates commits = at.commits();
         List<HistoryEntry> undone = commits.withReason(Code.REVERTED);
         List<OwnCommit> inGit = commits.standing(undone);
-        List<OwnCommit> promoted = commits.standing(commits.withReason(Code.PINNED));
+        List<OwnCommit> promoted = possibleFixes(at, Code.PINNED);
         List<HistoryEntry> waiting = commits.withReason(Code.PROMOTION);
         if (promoted.isEmpty() && !waiting.isEmpty() && (inGit.isEmpty() || isBlocked(waiting))) {
             return at.stepFor(waiting.getLast().status().reason());
@@ -144,11 +172,20 @@ final class GitQuestions {
         Optional<NextAnswer> revert = at.gitRevert(inGit);
         boolean isKnownBad =
                 reason.cause().detailCode().equals("rolled_back")
+                        && !reason.has(Fact.MOVED_HOSTS)
                         && !reason.has(Fact.RETRYABLE_EXPORT);
         if (isKnownBad && waiting.isEmpty() && revert.isPresent() && isOwnSingleCommit(at, inGit)) {
             return NextStep.only(revert.get());
         }
         List<NextAnswer> answers = new ArrayList<>();
+        if (reason.has(Fact.MOVED_HOSTS)) {
+            answers.add(
+                    at.plain(
+                                    Kind.FIX,
+                                    "move them back in Git first; any other change of the fleet repeats the move")
+                            .onlyIf(
+                                    "the hosts that moved in are still in the fleet, and should not be"));
+        }
         awaitFix(at, "wait for its promotion").ifPresent(answers::add);
         at.offer(HistoryAction.Kind.REVERT, Kind.REVERT)
                 .ifPresent(each ->
@@ -218,13 +255,22 @@ final class GitQuestions {
     }
 
     private static Optional<NextAnswer> awaitFix(Situation at, String text) {
-        List<OwnCommit> later = at.commits().standing(at.commits().withReason(Code.PROMOTION));
+        List<OwnCommit> later = possibleFixes(at, Code.PROMOTION);
         return later.stream()
                 .findFirst()
                 .map(newest ->
                         at.plain(Kind.WAIT, text)
                                 .about(newest)
                                 .onlyIf(Situation.names(later) + " fixes the fault"));
+    }
+
+    /** A revision without a commit of the fleet only moves hosts into it, and fixes nothing. */
+    private static List<OwnCommit> possibleFixes(Situation at, Code reason) {
+        return at.commits()
+                .standing(
+                        at.commits().withReason(reason).stream()
+                                .filter(each -> !each.commits().isEmpty())
+                                .toList());
     }
 
     static String allBad(List<OwnCommit> commits) {

@@ -173,7 +173,8 @@ final class RolloutQuestions {
         answers.add(
                 accept.onlyIf(
                         "the effect is intended or harmless"
-                                + (suspects.stream().anyMatch(this::isMove)
+                                + (reason.has(Fact.MOVED_HOSTS)
+                                                || suspects.stream().anyMatch(this::isMove)
                                         ? ", or the moved hosts have left again"
                                         : "")));
         List<HistoryEntry> all = at.view().of(at.fleet()).entries();
@@ -194,6 +195,14 @@ final class RolloutQuestions {
     private String subject() {
         if (reason.has(Fact.RESTART)) {
             return "a file or secret on the hosts";
+        }
+        if (reason.has(Fact.MOVED_HOSTS)) {
+            List<OwnCommit> others =
+                    suspects.stream()
+                            .filter(each -> !isMove(each) && !at.commits().isUndo(each))
+                            .toList();
+            return (others.isEmpty() ? "" : Situation.names(others) + " or ")
+                    + "the move of hosts into the fleet";
         }
         return reason.has(Fact.REVERT) ? "the earlier revision" : Situation.names(suspects);
     }
@@ -226,6 +235,14 @@ final class RolloutQuestions {
 
     /** Never empty. */
     private List<NextAnswer> ifBad() {
+        if (!isOver && reason.has(Fact.MOVED_HOSTS)) {
+            // An undo would give the moved hosts an earlier revision of this fleet, not what they
+            // had.
+            return onlyIfBad(
+                    at.onRollout(
+                            Kind.ROLLBACK,
+                            "return the changed hosts, then undo the change in Git"));
+        }
         boolean canReturn =
                 !suspects.isEmpty() && at.commits().canReturnToBefore(entries.getFirst());
         if (canReturn && reason.has(Fact.CONFIGURATION)) {
@@ -236,7 +253,14 @@ final class RolloutQuestions {
                             .map(each -> undo(each).onlyIf(each.label() + " is bad"))
                             .toList();
             if (!undos.isEmpty()) {
-                return undos;
+                boolean lacksMove =
+                        reason.has(Fact.MOVED_HOSTS) && suspects.stream().noneMatch(this::isMove);
+                return lacksMove
+                        ? Stream.concat(
+                                        Stream.of(repair().onlyIf("the move is bad")),
+                                        undos.stream())
+                                .toList()
+                        : undos;
             }
         }
         boolean canRollBack =
@@ -250,6 +274,10 @@ final class RolloutQuestions {
                         ? at.onRollout(
                                 Kind.ROLLBACK, "return the changed hosts, then " + repair().text())
                         : repair();
+        return onlyIfBad(answer);
+    }
+
+    private List<NextAnswer> onlyIfBad(NextAnswer answer) {
         return List.of(
                 suspects.stream()
                         .findFirst()
@@ -290,6 +318,9 @@ final class RolloutQuestions {
         }
         if (reason.has(Fact.CHOSEN_VERSION)) {
             return at.plain(Kind.MANUAL, "choose a working version with myrctl fleet set-version");
+        }
+        if (reason.has(Fact.MOVED_HOSTS)) {
+            return at.plain(Kind.FIX, "move the hosts back in Git, or commit a fix");
         }
         if (reason.has(Fact.REVERT)) {
             return at.plain(Kind.FIX, "undo an earlier commit too, or commit a fix");

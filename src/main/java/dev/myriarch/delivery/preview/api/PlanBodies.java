@@ -216,9 +216,16 @@ public record PlanBodies(
         Optional<String> label = Optional.of(labels.apply(pin.fleet(), pin.revision()));
         return switch (outcome.verdict()) {
             case FleetRenderer.Verdict.Ends _ ->
-                    new GitOpsPlanPinDto(pin.fleet(), pin.revision(), label, true, List.of());
+                    new GitOpsPlanPinDto(
+                            pin.fleet(), pin.revision(), label, true, List.of(), Optional.empty());
             case FleetRenderer.Verdict.Stays(List<String> remaining) ->
-                    new GitOpsPlanPinDto(pin.fleet(), pin.revision(), label, false, remaining);
+                    new GitOpsPlanPinDto(
+                            pin.fleet(),
+                            pin.revision(),
+                            label,
+                            false,
+                            remaining,
+                            Optional.of(outcome.waiting().size()).filter(agents -> agents > 0));
         };
     }
 

@@ -292,23 +292,20 @@ public final class RolloutRunner {
                         .filter(live ->
                                 live.rollout().state().status() == RolloutStatus.WAITING_APPROVAL)
                         .isPresent();
-        return awaitsApproval && !stores.revisions().store().hasMembers(fleet.name())
-                ? RolloutPlanner.planEmptied(view, clock.instant())
-                : keepingPause(
-                        gated(
-                                current,
-                                fleet,
+        if (awaitsApproval && !stores.revisions().store().hasMembers(fleet.name())) {
+            return RolloutPlanner.planEmptied(view, clock.instant());
+        }
+        Decision plan =
+                JoinedTargets.passedOn(
+                        withCanaries(
                                 view,
-                                JoinedTargets.passedOn(
-                                        withCanaries(
-                                                view,
-                                                each ->
-                                                        RolloutPlanner.plan(
-                                                                each, unverified, clock.instant())),
-                                        () ->
-                                                view.live()
-                                                        .map(live -> joinedTargets(live.rollout()))
-                                                        .orElse(List.of()))));
+                                each -> RolloutPlanner.plan(each, unverified, clock.instant())),
+                        () ->
+                                view.live()
+                                        .map(live -> joinedTargets(live.rollout()))
+                                        .orElse(List.of()));
+        return keepingPause(
+                gated(current, fleet, view, new MovedTargets(moved(), current, view).flag(plan)));
     }
 
     /** The agents of a fleet that the last {@link #plan} left waiting to catch up. */
