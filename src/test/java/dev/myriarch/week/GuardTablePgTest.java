@@ -293,6 +293,29 @@ final class GuardTablePgTest {
     }
 
     @Test
+    void laterRollbackLeavesOutAHostWhoseMoveWasRolledBack(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = besideMaskedFleet(world, Optional.empty());
+            String first = world.git.head().sha();
+            complete(fleet, "batch.v1", "batch.v2");
+            fleet.delete("masked");
+            fleet.push();
+            fleet.until(() -> fleet.status().equals("paused"));
+            fleet.run("rollout rollback shop");
+            fleet.until(() -> fleet.status().equals("rolled_back"));
+            fleet.run("fleet revert shop --to " + first);
+            fleet.advance();
+            fleet.run("fleet unpin shop");
+            fleet.until(() -> fleet.host(1).runs().get("batch").equals("v2"));
+
+            fleet.run("rollout rollback shop");
+
+            assertThat(fleet.within(OBSERVED_TICKS, hasMoved(fleet))).as(fleet::describe).isFalse();
+            assertThat(fleet.host(1).runs().get("batch")).isEqualTo("v1");
+        }
+    }
+
+    @Test
     void revertIncludesAMovedHostThatRunsTheRevertedChange(@TempDir Path directory) {
         try (World world = new World(directory, database.emptied(), _ -> {})) {
             GuardedFleet fleet = besideMaskedFleet(world, Optional.empty());

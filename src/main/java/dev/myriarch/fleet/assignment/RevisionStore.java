@@ -89,7 +89,8 @@ public interface RevisionStore {
     /**
      * The members that are not the rollout's targets, and got an offer since it was created. An
      * offer during an earlier rollout from the same good revision counts too, unless such a rollout
-     * has started the agent.
+     * has started the agent. A configuration that a rollback has restored never counts: it may be
+     * that of the agent's previous fleet.
      */
     List<AgentId> offeredOutside(UUID rollout);
 

@@ -118,6 +118,8 @@ public final class RevisionStorePg implements RevisionStore {
                   AND (SELECT true FROM earlier e WHERE (SELECT t.started_at IS NOT NULL OR t.status = 'succeeded'
                     FROM rollout_targets t WHERE t.rollout_id = e.id AND t.agent_id = a.id) LIMIT 1) IS NULL)
               AND (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id) IS NULL
+              AND (SELECT true FROM rollout_targets t WHERE t.agent_id = a.id AND t.status IN ('rolled_back', 'failed')
+                AND t.from_ref = a.desired_config_hash LIMIT 1) IS NULL
             """;
 
     private static final String ANY_MEMBER = "SELECT id FROM agents WHERE fleet_name = ? LIMIT 1";
