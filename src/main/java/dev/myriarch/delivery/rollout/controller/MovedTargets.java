@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.controller;
 
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -15,19 +16,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Sets {@link RolloutFlag#MOVED_AGENTS} on the rollout that a plan creates. */
+/** Sets {@link RolloutFlag#MOVED_AGENTS} on the rollout that a plan creates or adds agents to. */
 record MovedTargets(MovedAgents moved, Snapshot active, FleetView view) {
     Decision flag(Decision plan) {
-        List<Change> changes =
-                plan.changes().stream()
-                        .map(each ->
-                                each instanceof Change.Create(var rollout, var targets)
-                                                && rollout.purpose() == RolloutPurpose.CHANGE
-                                                && hasMoved(targets)
-                                        ? new Change.Create(flagged(rollout), targets)
-                                        : each)
-                        .toList();
+        List<Change> changes = plan.changes().stream().map(this::flag).toList();
         return new Decision(changes, plan.effects(), plan.wakeAt(), plan.reason());
+    }
+
+    private Change flag(Change change) {
+        return switch (change) {
+            case Change.Create(var rollout, var targets) when needsFlag(rollout, targets) ->
+                    new Change.Create(flagged(rollout), targets);
+            case Change.OfRollout(var id, var readAt, var steps)
+                    when steps.stream().anyMatch(this::addsMovedAgents) ->
+                    new Change.OfRollout(
+                            id, readAt, steps.stream().map(MovedTargets::flaggedStep).toList());
+            default -> change;
+        };
+    }
+
+    private boolean addsMovedAgents(RolloutChange step) {
+        return step instanceof RolloutChange.AddTargets(var targets)
+                && view.live().filter(live -> needsFlag(live.rollout(), targets)).isPresent();
+    }
+
+    private boolean needsFlag(Rollout rollout, List<RolloutTarget> targets) {
+        return rollout.purpose() == RolloutPurpose.CHANGE
+                && !RolloutFlag.MOVED_AGENTS.isOn(rollout)
+                && hasMoved(targets);
     }
 
     private boolean hasMoved(List<RolloutTarget> targets) {
@@ -43,6 +59,17 @@ record MovedTargets(MovedAgents moved, Snapshot active, FleetView view) {
                         .filter(live -> RolloutFlag.MOVED_AGENTS.isOn(live.rollout()))
                         .isPresent();
         return moved.isAnyAmong(active, view.fleet(), previous, isUnderWay);
+    }
+
+    /** A plan that adds targets also sets the progress, which stores the annotations. */
+    private static RolloutChange flaggedStep(RolloutChange step) {
+        return step instanceof RolloutChange.SetProgress set
+                ? new RolloutChange.SetProgress(
+                        set.expected(),
+                        set.currentWave(),
+                        set.wakeAt(),
+                        RolloutFlag.MOVED_AGENTS.annotate(set.annotations()))
+                : step;
     }
 
     private static Rollout flagged(Rollout rollout) {
