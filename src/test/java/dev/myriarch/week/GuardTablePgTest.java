@@ -132,6 +132,7 @@ final class GuardTablePgTest {
             fleet.addFleet("masked", 2, "service.name: otelcol-contrib");
             fleet.edit("shop", ", attributes/mask]", "]");
             fleet.start(2);
+            String first = world.git.head().sha();
             fleet.delete("masked");
             String move = fleet.push();
             fleet.until(() -> fleet.status().equals("paused"));
@@ -140,6 +141,8 @@ final class GuardTablePgTest {
             world.tick();
             List<String> status = List.of("status", "shop");
             assertThat(world.leader().myrctl(status).transcript()).contains("1 commit behind");
+            assertThat(fleet.attempt("fleet revert shop --to " + first).transcript())
+                    .contains("leaves out 2 agents", "move the hosts back in Git");
 
             fleet.addFleet("masked", 2, "service.name: otelcol-contrib");
             fleet.push();
@@ -234,6 +237,16 @@ final class GuardTablePgTest {
             assertThat(fleet.within(OBSERVED_TICKS, hasMoved(fleet))).isFalse();
             if (end.equals("batch.v1")) {
                 assertThat(statusOf(fleet)).contains("the moved hosts have left again");
+            } else if (end.equals("batch.v3")) {
+                assertThat(statusOf(fleet))
+                        .contains("commit another change")
+                        .doesNotContain("which then gets");
+                assertThat(fleet.attempt("fleet unpin shop --dry-run").transcript())
+                        .contains("does not repeat");
+
+                fleet.edit("all", "queue.v0", "queue.v1");
+                fleet.push();
+                fleet.until(() -> fleet.host(1).runs().get("batch").equals("v3"));
             }
         }
     }
@@ -241,19 +254,8 @@ final class GuardTablePgTest {
     @Test
     void movedHostStaysOutOfARevertWhosePinAWithdrawalHasEnded(@TempDir Path directory) {
         try (World world = new World(directory, database.emptied(), _ -> {})) {
-            GuardedFleet fleet = besideMaskedFleet(world, Optional.empty());
-            fleet.addFleet("staging", 2, "host.name: web-production-3");
-            fleet.edit("staging", "blueprint: staging", "blueprint: shop");
-            fleet.edit(
-                    "shop",
-                    "configPolicy: shop",
-                    "configPolicy: shop, after: {fleets: [staging], soak: 10s}");
-            fleet.edit("shop", "healthWait: 5s", "healthWait: 30s");
-            fleet.start(1);
-            fleet.edit("shop", "batch.v1", "batch.v2");
-            String bad = fleet.push();
-            fleet.until(() -> fleet.host(1).runs().get("batch").equals("v2"));
-            fleet.run("commit undo --yes " + bad);
+            GuardedFleet fleet = duringPromotedRollout(world);
+            fleet.run("commit undo --yes " + world.git.head().sha());
             world.tick();
             assertThat(fleet.status()).isEqualTo("running");
             fleet.delete("masked");
@@ -263,6 +265,46 @@ final class GuardTablePgTest {
             assertThat(statusOf(fleet))
                     .contains("attributes/mask", "rollout rollback", "rollout accept-finding");
         }
+    }
+
+    @Test
+    void adviceReturnsAMovedHostThatJoinedARolloutLate(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = duringPromotedRollout(world);
+            fleet.edit("shop", "batch.v2", "batch.v3");
+            String held = fleet.push();
+            fleet.run("rollout pause staging");
+            fleet.delete("masked");
+            fleet.push();
+
+            fleet.until(() -> fleet.status().equals("paused"));
+            assertThat(statusOf(fleet)).contains("it follows " + held.substring(0, 7));
+            assertThat(List.of(statusOf(fleet), fleet.show()))
+                    .allSatisfy(text ->
+                            assertThat(text)
+                                    .contains("the move of hosts", "rollout rollback")
+                                    .doesNotContain("commit undo"));
+
+            fleet.run("rollout rollback shop");
+            fleet.until(() -> !hasMoved(fleet).getAsBoolean());
+        }
+    }
+
+    /** The first host has just got Git's head, after a staging fleet with the third host. */
+    private static GuardedFleet duringPromotedRollout(World world) {
+        GuardedFleet fleet = besideMaskedFleet(world, Optional.empty());
+        fleet.addFleet("staging", 2, "host.name: web-production-3");
+        fleet.edit("staging", "blueprint: staging", "blueprint: shop");
+        fleet.edit(
+                "shop",
+                "configPolicy: shop",
+                "configPolicy: shop, after: {fleets: [staging], soak: 10s}");
+        fleet.edit("shop", "healthWait: 5s", "healthWait: 30s");
+        fleet.start(1);
+        fleet.edit("shop", "batch.v1", "batch.v2");
+        fleet.push();
+        fleet.until(() -> fleet.host(1).runs().get("batch").equals("v2"));
+        return fleet;
     }
 
     private static String statusOf(GuardedFleet fleet) {

@@ -43,6 +43,8 @@ public record Circumstances(
         MOVED_HOSTS,
         /** Hosts from another fleet keep their configuration until the pin ends. */
         MOVE_AWAITS_PIN,
+        /** Of a pin: the entry's rollout was rolled back, and an unpin does not repeat it. */
+        ROLLED_BACK,
         FAILED_HOSTS,
         /** No host has succeeded, and none is left to continue with. */
         ONLY_FAILED_HOSTS,

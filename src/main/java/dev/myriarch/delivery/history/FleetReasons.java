@@ -6,7 +6,9 @@ import dev.myriarch.delivery.history.HistoryReason.Cause;
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryReason.Outlook;
 import dev.myriarch.delivery.promotion.Stage;
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.plan.CatchUpWait;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
@@ -60,6 +62,13 @@ final class FleetReasons {
                 .because("the fleet has moved on to " + by.label())
                 .with(Cause.of(by.revision()))
                 .with(Outlook.NEVER);
+    }
+
+    /** Of an entry that needs no promotion of its own, such as one that only moves hosts. */
+    static HistoryReason behindPromotion(HistoryEntry earlier) {
+        return Code.PENDING.because(
+                "it follows %s, which awaits its promotion; a move of hosts does not wait for that promotion"
+                        .formatted(earlier.label()));
     }
 
     /** The head of a force push is not to blame: it may be an older commit of another team. */
@@ -138,6 +147,15 @@ final class FleetReasons {
                         details.add(
                                 "an operator reverted %s earlier; unpin only if Git has a fix for that too"
                                         .formatted(each.label())));
+        boolean isRolledBack =
+                facts.rollouts().stream()
+                        .filter(each -> each.change().kind() == RolloutKind.CONFIG)
+                        .limit(1)
+                        .filter(Rollout::isRolledBackChange)
+                        .anyMatch(each ->
+                                index
+                                        <= history.indexOf(
+                                                each.change().to(), Instant.MAX, facts.syncs()));
         String unpin =
                 "let fleet %s follow Git again, including the reverted change"
                         .formatted(pin.fleet());
@@ -150,7 +168,8 @@ final class FleetReasons {
                                         UndoReason.commitIn(pin.request().reason()))
                                 .plus(
                                         Circumstances.Fact.MOVE_AWAITS_PIN,
-                                        facts.catchUps().stream().anyMatch(CatchUpWait::isForPin)))
+                                        facts.catchUps().stream().anyMatch(CatchUpWait::isForPin))
+                                .plus(Fact.ROLLED_BACK, isRolledBack))
                 .withDetails(details)
                 .withActions(
                         List.of(

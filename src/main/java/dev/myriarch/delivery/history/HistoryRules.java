@@ -168,6 +168,10 @@ final class HistoryRules {
                                         .plus(
                                                 Circumstances.Fact.REVERTED_HERE,
                                                 wasReverted(index))))
+                .or(() ->
+                        Optional.ofNullable(stages.lowerKey(index))
+                                .flatMap(history::at)
+                                .map(FleetReasons::behindPromotion))
                 .orElse(FleetReasons.UNPLANNED);
     }
 

@@ -138,7 +138,8 @@ final class KindProgress {
                     index > reached
                             && history.entries().subList(reached + 1, index + 1).stream()
                                     .allMatch(each -> each.commits().isEmpty());
-            // If no member lacks a change that was rolled back, it was one only for moved hosts.
+            // If no host lacks the configuration after a rollback, the rollout changed only moved
+            // hosts, and they have left the fleet again.
             boolean wasMove =
                     own.get().status() == RolloutStatus.ROLLED_BACK
                             && RolloutFlag.MOVED_AGENTS.isOn(own.get().rollout());

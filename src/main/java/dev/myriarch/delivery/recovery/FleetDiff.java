@@ -23,6 +23,7 @@ import java.util.function.Predicate;
  * @param agents how many were compared
  * @param complete false when the time limit ended the comparison
  * @param changed how many are offered something else than the revision renders for them
+ * @param leftOut how many the action does not apply to
  * @param differsFromAssigned the revision renders something else than the fleet follows now
  * @param errors how many the revision does not render for; they keep their configuration
  * @param error the first of those errors; empty for none
@@ -33,13 +34,14 @@ public record FleetDiff(
         int agents,
         boolean complete,
         int changed,
+        int leftOut,
         boolean differsFromAssigned,
         int errors,
         String error,
         List<RolloutStore.RefChange> changes,
         Map<ConfigHash, byte[]> texts) {
     public static final FleetDiff NONE =
-            new FleetDiff(0, true, 0, false, 0, "", List.of(), Map.of());
+            new FleetDiff(0, true, 0, 0, false, 0, "", List.of(), Map.of());
 
     /** Where each host has its own configuration, the first ones stand for the others. */
     public static final int MAX_GROUPS = 200;
@@ -56,6 +58,7 @@ public record FleetDiff(
         Map<ConfigHash, byte[]> texts = new HashMap<>();
         int agents = 0;
         int changed = 0;
+        int leftOut = 0;
         int errors = 0;
         boolean differs = false;
         String error = "";
@@ -63,6 +66,7 @@ public record FleetDiff(
             Agent agent = members.next();
             agents++;
             if (isLeftOut.test(agent)) {
+                leftOut++;
                 continue;
             }
             switch (render.apply(agent)) {
@@ -82,7 +86,15 @@ public record FleetDiff(
                         .sorted(Comparator.comparingInt(RolloutStore.RefChange::agents).reversed())
                         .toList();
         return new FleetDiff(
-                agents, !members.hasNext(), changed, differs, errors, error, changes, texts);
+                agents,
+                !members.hasNext(),
+                changed,
+                leftOut,
+                differs,
+                errors,
+                error,
+                changes,
+                texts);
     }
 
     /** The text of a configuration in {@link #changes}, which may not be stored yet. */

@@ -11,6 +11,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.audit.AuditAction;
@@ -126,6 +127,11 @@ public final class FleetReverts {
                     .map(_ ->
                             "the fleet is already pinned to %s; choose another revision, or unpin it"
                                     .formatted(name));
+        }
+        if (diff.leftOut() > 0) {
+            return Optional.of(
+                    "a revert to %s changes no agent, because it leaves out %s with another fleet's configuration; to undo a move, move the hosts back in Git"
+                            .formatted(name, Plural.of(diff.leftOut(), "agent")));
         }
         return diff.agents() == 0
                 ? Optional.empty()

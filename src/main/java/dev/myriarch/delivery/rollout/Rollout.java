@@ -60,6 +60,10 @@ public record Rollout(
         return purpose() == RolloutPurpose.RESTART;
     }
 
+    public boolean isRolledBackChange() {
+        return purpose() == RolloutPurpose.CHANGE && state.status() == RolloutStatus.ROLLED_BACK;
+    }
+
     /** Over all waves. */
     public TargetCounts counts() {
         return waves.stream().map(Wave::counts).reduce(TargetCounts.NONE, TargetCounts::plus);

@@ -68,11 +68,7 @@ final class GitQuestions {
         List<NextAnswer> answers = new ArrayList<>();
         if (!promoted.isEmpty()) {
             answers.add(
-                    at.onFleet(
-                                    Kind.UNPIN,
-                                    "unpin",
-                                    "unpin fleet %s, which then gets %s"
-                                            .formatted(at.fleet(), promoted.getFirst().label()))
+                    deliver(at, promoted.getFirst())
                             .about(promoted.getFirst())
                             .onlyIf(Situation.names(promoted) + " fixes the fault"));
         }
@@ -127,6 +123,24 @@ final class GitQuestions {
                                                 question))
                         .orElse(question),
                 answers);
+    }
+
+    private static NextAnswer deliver(Situation at, OwnCommit fix) {
+        boolean isRolledBack =
+                at.commits()
+                        .entryOfCommit(fix.sha())
+                        .filter(each -> each.status().reason().has(Fact.ROLLED_BACK))
+                        .isPresent();
+        return isRolledBack
+                ? at.plain(
+                        Kind.FIX,
+                        "commit another change of the fleet's configuration, because an unpin alone does not repeat the rolled-back rollout of "
+                                + fix.label()
+                                + thenUnpin(at))
+                : at.onFleet(
+                        Kind.UNPIN,
+                        "unpin",
+                        "unpin fleet %s, which then gets %s".formatted(at.fleet(), fix.label()));
     }
 
     /**

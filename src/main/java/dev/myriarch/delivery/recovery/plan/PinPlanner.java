@@ -3,6 +3,8 @@ package dev.myriarch.delivery.recovery.plan;
 import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.recovery.FleetDiff;
 import dev.myriarch.delivery.recovery.RevertPlan;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
@@ -115,6 +117,18 @@ public record PinPlanner(ActionPlanner planner) {
             warnings.add(
                     "the fleet gets its promoted revision, without what still awaits promotion: %s; if that has the fix, unpin after its promotion"
                             .formatted(CommitDelta.titles(waiting)));
+        }
+        if (planner
+                .context()
+                .rollouts()
+                .newest(fleet.name(), List.of(RolloutKind.CONFIG), 1)
+                .stream()
+                .filter(Rollout::isRolledBackChange)
+                .map(each -> commits.from(each.change().to()).to(to))
+                .anyMatch(since ->
+                        since.isKnown() && since.gains().isEmpty() && since.loses().isEmpty())) {
+            warnings.add(
+                    "the rollout of this configuration was rolled back, and an unpin does not repeat it; commit another change of the configuration first");
         }
         if (source.isEmpty()) {
             warnings.add(ActionTarget.UNREADABLE);

@@ -156,6 +156,7 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                 rollout.counts().total() + joined.targets().size(),
                 true,
                 changed,
+                0,
                 true,
                 0,
                 "",
