@@ -75,13 +75,14 @@ class SupervisorScenarioTest {
     void aKilledCollectorIsUnhealthyWithItsReasonUntilItRunsAgain() {
         Supervisor supervisor = start(setup("crash"));
         awaitAgent("crash", "in sync and healthy", SupervisorScenarioTest::settled);
+        long offered = offers("crash");
 
         supervisor.killCollector();
 
         awaitEvent("crash", "warning", "unhealthy: Agent process exited unexpectedly");
         awaitEvent("crash", "info", "healthy again");
         awaitAgent("crash", "in sync and healthy again", SupervisorScenarioTest::settled);
-        assertThat(offers("crash")).isEqualTo(1);
+        assertThat(offers("crash")).isEqualTo(offered);
     }
 
     @Test
@@ -103,6 +104,7 @@ class SupervisorScenarioTest {
     void aRestartThatAnOperatorAskedForIsNoFailure() {
         start(setup("restart"));
         Value before = awaitAgent("restart", "in sync", SupervisorScenarioTest::settled);
+        long offered = offers("restart");
 
         assertThat(api().post("/agents/" + id(before) + "/actions/restart")).isEqualTo(202);
 
@@ -112,7 +114,7 @@ class SupervisorScenarioTest {
                 "runs a collector that started later",
                 a -> settled(a) && healthyAfter(a, before));
         assertThat(events("restart")).noneMatch(e -> type(e).equals("health_changed"));
-        assertThat(offers("restart")).isEqualTo(1);
+        assertThat(offers("restart")).isEqualTo(offered);
     }
 
     @Test
@@ -127,6 +129,7 @@ class SupervisorScenarioTest {
     void aSupervisorThatIsStoppedIsPlannedAndComesBackWithWhatItHas() {
         Supervisor supervisor = start(setup("stop"));
         Value before = awaitAgent("stop", "in sync", SupervisorScenarioTest::settled);
+        long offered = offers("stop");
 
         supervisor.stop();
 
@@ -138,7 +141,7 @@ class SupervisorScenarioTest {
         start(setup("stop"));
         Value back = awaitAgent("stop", "is back", SupervisorScenarioTest::settled);
         assertThat(id(back)).isEqualTo(id(before));
-        assertThat(offers("stop")).isEqualTo(1);
+        assertThat(offers("stop")).isEqualTo(offered);
         assertThat(events("stop")).noneMatch(e -> type(e).equals("health_changed"));
     }
 
@@ -146,6 +149,7 @@ class SupervisorScenarioTest {
     void aSupervisorThatIsKilledIsALostConnectionAndComesBackWithWhatItHas() {
         Supervisor supervisor = start(setup("kill"));
         Value before = awaitAgent("kill", "in sync", SupervisorScenarioTest::settled);
+        long offered = offers("kill");
 
         supervisor.kill();
 
@@ -155,7 +159,7 @@ class SupervisorScenarioTest {
         start(setup("kill"));
         Value back = awaitAgent("kill", "is back", SupervisorScenarioTest::settled);
         assertThat(id(back)).isEqualTo(id(before));
-        assertThat(offers("kill")).isEqualTo(1);
+        assertThat(offers("kill")).isEqualTo(offered);
     }
 
     /** It stores APPLYING, reports it again and has no timer that ends it. */
@@ -351,6 +355,7 @@ class SupervisorScenarioTest {
         return items(api().get("/agents/" + id(agents(hostName).getFirst()) + "/events?limit=200"));
     }
 
+    /** On a loaded host, the first start alone can take two: a slow or lost offer is repeated. */
     private long offers(String hostName) {
         return events(hostName).stream().filter(e -> type(e).equals("config_offered")).count();
     }
