@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -264,6 +265,36 @@ final class GuardTablePgTest {
             fleet.until(() -> fleet.status().equals("paused"));
             assertThat(statusOf(fleet))
                     .contains("attributes/mask", "rollout rollback", "rollout accept-finding");
+        }
+    }
+
+    @Test
+    void advisedAcceptanceWorksIfARolloutBroughtAMoveAndAnotherCommit(@TempDir Path directory) {
+        try (World world = new World(directory, database.emptied(), _ -> {})) {
+            GuardedFleet fleet = duringPromotedRollout(world);
+            fleet.until(() -> fleet.status().equals("completed"));
+            fleet.edit("shop", "batch.v2", "batch.v3");
+            fleet.push();
+            fleet.delete("masked");
+            fleet.push();
+            fleet.until(() -> fleet.host(2).runs().get("batch").equals("v3"));
+            fleet.until(() -> fleet.status().equals("paused"));
+            fleet.run("rollout rollback shop");
+            fleet.until(() -> fleet.status().equals("rolled_back"));
+            fleet.addFleet("masked", 2, "host.name: web-production-2");
+            fleet.push();
+            fleet.edit("shop", "batch.v3", "batch.v4");
+            fleet.push();
+            fleet.until(() -> fleet.host(1).runs().get("batch").equals("v4"));
+            fleet.until(() -> fleet.status().equals("completed"));
+
+            Pattern accept = Pattern.compile("myrctl (\\w+ accept .*) --reason REASON");
+            // One rollout had the move alone, and the one that superseded it had both.
+            for (int rollout = 0; rollout < 2; rollout++) {
+                var advice = accept.matcher(statusOf(fleet)).results().findFirst();
+                fleet.run(advice.orElseThrow().group(1));
+            }
+            assertThat(statusOf(fleet)).doesNotContain("unresolved");
         }
     }
 

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
@@ -19,6 +20,7 @@ import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.platform.domain.FleetScope;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -88,16 +90,23 @@ public record CommitAcceptance(
         return new FleetAction.Accept(fleet, pauses, marks, later, staysPaused);
     }
 
-    /** Where single commits are not known, as for a directory, a rollout belongs to its sync. */
+    /**
+     * Where single commits are not known, as for a directory, a rollout belongs to its sync. A
+     * commit can move hosts into a fleet without being one of the fleet's own.
+     */
     private List<Rollout> bringing(AppliedCommit commit, List<Rollout> candidates) {
         OwnCommits own = OwnCommits.read(history, links, candidates);
         List<RolloutId> ofSync = links.rolloutsOf(commit.revision());
-        return candidates.stream()
-                .filter(each ->
+        Predicate<Rollout> hasCommit =
+                each ->
                         own.of(each.id()).isEmpty()
                                 ? ofSync.contains(each.id())
-                                : own.of(each.id()).contains(commit.commit()))
-                .toList();
+                                : own.of(each.id()).contains(commit.commit());
+        Predicate<Rollout> mayHaveItsMove =
+                each ->
+                        RolloutFlag.MOVED_AGENTS.isOn(each)
+                                && own.includes(each.id(), commit.revision());
+        return candidates.stream().filter(hasCommit.or(mayHaveItsMove)).toList();
     }
 
     /** Later stages come first, because the acceptance in this fleet lets the commit reach them. */

@@ -115,6 +115,17 @@ public final class OwnCommits {
         return own.stream().anyMatch(FleetCommit::hasTitle) ? own : List.of();
     }
 
+    /** Whether a revision was synced after the rollout's previous one, and not after its target. */
+    public boolean includes(RolloutId rollout, String revision) {
+        Range range = ranges.get(rollout);
+        return range != null
+                && log.syncs().reversed().stream()
+                        .map(CommitLog.Sync::revision)
+                        .dropWhile(each -> !each.equals(range.to()))
+                        .takeWhile(each -> !each.equals(range.from()))
+                        .anyMatch(revision::equals);
+    }
+
     /** Empty if {@link #of} is. */
     public Optional<GitRevert> revert(RolloutId rollout, Snapshot active, GitRevertGuard guard) {
         return Optional.ofNullable(ranges.get(rollout))
