@@ -204,13 +204,22 @@ final class UnattendedInvariant implements Invariant {
                 && Tree.KEYS.stream()
                         .filter(key ->
                                 sets(commit, production, key)
-                                        && !sets(world.git.parent(commit), production, key)
+                                        && isNewTo(commit, production, key)
                                         && !sets(commit, staging, key))
                         .anyMatch(key ->
                                 world.git.applied().stream()
                                         .anyMatch(each ->
                                                 each.index() < commit.index()
                                                         && sets(each, staging, key)));
+    }
+
+    /** The commit adds the key, or an earlier one did that has not reached the fleet. */
+    private boolean isNewTo(GitBranch.Entry commit, FleetId fleet, String key) {
+        GitBranch.Entry parent = world.git.parent(commit);
+        return !sets(parent, fleet, key)
+                || (sets(parent, fleet.staging(), key)
+                        && world.online(fleet).stream()
+                                .allMatch(host -> host.runs().get(key).isEmpty()));
     }
 
     private static boolean sets(GitBranch.Entry commit, FleetId fleet, String key) {
