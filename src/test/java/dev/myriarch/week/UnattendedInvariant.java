@@ -97,6 +97,10 @@ final class UnattendedInvariant implements Invariant {
                         fleet.isProduction() && addsDroppedKey(commit, fleet),
                         fleet,
                         "a key that staging has dropped");
+                exemptFleetIf(
+                        fleet.isProduction() && replacesPossibleCounterpart(commit, fleet),
+                        fleet,
+                        "a replaced value that may be staging's form of a per-host list item");
             }
         }
         seenCommits = commits.size();
@@ -186,6 +190,35 @@ final class UnattendedInvariant implements Invariant {
                                 hadBefore(
                                         sync.get(), staging, key, tree.settings(staging).get(key)))
                         .anyMatch(key -> after.settings(production).get(key).equals(value));
+    }
+
+    /**
+     * A list item with a per-host value matches no setting of staging. It therefore depends on each
+     * setting that the same sync changed only there.
+     */
+    private boolean replacesPossibleCounterpart(GitBranch.Entry commit, FleetId production) {
+        String item = commit.tree().settings(production).get("redact");
+        if (!item.contains("-perhost")
+                || world.online(production).stream().anyMatch(host -> host.runs().has(item))) {
+            return false;
+        }
+        FleetId staging = production.staging();
+        List<String> replaced = changedKeys(world.git.parent(commit), commit, staging);
+        return world.git.applied().stream()
+                .filter(sync -> sync.tree().settings(production).has(item))
+                .limit(1)
+                .filter(sync -> sync.index() > 0 && sync.index() < commit.index())
+                .anyMatch(sync -> {
+                    GitBranch.Entry before = world.git.appliedBefore(sync);
+                    return changedKeys(before, sync, staging).stream()
+                            .filter(replaced::contains)
+                            .anyMatch(key -> !changedKeys(before, sync, production).contains(key));
+                });
+    }
+
+    private static List<String> changedKeys(
+            GitBranch.Entry before, GitBranch.Entry after, FleetId fleet) {
+        return after.tree().settings(fleet).keysThatDifferFrom(before.tree().settings(fleet));
     }
 
     /** A new value is a fix forward, which takes nothing back. */
