@@ -177,11 +177,10 @@ public final class ExpectationRules {
                                 .map(each ->
                                         new Declaration(
                                                 each.change(),
-                                                new DeclaredEffect(
+                                                DeclaredEffect.of(
                                                         exporter.effect().component(),
                                                         exporter.effect().signal(),
-                                                        DeclaredEffect.Type.FACTOR,
-                                                        each.effect().factor()),
+                                                        each.effect().bounds()),
                                                 each.file(),
                                                 each.line())))
                 .distinct();

@@ -71,7 +71,8 @@ public final class UndoRule {
                 return Declaration.without(after.declarations(), before.declarations()).stream()
                         .map(Declaration::effect)
                         .filter(each ->
-                                each.type() == DeclaredEffect.Type.FACTOR && each.factor() < 1)
+                                each.type() == DeclaredEffect.Type.FACTOR
+                                        && each.bounds().low() < 1)
                         .flatMap(each -> change.touched(each).stream())
                         .anyMatch(key ->
                                 key.equals(processor)

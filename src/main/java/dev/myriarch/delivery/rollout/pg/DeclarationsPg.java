@@ -7,6 +7,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.Declaration;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.json.Json;
@@ -77,6 +78,17 @@ final class DeclarationsPg {
         effect.signal().ifPresent(each -> fields.put("signal", Value.of(each.text())));
         fields.put("type", Value.of(effect.type().text()));
         fields.put("factor", Value.of(effect.factor()));
+        // An older replica ignores the next fields, and reads a range as the factor 1.
+        Bounds bounds = effect.bounds();
+        if (bounds.direction().isPresent()) {
+            fields.put("direction", Value.of(bounds.direction().get()));
+        } else if (!bounds.isExact()) {
+            fields.put("low", Value.of(bounds.low()));
+            fields.put("high", Value.of(bounds.high()));
+        }
+        if (effect.mayBeIdle()) {
+            fields.put("mayBeIdle", Value.of(true));
+        }
         fields.put("file", Value.of(declaration.file()));
         fields.put("line", Value.of(declaration.line()));
         return new Value.Mapping(fields);
@@ -91,8 +103,18 @@ final class DeclarationsPg {
                                 stored.text("id")),
                         stored.optionalText("signal").flatMap(FlowSignal::parse),
                         DeclaredEffect.Type.parse(stored.text("type")).orElseThrow(),
-                        stored.number("factor")),
+                        bounds(stored),
+                        stored.optionalFlag("mayBeIdle").orElse(false)),
                 stored.text("file"),
                 (int) stored.integer("line", 0, Integer.MAX_VALUE));
+    }
+
+    private static Bounds bounds(JsonObject stored) {
+        return stored.optionalText("direction")
+                .flatMap(Bounds::parseDirection)
+                .orElseGet(() ->
+                        stored.has("low")
+                                ? new Bounds(stored.number("low"), stored.number("high"))
+                                : Bounds.exactly(stored.number("factor")));
     }
 }

@@ -31,7 +31,11 @@ public record Declaration(String change, DeclaredEffect effect, String file, int
         return new Declaration(
                 change,
                 new DeclaredEffect(
-                        effect.component(), Optional.of(signal), effect.type(), effect.factor()),
+                        effect.component(),
+                        Optional.of(signal),
+                        effect.type(),
+                        effect.bounds(),
+                        effect.mayBeIdle()),
                 file,
                 line);
     }

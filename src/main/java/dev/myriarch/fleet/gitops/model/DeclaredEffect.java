@@ -5,6 +5,7 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,10 +14,15 @@ import java.util.stream.Stream;
  * What a change is meant to do to one component.
  *
  * @param signal empty for each signal of the component
- * @param factor items after the change divided by items before it; 1 unless the type is FACTOR
+ * @param bounds exactly 1 unless the type is FACTOR
+ * @param mayBeIdle a new receiver that need not receive anything before its promotion
  */
 public record DeclaredEffect(
-        ComponentRef component, Optional<FlowSignal> signal, Type type, double factor) {
+        ComponentRef component,
+        Optional<FlowSignal> signal,
+        Type type,
+        Bounds bounds,
+        boolean mayBeIdle) {
     public static final double MIN_FACTOR = 0.0001;
     public static final double MAX_FACTOR = 1000;
 
@@ -28,6 +34,7 @@ public record DeclaredEffect(
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z][A-Za-z0-9_./-]*");
 
     public enum Type {
+        /** An exact factor, a range or a direction. */
         FACTOR("factor"),
         NEW("new"),
         REMOVED("removed"),
@@ -58,9 +65,80 @@ public record DeclaredEffect(
         }
     }
 
+    /**
+     * The items after a change divided by those before it: one factor, a range, or a direction. A
+     * direction's open end stands for the policy's limit.
+     */
+    public record Bounds(double low, double high) {
+        public static final Bounds ONE = exactly(1);
+        public static final Bounds FEWER = new Bounds(0, 1);
+        public static final Bounds MORE = new Bounds(1, Double.POSITIVE_INFINITY);
+
+        public static Bounds exactly(double factor) {
+            return new Bounds(factor, factor);
+        }
+
+        /** Rounds outwards to two digits, within what a file may have. */
+        public static Bounds between(double low, double high) {
+            return new Bounds(
+                    rounded(low, RoundingMode.FLOOR), rounded(high, RoundingMode.CEILING));
+        }
+
+        private static double rounded(double factor, RoundingMode mode) {
+            return BigDecimal.valueOf(limited(factor))
+                    .round(MathContext.DECIMAL32)
+                    .round(new MathContext(2, mode))
+                    .doubleValue();
+        }
+
+        public static Optional<Bounds> parseDirection(String text) {
+            return Stream.of(FEWER, MORE)
+                    .filter(each -> each.direction().equals(Optional.of(text)))
+                    .findFirst();
+        }
+
+        /** A direction's spelling in the repository, the database and the API. */
+        public Optional<String> direction() {
+            return equals(FEWER)
+                    ? Optional.of("fewer")
+                    : Optional.of("more").filter(_ -> equals(MORE));
+        }
+
+        public boolean isExact() {
+            return low == high;
+        }
+
+        private String yaml() {
+            return direction()
+                    .map(each -> "effect: " + each)
+                    .orElseGet(() ->
+                            isExact()
+                                    ? "factor: " + plain(low)
+                                    : "between: [%s, %s]".formatted(plain(low), plain(high)));
+        }
+
+        private static String plain(double factor) {
+            return BigDecimal.valueOf(factor).stripTrailingZeros().toPlainString();
+        }
+    }
+
     public static DeclaredEffect of(
             ComponentRef component, Optional<FlowSignal> signal, Type type) {
-        return new DeclaredEffect(component, signal, type, 1);
+        return new DeclaredEffect(component, signal, type, Bounds.ONE, false);
+    }
+
+    public static DeclaredEffect of(
+            ComponentRef component, Optional<FlowSignal> signal, Bounds bounds) {
+        return new DeclaredEffect(component, signal, Type.FACTOR, bounds, false);
+    }
+
+    public DeclaredEffect possiblyIdle() {
+        return new DeclaredEffect(component, signal, type, bounds, true);
+    }
+
+    /** The exact factor, or 1 for any other effect. */
+    public double factor() {
+        return bounds.isExact() ? bounds.low() : 1;
     }
 
     /**
@@ -69,14 +147,18 @@ public record DeclaredEffect(
      */
     public static DeclaredEffect ofFactor(
             ComponentRef component, Optional<FlowSignal> signal, double factor) {
-        double limited = Double.isNaN(factor) ? 1 : Math.clamp(factor, MIN_FACTOR, MAX_FACTOR);
-        return new DeclaredEffect(
+        double limited = limited(factor);
+        return of(
                 component,
                 signal,
-                Type.FACTOR,
-                BigDecimal.valueOf(limited)
-                        .round(new MathContext(limited > 1 && limited < 2 ? 3 : 2))
-                        .doubleValue());
+                Bounds.exactly(
+                        BigDecimal.valueOf(limited)
+                                .round(new MathContext(limited > 1 && limited < 2 ? 3 : 2))
+                                .doubleValue()));
+    }
+
+    private static double limited(double factor) {
+        return Double.isNaN(factor) ? 1 : Math.clamp(factor, MIN_FACTOR, MAX_FACTOR);
     }
 
     /**
@@ -110,10 +192,9 @@ public record DeclaredEffect(
                         PLAIN.matcher(id).matches() ? id : "'" + id.replace("'", "''") + "'",
                         signal.map(each -> "signal: " + each.text() + ", ").orElse(""),
                         type == Type.FACTOR
-                                ? "factor: "
-                                        + BigDecimal.valueOf(factor)
-                                                .stripTrailingZeros()
-                                                .toPlainString()
-                                : "effect: " + type.text());
+                                ? bounds.yaml()
+                                : "effect: "
+                                        + type.text()
+                                        + (mayBeIdle ? ", mayBeIdle: true" : ""));
     }
 }

@@ -6,6 +6,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.ChangeObject;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
 import dev.myriarch.fleet.gitops.model.Issues;
 import dev.myriarch.fleet.gitops.model.ObjectMeta;
 import dev.myriarch.platform.domain.IssueCode;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads objects of the kind {@code Change}. */
 final class ChangeDecoder {
@@ -48,8 +50,16 @@ final class ChangeDecoder {
                         effects.add(effect);
                     });
         }
+        if (!spec.values("drops").isEmpty()) {
+            checkSize(spec, "drops", ChangeObject.MAX_DROPS, issues);
+        }
+        List<ChangeObject.Drop> drops =
+                spec.objects("drops").stream()
+                        .limit(ChangeObject.MAX_DROPS)
+                        .map(each -> drop(each, issues))
+                        .toList();
         return issues.found() == known
-                ? Optional.of(new ChangeObject(meta, spec.texts("fleets"), effects))
+                ? Optional.of(new ChangeObject(meta, spec.texts("fleets"), effects, drops))
                 : Optional.empty();
     }
 
@@ -101,19 +111,12 @@ final class ChangeDecoder {
 
     private static Optional<DeclaredEffect> effect(
             ComponentRef component, ObjectView entry, Issues issues) {
-        if (entry.has("factor") == entry.has("effect")) {
+        if (Stream.of("factor", "between", "effect").filter(entry::has).count() != 1) {
             issues.error(
                     IssueCode.INVALID_FIELD,
                     entry.origin(),
-                    "needs either factor or effect; write two entries for both");
+                    "needs exactly one of factor, between and effect; write two entries for two effects");
             return Optional.empty();
-        }
-        double factor = entry.number("factor").map(BigDecimal::doubleValue).orElse(1.0);
-        if (factor < DeclaredEffect.MIN_FACTOR || factor > DeclaredEffect.MAX_FACTOR) {
-            issues.error(
-                    IssueCode.INVALID_FIELD,
-                    entry.at("factor"),
-                    "must be from 0.0001 to 1000, such as 0.4 if 40 % of the items remain; for a deleted component write effect: removed");
         }
         DeclaredEffect.Type type =
                 entry.text("effect")
@@ -132,8 +135,77 @@ final class ChangeDecoder {
                     entry.at("effect"),
                     "%s is only for %ss".formatted(type.text(), needed.text()));
         }
-        return Optional.of(
+        var effect =
                 new DeclaredEffect(
-                        component, entry.text("signal").flatMap(FlowSignal::parse), type, factor));
+                        component,
+                        entry.text("signal").flatMap(FlowSignal::parse),
+                        type,
+                        bounds(entry, issues),
+                        false);
+        if (!entry.flag("mayBeIdle", false)) {
+            return Optional.of(effect);
+        }
+        if (type != DeclaredEffect.Type.NEW || component.kind() != FlowComponentKind.RECEIVER) {
+            issues.error(
+                    IssueCode.INVALID_FIELD,
+                    entry.at("mayBeIdle"),
+                    "is only for a receiver with effect: new");
+        }
+        return Optional.of(effect.possiblyIdle());
+    }
+
+    private static Bounds bounds(ObjectView entry, Issues issues) {
+        if (entry.has("between")) {
+            List<Double> ends =
+                    entry.numbers("between").stream().map(BigDecimal::doubleValue).toList();
+            if (ends.size() == 2
+                    && ends.getFirst() < ends.getLast()
+                    && ends.stream().allMatch(ChangeDecoder::isFactor)) {
+                return new Bounds(ends.getFirst(), ends.getLast());
+            }
+            issues.error(
+                    IssueCode.INVALID_FIELD,
+                    entry.at("between"),
+                    "must be a lower and a higher factor from 0.0001 to 1000, such as [0.4, 1] if at least 40 % of the items remain");
+        }
+        double factor = entry.number("factor").map(BigDecimal::doubleValue).orElse(1.0);
+        if (!isFactor(factor)) {
+            issues.error(
+                    IssueCode.INVALID_FIELD,
+                    entry.at("factor"),
+                    "must be from 0.0001 to 1000, such as 0.4 if 40 % of the items remain; for a deleted component write effect: removed");
+        }
+        return entry.text("effect").flatMap(Bounds::parseDirection).orElse(Bounds.exactly(factor));
+    }
+
+    private static boolean isFactor(double number) {
+        return number >= DeclaredEffect.MIN_FACTOR && number <= DeclaredEffect.MAX_FACTOR;
+    }
+
+    private static ChangeObject.Drop drop(ObjectView entry, Issues issues) {
+        var drop =
+                new ChangeObject.Drop(
+                        entry.text("signal").flatMap(FlowSignal::parse),
+                        entry.text("source"),
+                        entry.text("service"),
+                        entry.integer("dropped", 0),
+                        entry.integer("of", 1));
+        if (drop.dropped() > drop.of()) {
+            issues.error(
+                    IssueCode.INVALID_FIELD,
+                    entry.at("dropped"),
+                    "must be at most the %d sampled items".formatted(drop.of()));
+        } else if (drop.losesEverything() && !entry.flag("all", false)) {
+            issues.error(
+                    IssueCode.INVALID_FIELD,
+                    entry.origin(),
+                    "the change drops every sampled item of %s; correct the change, or add all: true if that is intended"
+                            .formatted(
+                                    drop.service()
+                                            .or(drop::source)
+                                            .map(Quote::of)
+                                            .orElse("this entry")));
+        }
+        return drop;
     }
 }

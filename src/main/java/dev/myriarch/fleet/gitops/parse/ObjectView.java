@@ -196,15 +196,20 @@ final class ObjectView {
     }
 
     Optional<BigDecimal> number(String field) {
-        return value(field)
-                .flatMap(value ->
-                        switch (value) {
-                            case Value.Int(var number) -> Optional.of(new BigDecimal(number));
-                            case Value.Decimal(double number) ->
-                                    Optional.of(BigDecimal.valueOf(number));
-                            case Value.Text _, Value.Bool _, Value.Null _ -> Optional.empty();
-                            case Value.Sequence _, Value.Mapping _ -> Optional.empty();
-                        });
+        return value(field).flatMap(ObjectView::toNumber);
+    }
+
+    List<BigDecimal> numbers(String field) {
+        return values(field).stream().flatMap(each -> toNumber(each).stream()).toList();
+    }
+
+    private static Optional<BigDecimal> toNumber(Value value) {
+        return switch (value) {
+            case Value.Int(var number) -> Optional.of(new BigDecimal(number));
+            case Value.Decimal(double number) -> Optional.of(BigDecimal.valueOf(number));
+            case Value.Text _, Value.Bool _, Value.Null _ -> Optional.empty();
+            case Value.Sequence _, Value.Mapping _ -> Optional.empty();
+        };
     }
 
     Optional<Duration> duration(String field) {
