@@ -84,6 +84,14 @@ public record DeclaredEffect(
                     rounded(low, RoundingMode.FLOOR), rounded(high, RoundingMode.CEILING));
         }
 
+        /**
+         * From no effect to half of one host's factor, or to twice that of a rise. Other hosts have
+         * other data.
+         */
+        public static Bounds around(double factor) {
+            return between(factor < 1 ? factor / 2 : 1, factor > 1 ? factor * 2 : 1);
+        }
+
         private static double rounded(double factor, RoundingMode mode) {
             return BigDecimal.valueOf(limited(factor))
                     .round(MathContext.DECIMAL32)
