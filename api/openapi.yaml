@@ -3821,6 +3821,23 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/InstallBundleList"}
         default: {$ref: "#/components/responses/Problem"}
+  /install/bundles/bootstrap.sh:
+    get:
+      operationId: getInstallBootstrap
+      x-permission: public
+      x-for-hosts: true
+      tags: [install]
+      summary: Download the script that the install command for Linux runs
+      description: |
+        The script contains the certificates of install.caFile, and no secret. The command runs it only if it has
+        the SHA-256 that the command names.
+      responses:
+        "200":
+          description: The script
+          content:
+            text/plain:
+              schema: {type: string}
+        default: {$ref: "#/components/responses/Problem"}
   /install/bundles/{filename}:
     get:
       operationId: downloadInstallBundle

@@ -48,7 +48,7 @@ public final class ServeCommand implements Callable<Integer> {
         if (installers != null) {
             throw new StartupException(
                     "--install-bundle-dir is for myriarchd dev only: hosts would run"
-                            + " unsigned code as root; omit it to use this release's installer");
+                            + " unsigned code as root; omit it to use this release's installer, or set install.bundleDir");
         }
         Optional<Path> file = Optional.ofNullable(config);
         Config settings = ConfigFiles.load(Mode.PRODUCTION, file);

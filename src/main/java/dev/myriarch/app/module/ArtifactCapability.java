@@ -99,8 +99,11 @@ public final class ArtifactCapability implements Capability {
         Fetchers collectors = sources.fetchers(directory, trustedRoot);
         Fetchers fetchers =
                 InstallerRelease.of(settings.install().settings(), trustedRoot)
-                        .map(release ->
-                                collectors.withUpdaters(sources.updaters(release, directory)))
+                        .map(release -> sources.updaters(release, directory))
+                        .or(() ->
+                                ArtifactSource.packagedInstallers(settings.install().settings())
+                                        .flatMap(packaged -> packaged.updaters(directory)))
+                        .map(collectors::withUpdaters)
                         .orElse(collectors);
         this.distributions = fetchers.distributions();
         this.releaseIndexes = sources.indexes(distributions);

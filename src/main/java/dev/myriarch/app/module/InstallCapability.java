@@ -20,6 +20,7 @@ import dev.myriarch.delivery.version.pg.VersionSelectionStorePg;
 import dev.myriarch.distribution.artifact.Distributions;
 import dev.myriarch.distribution.artifact.HostGrants;
 import dev.myriarch.distribution.artifact.Preparation;
+import dev.myriarch.distribution.artifact.io.InstallerDirectory;
 import dev.myriarch.distribution.artifact.io.ListedRelease;
 import dev.myriarch.distribution.release.pg.ReleaseStorePg;
 import dev.myriarch.lib.base.ErrorCode;
@@ -28,6 +29,8 @@ import dev.myriarch.lib.files.CacheDirectory;
 import dev.myriarch.lib.http.net.BandwidthLimiter;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.http.rest.ApiResponse;
+import dev.myriarch.lib.http.tls.CaBundle;
+import dev.myriarch.lib.http.tls.TlsFileException;
 import dev.myriarch.lib.metrics.Counter;
 import dev.myriarch.lib.sigstore.TrustedRoot;
 import dev.myriarch.platform.auth.token.AgentAuthenticator;
@@ -55,6 +58,8 @@ public final class InstallCapability implements Capability {
     private final ServerSettings settings;
     private final Core core;
     private final Set<Platform> platforms;
+    private final Optional<InstallerRelease> release;
+    private final Optional<InstallerDirectory> packaged;
     private final LocalBundles bundles;
     private final Map<Operation, ApiHandler> handlers = new EnumMap<>(Operation.class);
 
@@ -75,14 +80,17 @@ public final class InstallCapability implements Capability {
                 settings.install().settings().platforms().stream()
                         .flatMap(text -> Platform.parse(text).stream())
                         .collect(Collectors.toSet());
+        this.release = InstallerRelease.of(settings.install().settings(), others.trustedRoot());
+        this.packaged =
+                release.isPresent()
+                        ? Optional.empty()
+                        : ArtifactSource.packagedInstallers(settings.install().settings());
         CacheDirectory directory =
                 lifecycle.add(
                         "files of installers", ArtifactSource.installers(settings.artifacts()));
         this.bundles =
                 lifecycle.add(
-                        "installers",
-                        new LocalBundles(
-                                source(directory, others.trustedRoot()), directory, core.clock()));
+                        "installers", new LocalBundles(source(directory), directory, core.clock()));
         Counter plans =
                 core.metrics()
                         .counter(
@@ -100,6 +108,7 @@ public final class InstallCapability implements Capability {
         } else {
             handlers.put(Operation.GET_INSTALL_PLAN, off(plans));
             handlers.put(Operation.DOWNLOAD_INSTALL_BUNDLE, off(downloads));
+            handlers.put(Operation.GET_INSTALL_BOOTSTRAP, _ -> refuse());
             handlers.put(Operation.LIST_INSTALL_BUNDLES, _ -> refuse());
             handlers.put(Operation.RENDER_INSTALL_COMMANDS, _ -> refuse());
         }
@@ -168,10 +177,8 @@ public final class InstallCapability implements Capability {
                                                 platforms,
                                                 settings.install().isDevelopment(),
                                                 certificateRequired,
-                                                InstallerRelease.of(
-                                                                settings.install().settings(),
-                                                                others.trustedRoot())
-                                                        .flatMap(InstallerRelease::publicKeys)),
+                                                updaterKeys(),
+                                                this::privateCas),
                                         bundles,
                                         name ->
                                                 core.repository()
@@ -186,28 +193,51 @@ public final class InstallCapability implements Capability {
                         .handlers());
     }
 
-    private BundleSource source(CacheDirectory directory, TrustedRoot trustedRoot) {
-        if (settings.install().bundles().isPresent()) {
-            return new FolderBundles(settings.install().bundles().get(), platforms, directory);
+    private Optional<String> updaterKeys() {
+        return release.flatMap(InstallerRelease::publicKeys)
+                .or(() -> packaged.flatMap(InstallerDirectory::publicKeys));
+    }
+
+    /** The error names no path, because anonymous callers get it. */
+    private Optional<String> privateCas() {
+        try {
+            return settings.install()
+                    .settings()
+                    .caFile()
+                    .map(CaBundle::readForHosts)
+                    .map(CaBundle::pem);
+        } catch (TlsFileException unusable) {
+            throw new MyriarchException(
+                    ErrorCode.PRECONDITION_FAILED,
+                    "the server cannot read the certificates of install.caFile; myriarchd config validate says why");
         }
-        Optional<InstallerRelease> found =
-                InstallerRelease.of(settings.install().settings(), trustedRoot);
-        if (found.isEmpty()) {
+    }
+
+    private BundleSource source(CacheDirectory directory) {
+        if (settings.install().bundles().isPresent()) {
+            return new FolderBundles(
+                    settings.install().bundles().get(), platforms, directory, (_, _) -> {});
+        }
+        if (packaged.isPresent()) {
+            return new FolderBundles(
+                    packaged.get().path(), platforms, directory, packaged.get()::requireTrusted);
+        }
+        if (release.isEmpty()) {
             LOG.log(
                     Level.INFO,
-                    "this server was built from source, so it has no installers for new hosts; myrctl mirror provides them");
+                    "this server was built from source, and has no installers for new hosts; set install.bundleDir");
             return BundleSource.none();
         }
-        InstallerRelease release = found.get();
+        InstallerRelease signed = release.get();
         return new ReleaseBundles(
-                release.version(),
+                signed.version(),
                 platforms,
                 new ListedRelease(
                         ArtifactSource.installers(
-                                settings.artifacts(), release.baseUrl(), core.outbound()),
+                                settings.artifacts(), signed.baseUrl(), core.outbound()),
                         directory,
-                        release.signature(),
-                        "v" + release.version()));
+                        signed.signature(),
+                        "v" + signed.version()));
     }
 
     @Override

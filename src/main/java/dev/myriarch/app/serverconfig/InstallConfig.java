@@ -18,6 +18,8 @@ public record InstallConfig(
         String bundleVersion,
         String bundleRepository,
         Optional<Path> bundlePublicKeyFile,
+        Optional<Path> bundleDir,
+        Optional<Path> caFile,
         List<String> platforms) {
     public InstallConfig {
         platforms = List.copyOf(platforms);
@@ -31,6 +33,8 @@ public record InstallConfig(
                 section.text("bundleVersion", ""),
                 section.text("bundleRepository", ""),
                 section.path("bundlePublicKeyFile"),
+                section.path("bundleDir"),
+                section.path("caFile"),
                 section.texts("platforms", List.of("linux/amd64", "linux/arm64", "windows/amd64")));
     }
 }

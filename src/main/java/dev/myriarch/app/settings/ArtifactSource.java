@@ -1,7 +1,9 @@
 package dev.myriarch.app.settings;
 
 import dev.myriarch.app.serverconfig.ArtifactsConfig;
+import dev.myriarch.app.serverconfig.InstallConfig;
 import dev.myriarch.distribution.artifact.io.Fetcher;
+import dev.myriarch.distribution.artifact.io.InstallerDirectory;
 import dev.myriarch.distribution.artifact.io.ReleaseDownloadSite;
 import dev.myriarch.lib.files.CacheDirectory;
 import dev.myriarch.lib.outbound.HttpCaller;
@@ -80,6 +82,21 @@ public final class ArtifactSource {
                 caller(settings.source(), baseUrl, outbound),
                 new ReleaseDownloadSite.Settings(
                         baseUrl, Optional::empty, INSTALLER_SILENCE, INSTALLER_BYTES));
+    }
+
+    /**
+     * The installers of the server's package, for a server that has no {@link InstallerRelease}.
+     *
+     * @throws ConfigException when their key cannot be read
+     */
+    public static Optional<InstallerDirectory> packagedInstallers(InstallConfig settings) {
+        try {
+            return settings.bundleDir().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(InstallerDirectory.open(settings.bundleDir().get()));
+        } catch (IOException e) {
+            throw wrong("install.bundleDir", String.valueOf(e.getMessage()));
+        }
     }
 
     static HttpCaller caller(ArtifactsConfig.Source source, String baseUrl, Outbound outbound) {

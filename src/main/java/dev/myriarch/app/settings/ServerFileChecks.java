@@ -2,6 +2,7 @@ package dev.myriarch.app.settings;
 
 import dev.myriarch.app.serverconfig.Config;
 import dev.myriarch.app.serverconfig.GitopsConfig;
+import dev.myriarch.distribution.artifact.io.InstallerDirectory;
 import dev.myriarch.fleet.gitops.git.SshFiles;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.db.DatabaseSocketFactory;
@@ -74,6 +75,14 @@ public final class ServerFileChecks {
                 .caFile()
                 .ifPresent(file ->
                         checks.load("hosts.connection.caFile", () -> CaBundle.readForHosts(file)));
+        config.install()
+                .caFile()
+                .ifPresent(
+                        file -> checks.load("install.caFile", () -> CaBundle.readForHosts(file)));
+        config.install()
+                .bundleDir()
+                .ifPresent(directory ->
+                        checks.load("install.bundleDir", () -> InstallerDirectory.open(directory)));
         authorities("outbound.caFile", config.outbound().caFile(), checks);
         authorities("gitops.auth.caFile", config.gitops().auth().caFile(), checks);
         authorities("auth.oidc.caFile", config.auth().oidc().caFile(), checks);

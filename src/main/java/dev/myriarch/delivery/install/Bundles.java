@@ -22,7 +22,7 @@ public interface Bundles {
     /** Where bundles come from. */
     enum Origin {
         RELEASE,
-        /** A folder of a development server. */
+        /** A directory of the server's package, or of a development server. */
         DIRECTORY,
         NONE;
 

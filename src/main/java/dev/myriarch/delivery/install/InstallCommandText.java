@@ -3,7 +3,9 @@ package dev.myriarch.delivery.install;
 import static dev.myriarch.delivery.install.CommandValues.quoteForPowerShell;
 
 import dev.myriarch.distribution.artifact.Distribution;
+import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.names.HostPackage;
+import dev.myriarch.lib.base.output.ShellWords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,17 +18,31 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
  * Builds the install command that a user copies to a host: a constant script, followed by the
- * values as separate arguments. No value is ever interpolated into the script.
+ * values as separate arguments. No value of a request is ever interpolated into the script.
  */
 final class InstallCommandText {
     /** A person puts the enrollment token here; the server does not know it. */
     static final String TOKEN_PLACEHOLDER = "@@MYRIARCH_ENROLLMENT_TOKEN@@";
 
-    private static final String TOKEN_END = "MYRIARCH_TOKEN_END";
+    /**
+     * Downloads the bootstrap script into a variable, and runs that variable only if it has the
+     * expected SHA-256. The limit leaves room for the largest CA bundle.
+     */
+    private static final String LINUX_LINE =
+            """
+            f() { echo "ERROR $2" >&2; exit $1; }; \
+            command -v curl >/dev/null || f 11 "[tool_missing] install curl"; \
+            s=$(curl -fsSg --retry 3 -m 60 --proto "$4"%s "$1/api/v1/install/bundles/bootstrap.sh" | head -c 99999); \
+            [ -n "$s" ] || f 30 "[download_failed] no script from $1"; \
+            [ "$(printf %%s "$s" | sha256sum)" = "%s  -" ] || f 31 "[checksum_mismatch] copy the command again"; \
+            eval "$s"\
+            """;
+
     private static final String LINUX = script("linux-command.sh");
     private static final String WINDOWS = script("windows-command.ps1");
 
@@ -38,13 +54,15 @@ final class InstallCommandText {
      * @param server where hosts reach the server
      * @param distribution of the fleet that the request names
      * @param updaterKeys PEM; present if updaters are signed with a key
+     * @param privateCas PEM; present if hosts need them to verify the server
      */
     record Facts(
             String server,
             BundleName bundle,
             String sha256,
             Optional<Distribution> distribution,
-            Optional<String> updaterKeys) {}
+            Optional<String> updaterKeys,
+            Optional<String> privateCas) {}
 
     static String of(Facts facts, CommandRequest request) {
         return facts.bundle().platform().isWindows()
@@ -81,13 +99,47 @@ final class InstallCommandText {
         String command =
                 "sudo sh -c '%s' sh %s"
                         .formatted(
-                                LINUX,
+                                LINUX_LINE.formatted(
+                                        curlOptions(facts, request.linux(), values),
+                                        Sha256.hex(linuxBootstrap(facts.privateCas()))),
                                 values.stream()
                                         .map(CommandValues::quote)
                                         .collect(Collectors.joining(" ")));
-        return !request.variant().hasTokenInCommand()
-                ? command + "\n"
-                : "%s <<'%s'\n%s\n%s\n".formatted(command, TOKEN_END, TOKEN_PLACEHOLDER, TOKEN_END);
+        // Shells have echo built in, so the token is in no process's arguments.
+        return request.variant().hasTokenInCommand()
+                ? "echo '%s' | %s\n".formatted(TOKEN_PLACEHOLDER, command)
+                : command + "\n";
+    }
+
+    /** Without a final line break, which the shell would drop before it computes the hash. */
+    static String linuxBootstrap(Optional<String> privateCas) {
+        return "server_ca=%s\n%s".formatted(ShellWords.singleQuoted(privateCas.orElse("")), LINUX);
+    }
+
+    /**
+     * How curl reaches the bootstrap script. A host that lacks the private CA cannot verify that
+     * one connection: it sends no token there, and the hash authenticates the response.
+     *
+     * @param values the command's arguments, to which the options refer by position
+     */
+    private static String curlOptions(Facts facts, HostOptions host, List<String> values) {
+        StringBuilder options = new StringBuilder();
+        if (host.caFile().isPresent()) {
+            options.append(" --cacert \"$6\"");
+        } else if (facts.privateCas().isPresent()) {
+            options.append(" -k");
+        }
+        UnaryOperator<String> argument = value -> "\"${%d}\"".formatted(values.indexOf(value) + 1);
+        host.proxyUrl()
+                .map(argument)
+                .ifPresent(url -> options.append(" --noproxy \"\" --proxy ").append(url));
+        host.clientCertFile()
+                .map(argument)
+                .ifPresent(file -> options.append(" --cert ").append(file));
+        host.clientKeyFile()
+                .map(argument)
+                .ifPresent(file -> options.append(" --key ").append(file));
+        return options.toString();
     }
 
     private static String windows(Facts facts, CommandRequest request) {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Renders the commands that install hosts, and never sees an enrollment token. Thread-safe. */
@@ -28,13 +29,15 @@ public final class InstallCommands {
      * @param platforms that hosts may have
      * @param certificateRequired whether hosts need a client certificate
      * @param updaterKeys PEM; present if installers and updaters are signed with a key
+     * @param privateCas PEM; present if hosts need them to verify this server
      */
     public record Server(
             String publicUrl,
             Set<Platform> platforms,
             boolean isDevelopment,
             boolean certificateRequired,
-            Optional<String> updaterKeys) {
+            Optional<String> updaterKeys,
+            Supplier<Optional<String>> privateCas) {
         public Server {
             Objects.requireNonNull(publicUrl, "publicUrl");
             platforms = Set.copyOf(platforms);
@@ -92,6 +95,11 @@ public final class InstallCommands {
                 wanted.stream().map(bundle -> command(bundle, request)).toList());
     }
 
+    /** The script that a command for Linux downloads and verifies. It contains no secret. */
+    public String linuxBootstrap() {
+        return InstallCommandText.linuxBootstrap(server.privateCas().get());
+    }
+
     private void requireCertificate(CommandRequest request) {
         Set<Platform> platforms =
                 request.platforms().isEmpty() ? server.platforms() : request.platforms();
@@ -137,8 +145,8 @@ public final class InstallCommands {
                 ErrorCode.PRECONDITION_FAILED,
                 reason,
                 reason.equals(Bundles.LOCAL_BUILD)
-                        ? "this server was built from source and has no installer of a release; make one with scripts/package/updater and sign it with myrctl mirror --installer, or start myriarchd dev with --install-bundle-dir"
-                        : "the directory of --install-bundle-dir has no installer for this platform; make one with scripts/package/updater");
+                        ? "this server was built from source and has no installer of a release; set install.bundleDir to the installers of its package, or start myriarchd dev with --install-bundle-dir"
+                        : "the directory of install.bundleDir or --install-bundle-dir has no installer for this platform; make one with scripts/package/updater");
     }
 
     private Command command(Bundle bundle, CommandRequest request) {
@@ -152,7 +160,8 @@ public final class InstallCommands {
                                 bundle.name(),
                                 ready.sha256(),
                                 request.fleet().flatMap(distributionOfFleet),
-                                server.updaterKeys()),
+                                server.updaterKeys(),
+                                server.privateCas().get()),
                         request));
     }
 

@@ -186,6 +186,8 @@ install:
   bundleVersion: ""                 # of the installers; empty: this server's version
   bundleRepository: ""              # https URL of the repository whose release workflow signed them; empty: the one that made this server
   bundlePublicKeyFile: ""           # PEM; verifies installers that you built and signed, in place of bundleRepository
+  bundleDir: ""                     # the installers of this server's package; used by a build from source without a mirror of installers
+  caFile: ""                        # PEM; private CAs of this server's certificate, which the install command gives to Linux hosts; read at each use
   platforms: [linux/amd64, linux/arm64, windows/amd64]  # platforms that can be installed
 
 hosts:

@@ -1,6 +1,6 @@
 #!/bin/sh
-# What the command for a Linux host does before the installer takes over. It stands between single
-# quotes, so it has none, and these comments are left out. Its arguments are the only values in it:
+# The bootstrap script, which the command for a Linux host downloads, verifies and runs. The server leaves these
+# comments out, and sets server_ca to the certificates of install.caFile. The arguments are:
 #   $1 address of the server     $2 name of the bundle       $3 its SHA-256
 #   $4 protocols for curl        $5 file with the token; empty: it comes from the standard input
 #   $6 file with the CA of the server, or empty              the rest: options of the installer
@@ -33,6 +33,10 @@ trap "rm -rf \"\$dir\"" EXIT
 trap "exit 129" HUP
 trap "exit 130" INT
 trap "exit 143" TERM
+if [ -z "$ca" ] && [ -n "${server_ca:-}" ]; then
+  ca=$dir/ca.pem
+  printf "%s" "$server_ca" >"$ca"
+fi
 token=
 if [ -n "$file" ]; then
   [ -r "$file" ] || fail 15 file_unreadable "there is no file $file with the enrollment token"
@@ -63,6 +67,8 @@ status=$(printf "header = \"Authorization: Bearer %s\"\n" "$token" |
   curl -fsSg --retry 3 --proto "$protocols" --tlsv1.2 ${ca:+--cacert "$ca"} -K - -o "$dir/$bundle" \
     ${proxy:+--proxy "$proxy" --noproxy ""} ${cert:+--cert "$cert"} ${key:+--key "$key"} \
     -w "%{http_code}" "$server/api/v1/install/bundles/$bundle")
+[ "$?" != 60 ] ||
+  fail 30 download_failed "the certificate of $server was not verified, so the token was not sent: check its names and install.caFile on the server"
 case $status in
   200) ;;
   401) fail 30 download_failed "the server rejected the enrollment token: create a new one" ;;

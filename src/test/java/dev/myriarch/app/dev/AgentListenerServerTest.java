@@ -177,6 +177,7 @@ final class AgentListenerServerTest {
                         Operation.GET_TUF_METADATA,
                         Operation.GET_TUF_TARGET,
                         Operation.GET_INSTALL_PLAN,
+                        Operation.GET_INSTALL_BOOTSTRAP,
                         Operation.DOWNLOAD_INSTALL_BUNDLE);
         assertThat(routed(agents(server))).containsExactlyInAnyOrderElementsOf(forHosts);
         assertThat(routed(server.url()))

@@ -7,6 +7,7 @@ import dev.myriarch.app.cli.MigrateCommandPgTest;
 import dev.myriarch.app.scenario.ClusterUnderTest;
 import dev.myriarch.delivery.install.InstallPlan;
 import dev.myriarch.delivery.install.InstallPlanFormat;
+import dev.myriarch.distribution.artifact.io.PackagedInstallers;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
@@ -14,6 +15,7 @@ import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.QuickstartCopy;
 import dev.myriarch.testing.ReleaseMirror;
+import dev.myriarch.testing.TestCertificate;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;
 import java.net.URI;
@@ -42,6 +44,7 @@ final class InstallServerTest {
     private static final String HOST = "{\"os\":\"linux\",\"arch\":\"x86_64\"%s}";
     private static final TestDatabase DATABASE = TestDatabase.create();
     private static final ReleaseMirror MIRROR = ReleaseMirror.start();
+    private static final TestCertificate AUTHORITY = TestCertificate.authority("private");
 
     @TempDir private static Path folder;
     private static DevServer server;
@@ -52,8 +55,10 @@ final class InstallServerTest {
 
     @BeforeAll
     static void start() throws IOException {
-        Path bundles = Files.createDirectories(folder.resolve("bundles"));
-        Files.writeString(bundles.resolve(NAME), "the installer");
+        Path bundles =
+                PackagedInstallers.build(
+                        Files.writeString(folder.resolve(NAME), "the installer"),
+                        PackagedInstallers.EC);
         byte[] program = ReleaseMirror.program("linux/amd64");
         MIRROR.release(VERSION, "linux/amd64", program);
         MIRROR.put(
@@ -76,12 +81,15 @@ final class InstallServerTest {
                         folder.resolve("myriarchd.yaml"),
                         """
                         database: {dsn: "%s"}
-                        dev: {installBundleDir: "%s"}
+                        install: {bundleDir: "%s", caFile: "%s"}
                         %s
                         """
                                 .formatted(
                                         MigrateCommandPgTest.dsn(DATABASE.url()),
                                         bundles,
+                                        Files.writeString(
+                                                folder.resolve("ca.pem"),
+                                                AUTHORITY.pem() + AUTHORITY.keyPem()),
                                         artifacts));
         QuickstartCopy repository = QuickstartCopy.in(folder.resolve("repository"));
         repository.replace(
@@ -231,7 +239,7 @@ final class InstallServerTest {
 
     /** Without any settings: it ends before they are read, and long before a database is asked. */
     @Test
-    void inProductionNobodyServesWhatIsNotSigned() {
+    void productionRefusesTheUncheckedDirectoryOfADeveloper() {
         CommandRun run = CommandRun.of("serve", "--install-bundle-dir", folder.toString());
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("for myriarchd dev only");
@@ -259,7 +267,7 @@ final class InstallServerTest {
     @Test
     void aPersonGetsTheCommandAndTheHostTheInstallerThatItNames() {
         String wanted =
-                "{\"variant\":\"lab\",\"attributes\":{\"site.type\":\"store\",\"site.id\":\"1\"}}";
+                "{\"variant\":\"lab\",\"allow\":[\"updater\"],\"attributes\":{\"site.type\":\"store\",\"site.id\":\"1\"}}";
         String apiToken = server.credentials().apiToken().reveal();
         HttpResponse<String> commands =
                 Await.present(
@@ -272,7 +280,12 @@ final class InstallServerTest {
         String hash = Sha256.hex("the installer");
         assertThat(ApiClient.text(body, "commands.0.bundle.sha256")).isEqualTo(hash);
         assertThat(ApiClient.text(body, "commands.0.command"))
-                .contains("'" + server.url() + "'", "'" + hash + "'", "--insecure");
+                .contains(
+                        "'" + server.url() + "'", "'" + hash + "'", "--insecure", "--updater-key");
+        String bootstrap =
+                get(server.url().resolve("/api/v1/install/bundles/bootstrap.sh"), "none").body();
+        assertThat(bootstrap).contains(AUTHORITY.pem()).doesNotContain("PRIVATE KEY");
+        assertThat(ApiClient.text(body, "commands.0.command")).contains(Sha256.hex(bootstrap));
         assertThat(ApiClient.text(body, "version")).isEqualTo("0.1.0");
 
         URI bundle = server.url().resolve("/api/v1/install/bundles/" + NAME);

@@ -38,6 +38,7 @@ final class CanarySettings {
                     "artifacts.verify.trustedRootFile",
                     "artifacts.verify.tufRootFile",
                     "install.bundlePublicKeyFile",
+                    "install.caFile",
                     "outbound.caFile");
 
     /** The only secrets that stand in the settings themselves. */

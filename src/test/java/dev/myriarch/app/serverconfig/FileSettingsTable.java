@@ -44,6 +44,7 @@ final class FileSettingsTable {
                     entry("artifacts.verify.trustedRootFile", RESTART),
                     entry("artifacts.verify.tufRootFile", RESTART),
                     entry("install.bundlePublicKeyFile", RESTART),
+                    entry("install.caFile", USE),
                     entry("hosts.connection.caFile", USE),
                     entry("hosts.secrets", "by a rollout, after `hosts.secretsSettleTime`"),
                     entry("hosts.secretsKeyFile", RESTART),

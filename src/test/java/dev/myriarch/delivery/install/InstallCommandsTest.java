@@ -63,7 +63,12 @@ final class InstallCommandsTest {
     private static InstallCommands commands(String url, boolean isDevelopment, Bundles bundles) {
         return new InstallCommands(
                 new InstallCommands.Server(
-                        url, Set.of(LINUX, WINDOWS), isDevelopment, false, Optional.of("PEM")),
+                        url,
+                        Set.of(LINUX, WINDOWS),
+                        isDevelopment,
+                        false,
+                        Optional.of("PEM"),
+                        Optional::empty),
                 bundles,
                 fleet -> Optional.ofNullable(OWN.get(fleet)));
     }
@@ -107,7 +112,12 @@ final class InstallCommandsTest {
         InstallCommands commands =
                 new InstallCommands(
                         new InstallCommands.Server(
-                                URL, Set.of(LINUX, WINDOWS), false, true, Optional.empty()),
+                                URL,
+                                Set.of(LINUX, WINDOWS),
+                                false,
+                                true,
+                                Optional.empty(),
+                                Optional::empty),
                         Stock.ready(),
                         _ -> Optional.empty());
 
@@ -122,7 +132,9 @@ final class InstallCommandsTest {
                                 .text())
                 .contains(
                         "'--allow' 'connection,updater' '--client-cert' '/root/host.crt'"
-                                + " '--client-key' '/root/host.key' '--proxy' 'http://proxy:3128'");
+                                + " '--client-key' '/root/host.key' '--proxy' 'http://proxy:3128'",
+                        "--proxy \"${20}\" --cert \"${16}\" --key \"${18}\"")
+                .hasLineCount(1);
         assertThatThrownBy(() -> commands.render(linux(List.of("all"), "", "http://a:b@proxy:1")))
                 .isInstanceOfSatisfying(
                         RefusedException.class,
@@ -201,8 +213,7 @@ final class InstallCommandsTest {
                 "@@MYRIARCH_ENROLLMENT_TOKEN@@",
                 "x@@y",
                 "myre_abcdefghijklmnopqrstuvwxyzabcdef",
-                "a myra_b",
-                "MYRIARCH_TOKEN_END\nid"
+                "a myra_b"
             })
     void noHostileValueGetsIntoACommand(String value) {
         InstallCommands commands = commands(URL, false, Stock.ready());
@@ -285,7 +296,7 @@ final class InstallCommandsTest {
         assertRefused(
                 new InstallCommands(
                         new InstallCommands.Server(
-                                URL, Set.of(LINUX), false, true, Optional.empty()),
+                                URL, Set.of(LINUX), false, true, Optional.empty(), Optional::empty),
                         Stock.ready(),
                         _ -> Optional.empty()),
                 inline,

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.testing.ReleaseMirror;
 import dev.myriarch.testing.Skip;
+import dev.myriarch.testing.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,6 +46,7 @@ final class LinuxCommandServerTest {
             while [ $# -gt 0 ]; do
               printf 'argument=%s\\n' "$1"
               [ "$1" != --token-file ] || printf 'token=%s\\n' "$(cat "$2")"
+              [ "$1" != --ca-file ] || cat "$2"
               shift
             done
             exit 22
@@ -55,6 +59,8 @@ final class LinuxCommandServerTest {
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private final List<String> seen = Collections.synchronizedList(new ArrayList<>());
     private HttpServer server;
+    private Optional<String> privateCas = Optional.empty();
+    private volatile String bootstrap = InstallCommandText.linuxBootstrap(Optional.empty());
 
     @BeforeEach
     void start() throws IOException {
@@ -84,6 +90,14 @@ final class LinuxCommandServerTest {
     }
 
     private void answer(HttpExchange exchange) throws IOException {
+        if (exchange.getRequestURI().toString().endsWith("/bootstrap.sh")
+                && !exchange.getRequestHeaders().containsKey("Authorization")) {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(bootstrap.getBytes(StandardCharsets.UTF_8));
+            }
+            return;
+        }
         requests.add(
                 exchange.getRequestURI()
                         + " "
@@ -155,11 +169,13 @@ final class LinuxCommandServerTest {
                         true);
         return InstallCommandText.of(
                 new InstallCommandText.Facts(
-                        "http://127.0.0.1:" + server.getAddress().getPort(),
+                        (server instanceof HttpsServer ? "https://localhost:" : "http://127.0.0.1:")
+                                + server.getAddress().getPort(),
                         new BundleName(SemanticVersion.parseStrict(version).orElseThrow(), LINUX),
                         sha256,
                         Optional.empty(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        privateCas),
                 request);
     }
 
@@ -256,13 +272,76 @@ final class LinuxCommandServerTest {
                 .containsExactly("token=" + TOKEN);
     }
 
-    @Test
-    void theTokenMayComeFromAFile() throws Exception {
-        String command = command("token_file", "0.1.0", Sha256.hex(archive));
-        assertThat(run("sh", command).code()).as("there is no file").isEqualTo(15);
+    /**
+     * Serves HTTPS with a certificate of the issuer, and returns a command that reads a token file.
+     */
+    private String overTls(TestCertificate issuer, Optional<String> configuredCas)
+            throws IOException {
+        server.stop(0);
+        HttpsServer secure =
+                HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        secure.setHttpsConfigurator(new HttpsConfigurator(issuer.issue("server").serverContext()));
+        secure.createContext("/", this::answer);
+        secure.start();
+        server = secure;
+        privateCas = configuredCas;
+        bootstrap = InstallCommandText.linuxBootstrap(configuredCas);
         Files.writeString(folder.resolve("my token"), TOKEN);
-        Run run = run("sh", command);
-        // The server of this test is plain, and only the variant lab takes that.
+        return command("token_file", "0.1.0", Sha256.hex(archive));
+    }
+
+    @Test
+    void oneLineGivesTheInstallerThePrivateCaAndTheTokenOfAFile() throws Exception {
+        TestCertificate authority = TestCertificate.authority("private");
+        String command = overTls(authority, Optional.of(authority.pem()));
+
+        assertThat(command).hasLineCount(1).hasSizeLessThan(1024);
+        assertThat(run("sh", command).lines())
+                .contains("token=" + TOKEN)
+                .containsSequence(authority.pem().lines().toList());
+
+        Files.delete(folder.resolve("my token"));
+        assertThat(run("sh", command).code()).as("there is no file").isEqualTo(15);
+    }
+
+    @Test
+    void tokenIsNotSentToAServerThatTheCaDidNotCertify() throws Exception {
+        TestCertificate other = TestCertificate.authority("other");
+
+        Run withCa =
+                run("sh", overTls(other, Optional.of(TestCertificate.authority("private").pem())));
+        Run withoutCa = run("sh", overTls(other, Optional.empty()));
+
+        assertThat(withCa.lines()).anyMatch(line -> line.contains("the token was not sent"));
+        assertThat(withoutCa.lines()).anyMatch(line -> line.contains("no script from"));
+        assertThat(List.of(withCa.code(), withoutCa.code())).containsOnly(30);
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void changedBootstrapScriptIsNotRun() throws Exception {
+        String command = command("lab", "0.1.0", Sha256.hex(archive));
+        for (String changed :
+                List.of(
+                        "echo ran\n" + bootstrap,
+                        bootstrap + "\necho ran",
+                        bootstrap.substring(0, bootstrap.length() / 2))) {
+            bootstrap = changed;
+
+            assertThat(run("sh", command))
+                    .isEqualTo(
+                            new Run(
+                                    31,
+                                    List.of("ERROR [checksum_mismatch] copy the command again")));
+        }
+    }
+
+    @Test
+    void onlyTheLabVariantUsesPlainHttp() throws Exception {
+        Files.writeString(folder.resolve("my token"), TOKEN);
+
+        Run run = run("sh", command("token_file", "0.1.0", Sha256.hex(archive)));
+
         assertThat(run.lines()).anyMatch(line -> line.startsWith("ERROR [download_failed]"));
         assertThat(requests).isEmpty();
     }

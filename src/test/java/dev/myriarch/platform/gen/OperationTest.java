@@ -89,7 +89,7 @@ final class OperationTest {
     }
 
     @Test
-    void onlySignInAndTheSignedFilesOfSigstoreArePublic() {
+    void onlySignInAndFilesThatHostsVerifyArePublic() {
         List<Operation> open = new ArrayList<>();
         for (Operation operation : Operation.values()) {
             if (operation.permission().equals("public")) {
@@ -104,6 +104,7 @@ final class OperationTest {
                         Operation.DEV_LOGIN,
                         Operation.BOOTSTRAP_LOGIN,
                         Operation.PROGRAM_LOGIN,
+                        Operation.GET_INSTALL_BOOTSTRAP,
                         Operation.GET_TUF_METADATA,
                         Operation.GET_TUF_TARGET);
     }

@@ -29,7 +29,10 @@ public final class CommandHandler {
 
     public Map<Operation, ApiHandler> handlers() {
         return Map.of(
-                Operation.RENDER_INSTALL_COMMANDS, InstallErrorResponses.answered(this::render));
+                Operation.RENDER_INSTALL_COMMANDS,
+                InstallErrorResponses.answered(this::render),
+                Operation.GET_INSTALL_BOOTSTRAP,
+                _ -> ApiResponse.text("text/plain; charset=utf-8", commands.linuxBootstrap()));
     }
 
     private ApiResponse render(ApiRequest request) throws IOException {

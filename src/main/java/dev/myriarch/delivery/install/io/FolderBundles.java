@@ -21,19 +21,28 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The bundles that a developer has put into a folder, the highest version of them. Nothing there is
- * signed. It is looked at anew each time, so that a bundle that was built again is served. Links
- * are not followed. Thread-safe.
+ * The highest version of the bundles in a directory: that of the server's package, or of a
+ * developer. The directory is listed at each use, so that a bundle that was built again is served.
+ * Links are not followed. Thread-safe.
  */
 public final class FolderBundles implements BundleSource {
     private final Path folder;
     private final Set<Platform> platforms;
     private final CacheDirectory cache;
+    private final Check check;
 
-    public FolderBundles(Path folder, Collection<Platform> platforms, CacheDirectory cache) {
+    /** Decides whether hosts may get an archive with this content. */
+    @FunctionalInterface
+    public interface Check {
+        void require(String fileName, String sha256) throws FetchException;
+    }
+
+    public FolderBundles(
+            Path folder, Collection<Platform> platforms, CacheDirectory cache, Check check) {
         this.folder = folder;
         this.platforms = Set.copyOf(platforms);
         this.cache = cache;
+        this.check = check;
     }
 
     @Override
@@ -72,7 +81,9 @@ public final class FolderBundles implements BundleSource {
     public CacheDirectory.Kept fetch(BundleName name) throws FetchException {
         try (InputStream content =
                 Files.newInputStream(folder.resolve(name.toString()), LinkOption.NOFOLLOW_LINKS)) {
-            return cache.copy(content);
+            CacheDirectory.Kept kept = cache.copy(content);
+            check.require(name.toString(), kept.sha256());
+            return kept;
         } catch (IOException e) {
             throw FetchException.missing(name + " cannot be read or copied", e);
         }

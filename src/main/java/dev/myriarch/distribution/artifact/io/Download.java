@@ -49,17 +49,14 @@ final class Download {
         this.progress = progress;
     }
 
-    /** Hash and size of the written file. */
-    record Content(String sha256, long bytes) {}
-
-    Content to(Path file) throws FetchException {
+    FileSource.Content to(Path file) throws FetchException {
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
             long before = -1;
             // A source that sends nothing new twice is not asked again.
             for (int tries = 1; ; tries++) {
                 try {
                     receive(out);
-                    return new Content(HexFormat.of().formatHex(digest.digest()), count);
+                    return new FileSource.Content(HexFormat.of().formatHex(digest.digest()), count);
                 } catch (OutboundException e) {
                     if (!PASSING.contains(e.kind()) || count <= before || tries == MOST_TRIES) {
                         throw FetchException.missing(

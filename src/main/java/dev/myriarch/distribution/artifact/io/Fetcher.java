@@ -22,7 +22,7 @@ public final class Fetcher {
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
     private static final int CHECKSUM_BYTES = 4096;
 
-    private final ReleaseDownloadSite source;
+    private final FileSource source;
     private final CacheDirectory directory;
     private final Checks checks;
 
@@ -42,7 +42,7 @@ public final class Fetcher {
         }
     }
 
-    public Fetcher(ReleaseDownloadSite source, CacheDirectory directory, Checks checks) {
+    public Fetcher(FileSource source, CacheDirectory directory, Checks checks) {
         this.source = source;
         this.directory = directory;
         this.checks = checks;
@@ -57,12 +57,12 @@ public final class Fetcher {
         return checks.signature().isPresent();
     }
 
-    ReleaseDownloadSite source() {
+    FileSource source() {
         return source;
     }
 
     String sourceUrl(ReleasedFile file) {
-        return file.url(source.baseUrl());
+        return source.url(file);
     }
 
     /**
@@ -130,7 +130,7 @@ public final class Fetcher {
     /** Looks at a file that is whole, before it is kept. */
     @FunctionalInterface
     private interface Look {
-        Fetched at(Path download, Download.Content content) throws FetchException;
+        Fetched at(Path download, FileSource.Content content) throws FetchException;
     }
 
     private Fetched load(String name, String url, Runnable progress, Look look)
@@ -138,8 +138,7 @@ public final class Fetcher {
         Optional<Path> download = Optional.empty();
         try {
             download = Optional.of(directory.newDownload());
-            Download.Content content =
-                    new Download(source, directory, url, progress).to(download.get());
+            FileSource.Content content = source.copy(url, directory, download.get(), progress);
             Fetched fetched = look.at(download.get(), content);
             directory.keep(download.get(), fetched.sha256());
             return fetched;
@@ -171,7 +170,7 @@ public final class Fetcher {
     }
 
     private static void requireHash(
-            ReleasedFile file, Optional<String> checksum, Download.Content content)
+            ReleasedFile file, Optional<String> checksum, FileSource.Content content)
             throws FetchException {
         if (content.bytes() == 0) {
             throw FetchException.refused(file.name() + " is empty at the source");

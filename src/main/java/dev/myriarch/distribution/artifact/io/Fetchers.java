@@ -35,7 +35,7 @@ public record Fetchers(
     String whyNoFile(Artifact.Key key) {
         return hasSource(key)
                 ? distributions.whyNoFile(key)
-                : "this server was built from source and has no source of updaters; set install.bundleSourceBaseUrl and install.bundlePublicKeyFile";
+                : "this server was built from source and has no source of updaters; build its package with MYRIARCH_UPDATER_KEY and set install.bundleDir, or set install.bundleSourceBaseUrl and install.bundlePublicKeyFile";
     }
 
     private boolean hasSource(Artifact.Key key) {
@@ -53,6 +53,9 @@ public record Fetchers(
 
     /** Empty for a distribution that is not declared. */
     public Optional<ReleaseDownloadSite> site(String distribution) {
-        return Optional.ofNullable(declared.get(distribution)).map(Fetcher::source);
+        return Optional.ofNullable(declared.get(distribution))
+                .map(Fetcher::source)
+                .filter(ReleaseDownloadSite.class::isInstance)
+                .map(ReleaseDownloadSite.class::cast);
     }
 }

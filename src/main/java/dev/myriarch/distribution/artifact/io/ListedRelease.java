@@ -138,7 +138,7 @@ public final class ListedRelease {
             throws IOException, FetchException {
         Path download = directory.newDownload();
         try {
-            Download.Content content =
+            FileSource.Content content =
                     new Download(source, directory, url(fileName), () -> {}).to(download);
             if (!content.sha256().equals(sha256)) {
                 throw FetchException.refused(

@@ -1,12 +1,15 @@
 package dev.myriarch.distribution.artifact.io;
 
+import dev.myriarch.distribution.artifact.ReleasedFile;
 import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.files.CacheDirectory;
 import dev.myriarch.lib.outbound.HttpCall;
 import dev.myriarch.lib.outbound.HttpCaller;
 import dev.myriarch.lib.outbound.HttpStream;
 import dev.myriarch.lib.outbound.OutboundException;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,7 +20,7 @@ import java.util.function.Supplier;
  * The site from which release files are downloaded: the release page, or a mirror with the same
  * layout. It need not be trusted, because this server verifies every file. Thread-safe.
  */
-public final class ReleaseDownloadSite {
+public final class ReleaseDownloadSite implements FileSource {
     private static final int REDIRECTS = 5;
 
     /** For a file of a few kilobytes. */
@@ -54,7 +57,18 @@ public final class ReleaseDownloadSite {
         return settings.mostBytes();
     }
 
-    /** A file that stands beside an artifact. */
+    @Override
+    public String url(ReleasedFile file) {
+        return file.url(baseUrl());
+    }
+
+    @Override
+    public Content copy(String url, CacheDirectory cache, Path target, Runnable progress)
+            throws FetchException {
+        return new Download(this, cache, url, progress).to(target);
+    }
+
+    @Override
     public byte[] small(String url, int mostBytes) throws FetchException {
         try (HttpStream answer = open(url, Map.of(), SMALL, mostBytes)) {
             requireStatus(url, answer.status(), 200);

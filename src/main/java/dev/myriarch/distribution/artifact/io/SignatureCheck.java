@@ -15,24 +15,27 @@ public interface SignatureCheck {
     BundleVerdict verify(byte[] sha256, byte[] bundle, String tag) throws FetchException;
 
     /** The signature beside the file at {@code url}, as hosts get it. */
-    default byte[] download(ReleaseDownloadSite source, String url) throws FetchException {
+    default byte[] download(FileSource source, String url) throws FetchException {
         return source.small(url + ".sigstore.json", BundleVerifier.MAXIMUM_BUNDLE_BYTES);
     }
 
     /** Signed with a key. */
     record ByKey(PublicKeyVerifier keys) implements SignatureCheck {
+        static final int MAX_SIGNATURE_BYTES = 4096;
+
         @Override
         public BundleVerdict verify(byte[] sha256, byte[] bundle, String tag) {
             return keys.verify(sha256, bundle);
         }
 
         @Override
-        public byte[] download(ReleaseDownloadSite source, String url) throws FetchException {
+        public byte[] download(FileSource source, String url) throws FetchException {
             try {
                 return SignatureCheck.super.download(source, url);
             } catch (FetchException noBundle) {
                 try {
-                    return PublicKeyVerifier.bundleOf(source.small(url + ".sig", 4096));
+                    return PublicKeyVerifier.bundleOf(
+                            source.small(url + ".sig", MAX_SIGNATURE_BYTES));
                 } catch (FetchException noSignature) {
                     noBundle.addSuppressed(noSignature);
                     throw noBundle;

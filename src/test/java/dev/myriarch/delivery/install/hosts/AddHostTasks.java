@@ -161,14 +161,9 @@ final class AddHostTasks implements HostTasks {
                 // check.
                 String command =
                         withOptions(
-                                Files.readString(copied).replaceFirst("^sudo ", ""),
+                                Files.readString(copied).replaceFirst("sudo ", ""),
                                 "--trusted-root /check/root.json");
-                Files.writeString(
-                        work.resolve("token"),
-                        command.lines()
-                                .filter(line -> line.startsWith("myre_"))
-                                .findFirst()
-                                .orElseThrow());
+                Files.writeString(work.resolve("token"), command.split("'")[1]);
                 long start = System.nanoTime();
                 machine.run(command);
                 long installed = System.nanoTime();
@@ -185,7 +180,7 @@ final class AddHostTasks implements HostTasks {
         }
 
         private static String withOptions(String command, String options) {
-            return command.replace(" <<", " " + options + " <<");
+            return command.strip() + " " + options;
         }
 
         /** Its id; empty when there is none. */

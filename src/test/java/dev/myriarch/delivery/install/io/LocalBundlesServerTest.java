@@ -198,7 +198,8 @@ final class LocalBundlesServerTest {
     @Test
     void aFolderGivesItsHighestVersionAndWhatWasBuiltAgain() throws Exception {
         Path built = Files.createDirectories(folder.resolve("built"));
-        LocalBundles bundles = bundles(new FolderBundles(built, Set.of(LINUX), cache));
+        LocalBundles bundles =
+                bundles(new FolderBundles(built, Set.of(LINUX), cache, (_, _) -> {}));
         assertThat(bundles.shelf().reason()).isEqualTo(Bundles.NO_BUNDLE);
 
         Files.writeString(built.resolve(NAME), "old");
