@@ -4697,7 +4697,7 @@ components:
           type: string
           enum: [unmanaged, unavailable, in_sync, outdated, installing, failed, ineligible]
           description: unmanaged if the fleet has no target; unavailable if the server cannot read it; ineligible if rollouts skip the host
-        detail: {type: string, description: "Why it is unavailable, failed or ineligible"}
+        detail: {type: string, description: "Why it is unavailable, failed or ineligible. In another state, that the host has no key to verify a later version"}
 
     AgentSummaryPage:
       type: object

@@ -85,6 +85,7 @@ main() {
   start_services
   confirm_credential
   report_connection
+  warn_without_updater_key
   if [ "$changes" = 0 ]; then
     say "nothing to change: collector $collector_version is already installed"
   elif [ "$dry_run" = 1 ]; then

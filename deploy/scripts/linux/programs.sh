@@ -22,6 +22,13 @@ read_program_options() {
   read_public_key --updater-key "$updater_key" "$work/updater.pub"
 }
 
+# Only a released updater knows a signer of its successors. A dry run has not verified the updater, so it does not ask.
+warn_without_updater_key() {
+  is_allowed updater && [ -z "$updater_key$updater_repository" ] && [ "$dry_run" = 0 ] || return 0
+  [ "$("$work/myriarch-updater/bin/myriarch-updater" default-signer 2>/dev/null)" = none ] || return 0
+  warn "this host has no key to verify updaters, so the server cannot upgrade its updater: build the server's package with MYRIARCH_UPDATER_KEY and run a new command from Add a host, or pass --updater-key"
+}
+
 # The values of the section host in updater.yaml, which exists only if a package is allowed.
 program_values() {
   [ -z "$allowed" ] || cat <<VALUES
@@ -50,12 +57,13 @@ render_supervisor_settings() {
   put_file "$deploy/templates/supervisor-settings.sh" "$settings/supervisor-settings.sh" 644 0:0
 }
 
-# Whether the version $1 has higher numbers than $2.
+# Whether the version $1 has higher numbers than $2, or is a later build from source: 1.2.0-SNAPSHOT.TIME.
 is_newer() {
   awk -v one="$1" -v other="$2" 'BEGIN {
     split(one, a, /[.-]/)
     split(other, b, /[.-]/)
     for (i = 1; i < 3; i++) if (a[i] + 0 != b[i] + 0) break
+    if (a[i] + 0 == b[i] + 0 && b[4] == "SNAPSHOT") exit !(a[4] == "" || a[4] == b[4] && a[5] + 0 > b[5] + 0)
     exit !(a[i] + 0 > b[i] + 0)
   }'
 }

@@ -92,6 +92,7 @@ public final class MyriarchUpdater {
                 .addSubcommand(new RelayCommand(shutdown))
                 .addSubcommand(new PrepareCommand())
                 .addSubcommand(new TrialCommand())
+                .addSubcommand(new DefaultSignerCommand())
                 .addSubcommand(new StatusCommand())
                 .addSubcommand(new CheckStorageCommand())
                 .addSubcommand(new VerifyBundleCommand())

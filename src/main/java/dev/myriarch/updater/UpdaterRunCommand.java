@@ -147,6 +147,7 @@ final class UpdaterRunCommand implements Callable<Integer> {
                                                 HostSecretNames.RETAINS_ATTRIBUTE,
                                                 "true"))
                                 .with(RetainedSecrets.attributes(settings.host().secretsDir()))
+                                .with(settings.host().signerAttributes())
                                 .with(caBundle.get()),
                 installers,
                 new SteadyClock());

@@ -15,7 +15,8 @@ public record HostState(
         Optional<Set<HostPackage>> accepted,
         String updaterVersion,
         String supervisorVersion,
-        Map<String, PackageReport.State> packages) {
+        Map<String, PackageReport.State> packages,
+        boolean trustsNoSigner) {
 
     public static HostState of(Agent updater) {
         Map<String, String> attributes = updater.description().nonIdentifying();
@@ -24,7 +25,8 @@ public record HostState(
                         .map(HostPackage::parseList),
                 updater.description().version(),
                 attributes.getOrDefault(HostPackage.SUPERVISOR_VERSION_ATTRIBUTE, ""),
-                updater.reported().packages().map(PackageReport::packages).orElse(Map.of()));
+                updater.reported().packages().map(PackageReport::packages).orElse(Map.of()),
+                "true".equals(attributes.get(HostPackage.NO_SIGNER_ATTRIBUTE)));
     }
 
     public boolean accepts(HostPackage hostPackage) {
@@ -32,7 +34,15 @@ public record HostState(
     }
 
     public Optional<String> refusal(HostPackage hostPackage) {
-        return refusal(accepted, hostPackage);
+        return refusal(accepted, hostPackage).or(() -> missingKey(hostPackage));
+    }
+
+    /** Present if the host allows the package, but can verify no version of it. */
+    public Optional<String> missingKey(HostPackage hostPackage) {
+        return hostPackage == HostPackage.UPDATER && trustsNoSigner
+                ? Optional.of(
+                        "the host has no key to verify updaters, so the server cannot upgrade its updater; build the server's package with MYRIARCH_UPDATER_KEY and run a new command from Add a host there, or run the installer with --updater-key")
+                : Optional.empty();
     }
 
     /** Why an updater that accepts these packages does not take this one, and what to do. */

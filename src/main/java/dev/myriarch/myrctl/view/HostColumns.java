@@ -20,7 +20,10 @@ public final class HostColumns {
                     String state = ResponseFields.text(found, "state");
                     String shown = installed.isEmpty() ? "-" : shortened(installed);
                     return switch (state) {
-                        case "unmanaged", "in_sync" -> shown;
+                        case "unmanaged", "in_sync" ->
+                                ResponseFields.text(found, "detail").isEmpty()
+                                        ? shown
+                                        : shown + " (no key)";
                         case "unavailable" -> shown + " (target unavailable)";
                         default ->
                                 "%s -> %s%s"

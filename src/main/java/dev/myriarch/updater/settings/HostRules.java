@@ -4,6 +4,7 @@ import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.lib.settings.Section;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Section {@code host}: the host packages that this host accepts, and their directories. No host
@@ -37,5 +38,14 @@ public record HostRules(
                 .distinct()
                 .flatMap(name -> HostPackage.parse(name).stream())
                 .toList();
+    }
+
+    /** Tells the server if this host would refuse every updater, although it allows them. */
+    public Map<String, String> signerAttributes() {
+        return allow().contains(HostPackage.UPDATER)
+                        && programs.updaterPublicKeyFile().isEmpty()
+                        && programs.updaterRepository().isEmpty()
+                ? Map.of(HostPackage.NO_SIGNER_ATTRIBUTE, "true")
+                : Map.of();
     }
 }

@@ -35,11 +35,13 @@ public record ProgramRules(
                 supervisor,
                 updater,
                 key,
-                Optional.ofNullable(
-                                repository.isEmpty()
-                                        ? ProgramRules.class.getPackage().getImplementationVendor()
-                                        : repository)
-                        .filter(ProgramRules::isRepository));
+                repository.isEmpty() ? ownRepository() : Optional.of(repository));
+    }
+
+    /** The repository that released this updater; empty for a build from source. */
+    public static Optional<String> ownRepository() {
+        return Optional.ofNullable(ProgramRules.class.getPackage().getImplementationVendor())
+                .filter(ProgramRules::isRepository);
     }
 
     private static boolean isRepository(String text) {

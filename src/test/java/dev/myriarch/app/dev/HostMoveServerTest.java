@@ -111,7 +111,7 @@ final class HostMoveServerTest {
     }
 
     @Test
-    void reenrolledHostReturnsToItsFleetAndReportsItsDamagedFiles() {
+    void reenrolledHostReturnsToItsFleetAndReportsDamagedFilesAndAMissingKey() {
         String files =
                 "/var/lib/otelcol/collector-state/exporter_otlp_http_main_logs.20261231T041500Z.damaged (1.05 MB)";
         myrctl("agent revoke web-1");
@@ -120,10 +120,16 @@ final class HostMoveServerTest {
         myrctl("agent reenroll web-1 --whole-host");
         host.install();
         awaitOnly("web");
+        assertThat(myrctl("get hosts")).doesNotContain("(no key)");
         host.reportDamaged(files);
+        host.reportNoSigner();
 
         await(() -> !text(api.get("/hosts?fleet=web"), "items.0.damagedFiles").isEmpty());
-        assertThat(myrctl("get hosts -o wide")).contains("damaged files were set aside: " + files);
+        assertThat(myrctl("get hosts -o wide"))
+                .contains(
+                        "damaged files were set aside: " + files,
+                        "(no key)",
+                        "updater: the host has no key");
     }
 
     @Test

@@ -93,6 +93,11 @@ final class HostWithSecrets {
                 .addNonIdentifyingAttributes(attribute(HostPackage.DAMAGED_FILES_ATTRIBUTE, files));
     }
 
+    void reportNoSigner() {
+        updater.getAgentDescriptionBuilder()
+                .addNonIdentifyingAttributes(attribute(HostPackage.NO_SIGNER_ATTRIBUTE, "true"));
+    }
+
     void upgradeUpdater() {
         retains = true;
         updater.getAgentDescriptionBuilder()

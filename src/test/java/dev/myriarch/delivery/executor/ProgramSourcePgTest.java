@@ -7,7 +7,9 @@ import dev.myriarch.delivery.hostpackage.ProgramSource;
 import dev.myriarch.distribution.artifact.Artifact;
 import dev.myriarch.distribution.artifact.ArtifactId;
 import dev.myriarch.distribution.artifact.Preparation;
+import dev.myriarch.fleet.agent.HostState;
 import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.testing.TestRepository;
 import java.time.Instant;
 import java.util.List;
@@ -76,5 +78,29 @@ class ProgramSourcePgTest {
                         ProgramSource.updater(ProgramSourcePgTest::prepare)
                                 .refusals(fleet, "1.2.0", hosts))
                 .containsOnlyKeys(VersionLab.id(2), VersionLab.id(3));
+    }
+
+    @Test
+    void hostWithoutASignerRefusesOnlyUpdaters() {
+        lab.host(
+                1,
+                Map.of(
+                        HostPackage.ACCEPTED_ATTRIBUTE,
+                        "supervisor,updater",
+                        HostPackage.NO_SIGNER_ATTRIBUTE,
+                        "true"));
+
+        HostState state =
+                HostState.of(
+                        lab.versions
+                                .hostPackages()
+                                .hosts(List.of(VersionLab.id(1)))
+                                .values()
+                                .iterator()
+                                .next()
+                                .updater());
+
+        assertThat(state.refusal(HostPackage.UPDATER).orElseThrow()).contains("no key");
+        assertThat(state.refusal(HostPackage.SUPERVISOR)).isEmpty();
     }
 }

@@ -183,6 +183,7 @@ class LinuxInstallerServerTest {
         Result moved = installer.install("dash", "--allow", "supervisor,updater");
 
         assertThat(moved.status()).as(moved.text()).isZero();
+        assertThat(moved.text()).contains("WARNING: this host has no key to verify updaters");
         assertThat(server.requests()).noneMatch(request -> request.contains("opampsupervisor"));
         assertThat(supervisor.resolve("opampsupervisor")).isSymbolicLink().hasContent(VERSION);
         assertThat(supervisor.resolve("versions/" + VERSION + "/install.json")).exists();

@@ -372,4 +372,29 @@ class LinuxSecondRunServerTest {
         server.credentials.clear();
         assertThat(succeeded(installer.report(TOKEN))).contains("not confirmed");
     }
+
+    @Test
+    void warnsUntilAHostThatAllowsUpdatersCanVerifyThem() throws IOException {
+        installer.replaceVerifier(
+                "#!/bin/sh\n[ $1 = default-signer ] && echo none || echo 'verified: any'\n");
+        String warning = "no key to verify updaters";
+
+        assertThat(succeeded(install("--allow supervisor"))).doesNotContain(warning);
+        assertThat(succeeded(install("--allow updater"))).contains(warning);
+        assertThat(succeeded(install("--updater-key base64:UEVN"))).doesNotContain(warning);
+    }
+
+    @Test
+    void onlyALaterBuildFromSourceReplacesTheUpdaterOfARollout() throws IOException {
+        Path home = installer.root.resolve("opt/myriarch/updater");
+        Path rolledOut = Files.createDirectories(home.resolve("versions/0.1.0-SNAPSHOT.20/bin"));
+        Files.writeString(rolledOut.resolveSibling("install.json"), "{}");
+        Files.createSymbolicLink(home.resolve("bin"), home.relativize(rolledOut));
+        String updater = "#!/bin/sh\necho 'verified: any'\necho myriarch-updater 0.1.0-SNAPSHOT.";
+
+        installer.replaceVerifier(updater + "3\n");
+        assertThat(succeeded(install(""))).contains("keeping updater");
+        installer.replaceVerifier(updater + "100\n");
+        assertThat(succeeded(install(""))).doesNotContain("keeping updater");
+    }
 }

@@ -84,7 +84,8 @@ final class HostBodies {
                 wanted.map(HostTarget.Wanted::version),
                 wanted.flatMap(each -> present(each.description())),
                 standing.state(),
-                present(standing.detail()));
+                present(standing.detail())
+                        .or(() -> state.flatMap(each -> each.missingKey(desired.hostPackage()))));
     }
 
     private static Standing standing(

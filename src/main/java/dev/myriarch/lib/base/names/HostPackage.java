@@ -26,6 +26,9 @@ public enum HostPackage {
     /** Of an updater: the collector's damaged files that are set aside, with their sizes. */
     public static final String DAMAGED_FILES_ATTRIBUTE = "dev.myriarch.updater.damaged_files";
 
+    /** {@code true} on a host that allows {@link #UPDATER}, but trusts no signer of updaters. */
+    public static final String NO_SIGNER_ATTRIBUTE = "dev.myriarch.updater.no_signer";
+
     /** The version of a package without content, which a host that reports none has too. */
     public static final String EMPTY_VERSION = "none";
 
