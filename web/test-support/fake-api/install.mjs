@@ -26,7 +26,7 @@ export function fakeCommands(request) {
   const isWindows = platform.startsWith('windows');
   const hasToken = ['token_inline', 'lab'].includes(request.variant);
   const options = Object.entries(request.attributes).map(([key, value]) => `'${key}' '${value}'`);
-  const command = `sudo sh -c 'set -u\n…' sh 'https://fleet.example.net' ${options.join(' ')}`;
+  const command = `sudo sh -c '…' sh 'https://fleet.example.net' ${options.join(' ')}`;
   return {
     variant: request.variant,
     server: 'https://fleet.example.net',
@@ -37,7 +37,7 @@ export function fakeCommands(request) {
       {
         platform,
         shell: isWindows ? 'powershell' : 'bash',
-        command: !hasToken ? command : `${command} <<'END'\n${PLACEHOLDER}\nEND\n`,
+        command: !hasToken ? command : `echo '${PLACEHOLDER}' | ${command}\n`,
         bundle: { name: bundleName(platform), sha256: SHA256, size: 43_000_000 },
       },
     ],

@@ -53,7 +53,7 @@ describe('adding a host', () => {
     fireEvent.click(show);
 
     const command = await screen.findByLabelText('Command');
-    expect(command.textContent).toContain(`\n${TOKEN}\n`);
+    expect(command.textContent).toContain(`echo '${TOKEN}' |`);
     expect(command.textContent).toContain("'site.id' '0042'");
     expect(api.bodies).toContainEqual({
       variant: 'token_inline',

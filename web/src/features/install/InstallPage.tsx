@@ -67,18 +67,9 @@ function ByHand({ bundles }: { bundles: InstallBundles }) {
   return (
     <div className={styles.steps}>
       <EmptyState icon="plug" title="This server has no installer">
-        {bundles.reason === 'local_build' ? (
-          <>
-            This server was built from source, and only releases include an installer. To build one
-            for testing, run <code>scripts/dev --bundle</code>. For production, sign it with{' '}
-            <code>myrctl mirror --installer</code>.
-          </>
-        ) : (
-          <>
-            The <code>--install-bundle-dir</code> directory is empty. Build an installer with{' '}
-            <code>scripts/package/updater</code>.
-          </>
-        )}
+        {bundles.reason === 'local_build' && 'This server was built from source. '}
+        Set <code>install.bundleDir</code> to the installers of its package. For testing, run{' '}
+        <code>scripts/dev --bundle</code>.
       </EmptyState>
       <Panel title="Connect a collector manually">
         <div className={styles.command}>

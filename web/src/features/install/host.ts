@@ -42,7 +42,7 @@ export const HOST_PACKAGES = [
 ] as const;
 
 export const NETWORK_FIELDS = [
-  { key: 'caFile', label: "Server's CA file", example: '/root/ca.crt' },
+  { key: 'caFile', label: "Server's CA file", example: 'only without install.caFile' },
   { key: 'proxyUrl', label: 'Proxy URL', example: 'http://proxy.example.com:3128' },
   { key: 'clientCertFile', label: 'Client certificate file', example: '/root/host.crt' },
   { key: 'clientKeyFile', label: 'Client key file', example: '/root/host.key' },
