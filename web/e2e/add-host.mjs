@@ -1,13 +1,31 @@
 // Adds a host as a person does: fills in the page, copies the command, and watches the host arrive.
 // What the clipboard holds goes to COMMAND_FILE, and whoever started this pastes it.
+// A server with TLS needs SERVER_CERTIFICATE, and TOKEN_FILE for the token that its command asks for.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { createHash, X509Certificate } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { examine, openBrowser, problems, settings } from './browser.mjs';
 
 const { COMMAND_FILE: file, HOST_NAME: hostName } = process.env;
 assert(file && hostName, 'set COMMAND_FILE and HOST_NAME in the environment');
 
-const { browser, page } = await openBrowser();
+const { SERVER_CERTIFICATE: certificate, TOKEN_FILE: tokenFile, FLEET: fleet } = process.env;
+
+/**
+ * Makes Chromium find the server on this machine, and trust its certificate.
+ * @param {string} path
+ */
+function trusting(path) {
+  const { publicKey } = new X509Certificate(readFileSync(path));
+  const hash = createHash('sha256').update(publicKey.export({ type: 'spki', format: 'der' }));
+  return [
+    `--ignore-certificate-errors-spki-list=${hash.digest('base64')}`,
+    `--host-resolver-rules=MAP ${new URL(settings.baseUrl).hostname} 127.0.0.1`,
+    '--no-proxy-server',
+  ];
+}
+
+const { browser, page } = await openBrowser(certificate ? trusting(certificate) : []);
 page.setDefaultTimeout(300_000);
 await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
 await page.goto(`${settings.baseUrl}/install`);
@@ -20,17 +38,23 @@ page.on('request', (request) => {
     problems.push(`the token was sent to ${new URL(request.url()).pathname}`);
   }
 });
+if (fleet) await page.getByLabel('Expected fleet').selectOption(fleet);
 await page.getByLabel('Site type').fill('edge');
 await page.getByLabel('Site ID').fill('0042');
 await page.getByRole('button', { name: 'New token' }).click();
 await page.getByRole('button', { name: 'Show the command' }).click();
 await page.getByRole('button', { name: 'Copy the command' }).click();
 writeFileSync(file, await page.evaluate(() => navigator.clipboard.readText()), { mode: 0o600 });
+if (tokenFile) {
+  await page.getByRole('button', { name: 'Copy the token' }).click();
+  const token = await page.evaluate(() => navigator.clipboard.readText());
+  writeFileSync(tokenFile, token, { mode: 0o600 });
+}
 console.log('copied');
 
 const arrivals = page.getByRole('list', { name: 'Connected hosts' });
 await arrivals.getByRole('link', { name: hostName }).waitFor();
-await arrivals.getByText('fleet hosts, collector').waitFor();
+await arrivals.getByText(`fleet ${fleet ?? 'hosts'}, collector`).waitFor();
 await examine(page, 'add-host');
 await browser.close();
 // The server answers so while it gets the installer ready, and the page waits.

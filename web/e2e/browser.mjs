@@ -38,7 +38,8 @@ export const PHONE = { width: 390, height: 844 };
 /** @type {string[]} */
 export const problems = [];
 
-export async function openBrowser() {
+/** @param {string[]} [flags] further options of Chromium */
+export async function openBrowser(flags = []) {
   const browser = await chromium.launch({
     executablePath: settings.chromium,
     args: [
@@ -52,6 +53,7 @@ export async function openBrowser() {
       '--disable-sync',
       // A page lives for about a second, too short for V8's optimizing compilers to pay off.
       '--js-flags=--no-opt --no-maglev --single-threaded-gc',
+      ...flags,
     ],
   });
   const context = await browser.newContext({ viewport: DESKTOP, reducedMotion: 'reduce' });
