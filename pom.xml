@@ -27,6 +27,8 @@
     <nullaway.version>0.14.3</nullaway.version>
     <!-- The release workflow sets it to the URL of its repository, whose signatures servers trust. -->
     <brand.repository>local</brand.repository>
+    <!-- The scripts set it; BuildCommit reads it from the manifest. -->
+    <build.commit>unknown</build.commit>
     <skipUi>false</skipUi>
     <uiDirectory>${project.basedir}/web/dist</uiDirectory>
     <testForks>3</testForks>
@@ -393,6 +395,7 @@
             </manifest>
             <manifestEntries>
               <Implementation-Vendor>${brand.repository}</Implementation-Vendor>
+              <Specification-Version>${build.commit}</Specification-Version>
             </manifestEntries>
           </archive>
         </configuration>

@@ -4444,6 +4444,9 @@ components:
          opampUrl]
       properties:
         version: {type: string}
+        commit:
+          type: string
+          description: Git commit that this replica was built from, with -dirty after local changes; absent if unknown
         replicaId: {type: string, description: The replica that handled the request}
         leaderId: {type: string, description: ID of the replica that is the leader}
         replicas:

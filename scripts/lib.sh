@@ -55,6 +55,43 @@ commit_date() {
   date -u -d "@$(commit_time)" +%Y-%m-%dT%H:%M:%SZ 2>/dev/null || date -u -r "$(commit_time)" +%Y-%m-%dT%H:%M:%SZ
 }
 
+# The version of archives and packages. A snapshot gets the time of its commit, because apt, dnf and the updater upgrade
+# only to a higher version.
+build_version() {
+  local version=${MYRIARCH_VERSION:-} pattern='^[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z]+(\.[0-9A-Za-z]+)*)?$'
+  if [ -z "$version" ]; then
+    version=$(project_version)
+    [[ $version != *-SNAPSHOT ]] || version+=.$(commit_date | tr -cd 0-9)
+  fi
+  [[ $version =~ $pattern ]] || fail "$version is not a version such as 1.2.0 or 1.2.0-rc.1; check MYRIARCH_VERSION"
+  echo "$version"
+}
+
+# The commit of this checkout, with "-dirty" if a file is changed or a source is added. Without Git data: "unknown".
+build_commit() {
+  local commit changes
+  # Without .git, Git would report a repository further up.
+  if [ -e "$root/.git" ] && commit=$(git -C "$root" rev-parse -q --verify HEAD 2>/dev/null) &&
+    changes=$(git -C "$root" --no-optional-locks status --porcelain --untracked-files=no &&
+      git -C "$root" ls-files --others --exclude-standard api deploy scripts src web); then
+    echo "$commit${changes:+-dirty}"
+  else
+    echo unknown
+  fi
+}
+
+# Writes the version and commit into the manifest of $1, a copy of myriarch.jar. Maven's jar can name an earlier commit,
+# because a commit that changes no source causes no build.
+stamp_jar() {
+  local version output
+  version=$(build_version)
+  printf 'Implementation-Version: %s\nSpecification-Version: %s\n' "$version" "$(build_commit)" >"$1.manifest"
+  # jar warns about each attribute that it replaces.
+  output=$("$JAVA_HOME/bin/jar" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --update --file "$1" \
+    --manifest "$1.manifest" --date "$(commit_date)" 2>&1) || fail "$output"
+  rm "$1.manifest"
+}
+
 # Prints a tar file of path $2 in folder $1 that says nothing of who made it, or when. Needs GNU tar.
 pack() {
   "$(command -v gtar || echo tar)" -C "$1" --sort=name --mtime="@$(commit_time)" --owner=0 --group=0 --numeric-owner \
@@ -177,8 +214,13 @@ ensure_built() {
       started=$(mktemp)
       # Windows gets only the updater, which has no UI.
       is_windows || build_step "building the web UI" "$root/scripts/tools/build-web"
+      # Maven would leave the former version of an updated library there.
+      for library in "$root"/target/lib/*.jar; do
+        grep -qF "/${library##*/}" "$root/src/build/third-party-jars.sha256" || rm -f "$library"
+      done
       build_step "compiling the server (a minute or two)" \
-        maven_compile -q package -DskipUi=true -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}"
+        maven_compile -q package -DskipUi=true -Dmaven.test.skip=true "-Dbrand.repository=${MYRIARCH_REPOSITORY:-local}" \
+        "-Dbuild.commit=$(build_commit)"
       mv "$started" "$root/target/.built"
     fi
   ) 9>"$root/target/.build-lock"

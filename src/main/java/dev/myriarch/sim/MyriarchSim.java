@@ -1,17 +1,21 @@
 package dev.myriarch.sim;
 
 import dev.myriarch.lib.base.GracefulShutdown;
+import dev.myriarch.lib.base.names.BuildCommit;
 import dev.myriarch.lib.base.output.EscapingLogFormatter;
 import dev.myriarch.lib.settings.ConfigException;
 import java.time.Duration;
+import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IVersionProvider;
 
 /** The command line of the simulator. */
 @Command(
         name = "myriarch-sim",
         description = "Simulates a fleet of agents against an OpAMP server.",
-        mixinStandardHelpOptions = true)
+        mixinStandardHelpOptions = true,
+        versionProvider = MyriarchSim.Version.class)
 public final class MyriarchSim {
     private static final int WIDTH = 100;
 
@@ -38,5 +42,16 @@ public final class MyriarchSim {
                     }
                     throw problem;
                 });
+    }
+
+    /** The version of this build, from the manifest of the jar. */
+    static final class Version implements IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            String version =
+                    Objects.requireNonNullElse(
+                            MyriarchSim.class.getPackage().getImplementationVersion(), "dev");
+            return new String[] {"myriarch-sim " + version + BuildCommit.versionSuffix()};
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.myriarch.updater;
 
 import dev.myriarch.lib.base.GracefulShutdown;
+import dev.myriarch.lib.base.names.BuildCommit;
 import dev.myriarch.lib.base.output.EscapingLogFormatter;
 import dev.myriarch.lib.settings.ConfigException;
 import dev.myriarch.updater.install.IoErrors;
@@ -119,13 +120,13 @@ public final class MyriarchUpdater {
 
         @Override
         public String[] getVersion() {
-            return new String[] {"myriarch-updater " + current()};
+            return new String[] {"myriarch-updater " + current() + BuildCommit.versionSuffix()};
         }
     }
 
     @Command(
             name = "version",
-            description = "Prints the version, as --version does.",
+            description = "Prints the version. --version adds the commit.",
             mixinStandardHelpOptions = true)
     static final class VersionCommand implements Runnable {
         @Spec private @Nullable CommandSpec spec;
@@ -133,7 +134,8 @@ public final class MyriarchUpdater {
         @Override
         public void run() {
             PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-            out.println(new Version().getVersion()[0]);
+            // Installers take the rest of this line as the version.
+            out.println("myriarch-updater " + Version.current());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.myriarch.app.settings;
 
+import dev.myriarch.lib.base.names.BuildCommit;
 import java.util.Optional;
 import picocli.CommandLine.IVersionProvider;
 
@@ -18,6 +19,6 @@ public final class Version implements IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        return new String[] {"myriarchd " + current()};
+        return new String[] {"myriarchd " + current() + BuildCommit.versionSuffix()};
     }
 }

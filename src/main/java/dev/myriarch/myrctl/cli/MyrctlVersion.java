@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.cli;
 
+import dev.myriarch.lib.base.names.BuildCommit;
 import java.util.Optional;
 import picocli.CommandLine.IVersionProvider;
 
@@ -13,6 +14,6 @@ public final class MyrctlVersion implements IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        return new String[] {"myrctl " + current()};
+        return new String[] {"myrctl " + current() + BuildCommit.versionSuffix()};
     }
 }

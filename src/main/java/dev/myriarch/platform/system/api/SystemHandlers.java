@@ -1,6 +1,7 @@
 package dev.myriarch.platform.system.api;
 
 import dev.myriarch.lib.base.SemanticVersion;
+import dev.myriarch.lib.base.names.BuildCommit;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.http.rest.ApiResponse;
 import dev.myriarch.platform.domain.FleetScope;
@@ -91,6 +92,7 @@ public final class SystemHandlers {
         DatabaseVersion version = database.get();
         return new SystemInfoDto(
                 server.version(),
+                BuildCommit.current(),
                 server.replica(),
                 leader,
                 alive.stream()
