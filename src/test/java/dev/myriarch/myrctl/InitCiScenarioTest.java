@@ -98,17 +98,64 @@ final class InitCiScenarioTest {
 
     @Test
     void asWrittenTheySayWhatHasToBeSet() throws Exception {
-        init("github");
-        init("gitlab");
+        assertThat(init("github"))
+                .contains("myrctl.yaml, set MYRCTL_REPOSITORY", "the secret MYRCTL_TOKEN");
+        assertThat(init("gitlab")).contains("set MYRCTL_COMMIT", "MYRCTL_GITLAB_TOKEN");
 
         for (Run run : List.of(github(Map.of()), gitlab(Map.of()))) {
             assertThat(run.exitCode()).isEqualTo(1);
             assertThat(run.output())
-                    .contains("set MYRCTL_URL and MYRCTL_SHA256 in ")
+                    .contains("set MYRCTL_REPOSITORY and MYRCTL_COMMIT ")
                     .contains("scripts/package/myrctl")
                     .doesNotContain("valid");
         }
         assertThat(Path.of("scripts/package/myrctl")).isExecutable();
+    }
+
+    @Test
+    void buildsThePinnedCommitOnceAndRefusesABranch() throws Exception {
+        Skip.unlessInstalled("mvn", InitCiScenarioTest.class);
+        Run source =
+                bash(
+                        folder,
+                        """
+                        set -e
+                        export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a
+                        git init -qb main source && cd source && mkdir -p scripts/package
+                        cat >scripts/package/myrctl <<'END'
+                        #!/bin/sh
+                        echo "building with token [$MYRCTL_SOURCE_TOKEN]"
+                        cd "$(dirname "$0")/../.." && mkdir target && cp "$BUILT" target/myrctl-1.tar.gz
+                        END
+                        chmod +x scripts/package/myrctl
+                        git add . && git commit -qm pinned && git rev-parse HEAD
+                        git rm -qr scripts && git commit -qm later
+                        """,
+                        System.getenv());
+        Map<String, String> variables = new TreeMap<>();
+        variables.put("BUILT", archive.toString());
+        variables.put("MYRCTL_REPOSITORY", folder.resolve("source").toUri().toString());
+        variables.put("MYRCTL_COMMIT", source.output().strip());
+        variables.put("MYRCTL_SOURCE_TOKEN", FakeForge.TOKEN);
+        init("github");
+        init("gitlab");
+
+        for (Run first : List.of(github(variables), gitlab(variables))) {
+            assertThat(first.output()).contains("building with token []", "gitops is valid: ");
+            assertThat(first.exitCode()).isZero();
+        }
+        for (Run second : List.of(github(variables), gitlab(variables))) {
+            assertThat(second.output()).contains("gitops is valid: ").doesNotContain("building");
+        }
+        variables.put("MYRCTL_COMMIT", "main");
+        for (Run branch : List.of(github(variables), gitlab(variables))) {
+            assertThat(branch.output()).contains("a full hash");
+            assertThat(branch.exitCode()).isEqualTo(1);
+        }
+        bash(folder.resolve("gitlab"), "git init -q && git add .", System.getenv());
+        assertThat(gitlab(archiveVariables()).output())
+                .contains("remove .myrctl-cache from Git")
+                .doesNotContain("valid");
     }
 
     @Test
@@ -334,9 +381,10 @@ final class InitCiScenarioTest {
     }
 
     /** A new repository in a folder with the name of the CI. */
-    private void init(String ci) {
+    private String init(String ci) {
         CommandRun run = CommandRun.in(folder, "init", ci, "--ci", ci);
         assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.out();
     }
 
     private void breakFleet(String ci) throws IOException {
@@ -374,12 +422,22 @@ final class InitCiScenarioTest {
         Map<String, String> environment = environment(map(workflow, "env"), variables);
         environment.put("RUNNER_TEMP", temporary.toString());
         environment.put("GITHUB_PATH", path.toString());
+        Path exported = Files.createFile(temporary.resolve("env"));
+        environment.put("GITHUB_ENV", exported.toString());
+        // Stands in for the actions that restore and save this directory.
+        Files.createSymbolicLink(
+                temporary.resolve("myrctl-cache"),
+                Files.createDirectories(folder.resolve("cache")));
         Value.Mapping job = map(map(workflow, "jobs"), "validate");
         Run all = new Run(0, "");
         for (Value step : list(job, "steps")) {
             Map<String, Value> entries = ((Value.Mapping) step).entries();
-            if (runs(entries, all.exitCode() != 0, event, environment)
-                    && entries.get("run") instanceof Value.Text(String script)) {
+            for (String line : Files.readAllLines(exported)) {
+                String[] assignment = line.split("=", 2);
+                environment.put(assignment[0], assignment[1]);
+            }
+            if (entries.get("run") instanceof Value.Text(String script)
+                    && runs(entries, all.exitCode() != 0, event, environment)) {
                 List<String> folders = new ArrayList<>(Files.readAllLines(path));
                 folders.add(System.getenv("PATH"));
                 environment.put("PATH", String.join(":", folders));
@@ -423,6 +481,10 @@ final class InitCiScenarioTest {
                         isPullRequest,
                         "github.actor != 'dependabot[bot]'",
                         true,
+                        "env.BUILD_MYRCTL == 'yes'",
+                        environment.containsKey("BUILD_MYRCTL"),
+                        "env.ARCHIVE != ''",
+                        environment.containsKey("ARCHIVE"),
                         "env.MYRCTL_SERVER != ''",
                         !environment.getOrDefault("MYRCTL_SERVER", "").isEmpty());
         List<String> asked = List.of(condition.split(" && "));
@@ -432,7 +494,9 @@ final class InitCiScenarioTest {
 
     private static String evaluated(String text, Map<String, String> event) {
         String name = text.replaceFirst("^\\$\\{\\{ (.*) }}$", "$1");
-        return Objects.requireNonNull(event.get(name), name);
+        return name.equals("secrets.MYRCTL_SOURCE_TOKEN")
+                ? FakeForge.TOKEN
+                : Objects.requireNonNull(event.get(name), name);
     }
 
     /**

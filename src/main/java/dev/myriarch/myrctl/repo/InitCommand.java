@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.names.BuildCommit;
 import dev.myriarch.lib.base.names.DefaultCollector;
 import dev.myriarch.lib.base.names.HostSecretNames;
 import dev.myriarch.myrctl.cli.CliContext;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
@@ -170,7 +172,7 @@ public final class InitCommand implements Callable<Integer> {
     private void writeAll(SequencedMap<String, byte[]> files) {
         Path root = cli.resolve(folder);
         if (!ci.file.isEmpty()) {
-            files.put(ci.file, content(ci.file));
+            files.put(ci.file, workflow());
         }
         for (String file : files.keySet()) {
             if (Files.exists(root.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
@@ -183,6 +185,9 @@ public final class InitCommand implements Callable<Integer> {
             write(root.resolve(file), content);
             cli.out().println("created " + cli.shown(folder.resolve(file)));
         });
+        if (!ci.file.isEmpty()) {
+            printCiSettings();
+        }
         if (gateway.contains("${")) {
             cli.out()
                     .println(
@@ -199,6 +204,62 @@ public final class InitCommand implements Callable<Integer> {
      * Gitea and Forgejo run GitHub's workflow, without its merge queue. Their users have no type;
      * the user of a job's token has the ID -2.
      */
+    private byte[] workflow() {
+        String text =
+                new String(
+                        resource(ci == Ci.gitlab ? ci.file : Ci.github.file),
+                        StandardCharsets.UTF_8);
+        if (ci == Ci.gitea || ci == Ci.forgejo) {
+            text =
+                    text.replace(Ci.github.file, ci.file)
+                            .replace("  merge_group:\n", "")
+                            .replace(".user.type == \"Bot\"", ".user.id == -2");
+        }
+        return text.replace(
+                        "MYRCTL_REPOSITORY: \"",
+                        "MYRCTL_REPOSITORY: \"" + ownRepository().orElse(""))
+                .replace("MYRCTL_COMMIT: \"", "MYRCTL_COMMIT: \"" + ownCommit().orElse(""))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void printCiSettings() {
+        String note = "note: in %s, set ".formatted(cli.shown(folder.resolve(ci.file)));
+        String secret = ci == Ci.gitlab ? "masked variable" : "secret";
+        if (ownRepository().isEmpty()) {
+            cli.out()
+                    .println(
+                            note
+                                    + "MYRCTL_REPOSITORY to the https URL of myriarch's Git repository; a private one needs the "
+                                    + secret
+                                    + " MYRCTL_SOURCE_TOKEN");
+        }
+        if (ownCommit().isEmpty()) {
+            cli.out()
+                    .println(
+                            note
+                                    + "MYRCTL_COMMIT to the commit that \"myriarchd --version\" prints");
+        }
+        cli.out()
+                .println(
+                        "note: for a plan of each change, set MYRCTL_SERVER and the "
+                                + secret
+                                + " MYRCTL_TOKEN");
+        if (ci == Ci.gitlab) {
+            cli.out().println("note: for comments, set the masked variable MYRCTL_GITLAB_TOKEN");
+        }
+    }
+
+    /** Only a release names its repository. */
+    private static Optional<String> ownRepository() {
+        return Optional.ofNullable(InitCommand.class.getPackage().getImplementationVendor())
+                .filter(url -> url.matches("https://[\\w.:/-]+"));
+    }
+
+    /** Empty for a build with local changes, which CI cannot fetch. */
+    private static Optional<String> ownCommit() {
+        return BuildCommit.current().filter(commit -> commit.matches("[0-9a-f]{40}"));
+    }
+
     private byte[] content(String file) {
         if (file.equals(BLUEPRINT) && usesHostSecrets) {
             return new String(resource(file), StandardCharsets.UTF_8)
@@ -217,14 +278,7 @@ public final class InitCommand implements Callable<Integer> {
                     .replace(EXAMPLE_GATEWAY, value)
                     .getBytes(StandardCharsets.UTF_8);
         }
-        if (!file.equals(Ci.gitea.file) && !file.equals(Ci.forgejo.file)) {
-            return resource(file);
-        }
-        return new String(resource(Ci.github.file), StandardCharsets.UTF_8)
-                .replace(Ci.github.file, file)
-                .replace("  merge_group:\n", "")
-                .replace(".user.type == \"Bot\"", ".user.id == -2")
-                .getBytes(StandardCharsets.UTF_8);
+        return resource(file);
     }
 
     /** Without dots in front of names: they would be hidden among the sources. */

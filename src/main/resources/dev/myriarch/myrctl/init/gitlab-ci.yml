@@ -5,32 +5,61 @@
 #   MYRCTL_GITLAB_TOKEN              the comment: a project access token with the role Reporter and "api";
 #                                    a personal one on GitLab.com's Free plan
 myrctl:
-  # Any image with glibc, curl, tar and git will do; myrctl brings its own Java.
+  # A build installs its tools from Debian 13. With MYRCTL_URL, any image with glibc, curl, tar and git will do.
   image: buildpack-deps:trixie-scm
   rules:
     # Includes merged results pipelines and merge trains.
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
   variables:
-    # Where the archive of myrctl is, and its SHA-256. "scripts/package/myrctl" in a checkout of
-    # myriarch makes it and prints the sum; put it where the runners can fetch it. Variables of the
-    # project or group with these names win.
+    # The job builds myrctl from this commit (a full hash) of myriarch's Git repository (an https URL), and
+    # caches it. A private repository needs a token that can read it, in the variable MYRCTL_SOURCE_TOKEN.
+    MYRCTL_REPOSITORY: ""
+    MYRCTL_COMMIT: ""
+    # With these, it downloads an archive of "scripts/package/myrctl" instead, and checks its SHA-256.
     MYRCTL_URL: ""
     MYRCTL_SHA256: ""
     # The collector that checks the configurations and runs the pipeline tests: "auto" downloads each
     # fleet's version, a path names your own build, and empty runs none.
     MYRCTL_COLLECTOR: auto
     GIT_DEPTH: "0"
+  # myrctl and the collectors.
+  cache:
+    key: myrctl-$MYRCTL_COMMIT
+    paths: [.myrctl-cache]
+    when: always
   before_script:
     - |
-      if [ -z "$MYRCTL_URL" ] || [ -z "$MYRCTL_SHA256" ]; then
-        echo "set MYRCTL_URL and MYRCTL_SHA256 in .gitlab-ci.yml or in the variables of the project: the archive that scripts/package/myrctl of myriarch makes, and its SHA-256"
+      export MYRCTL_CACHE_DIR="$PWD/.myrctl-cache"
+      if [ -n "$(git ls-files .myrctl-cache 2>/dev/null)" ]; then
+        echo "remove .myrctl-cache from Git: the job would run the programs in it"
         exit 1
       fi
+      mkdir -p "$MYRCTL_CACHE_DIR"
+      if [ -n "$MYRCTL_URL" ] && [ -n "$MYRCTL_SHA256" ]; then
+        archive=$(mktemp)
+        curl -fsSL --retry 3 -o "$archive" "$MYRCTL_URL"
+        echo "$MYRCTL_SHA256  $archive" | sha256sum -c -
+      elif [ -z "$MYRCTL_URL" ] && [ -n "$MYRCTL_REPOSITORY" ] && echo "$MYRCTL_COMMIT" | grep -qEx '[0-9a-f]{40}'; then
+        archive=$MYRCTL_CACHE_DIR/myrctl-$MYRCTL_COMMIT-$(uname -m).tar.gz
+      else
+        echo "set MYRCTL_REPOSITORY and MYRCTL_COMMIT (a full hash) in .gitlab-ci.yml, or MYRCTL_URL and MYRCTL_SHA256 for an archive of scripts/package/myrctl"
+        exit 1
+      fi
+    - |
+      if [ ! -f "$archive" ]; then
+        command -v mvn >/dev/null ||
+          { apt-get -qq update && apt-get -qq install -y --no-install-recommends openjdk-25-jdk-headless maven nodejs npm binutils; }
+        source=$(mktemp -d)
+        git init -q "$source"
+        git -C "$source" -c "credential.helper=!f() { echo username=token; echo \"password=\$MYRCTL_SOURCE_TOKEN\"; }; f" \
+          fetch -q --depth 1 "$MYRCTL_REPOSITORY" "$MYRCTL_COMMIT"
+        git -C "$source" checkout -q "$MYRCTL_COMMIT"
+        env -u MYRCTL_SOURCE_TOKEN -u MYRCTL_TOKEN -u MYRCTL_GITLAB_TOKEN "$source/scripts/package/myrctl"
+        mv "$source"/target/myrctl-*.tar.gz "$archive"
+      fi
     - myrctl_home=$(mktemp -d)
-    - curl -fsSL --retry 3 -o "$myrctl_home/myrctl.tar.gz" "$MYRCTL_URL"
-    - echo "$MYRCTL_SHA256  $myrctl_home/myrctl.tar.gz" | sha256sum -c -
-    - tar -xzf "$myrctl_home/myrctl.tar.gz" -C "$myrctl_home" --strip-components=1
+    - tar -xzf "$archive" -C "$myrctl_home" --strip-components=1
     - export PATH="$myrctl_home/bin:$PATH"
   script:
     # Each step that knows more writes the comment anew.

@@ -10,9 +10,11 @@ on:
 permissions:
   contents: read
 env:
-  # Where the archive of myrctl is, and its SHA-256. "scripts/package/myrctl" in a checkout of
-  # myriarch makes it and prints the sum; put it where the runners can fetch it. Both stand here and
-  # not in variables of the repository, so that a review sees them and forks have them.
+  # The job builds myrctl from this commit (a full hash) of myriarch's Git repository (an https URL), and
+  # caches it. A private repository needs a token that can read it, in the secret MYRCTL_SOURCE_TOKEN.
+  MYRCTL_REPOSITORY: ""
+  MYRCTL_COMMIT: ""
+  # With these, it downloads an archive of "scripts/package/myrctl" instead, and checks its SHA-256.
   MYRCTL_URL: ""
   MYRCTL_SHA256: ""
   # Address of your myriarch server, for the plan; empty: none.
@@ -31,16 +33,52 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
-      - name: Get myrctl
+      - name: Restore myrctl and the collectors
+        id: cache
+        uses: actions/cache/restore@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
+        with:
+          path: ${{ runner.temp }}/myrctl-cache
+          key: myrctl-${{ runner.arch }}-${{ env.MYRCTL_COMMIT }}
+          restore-keys: myrctl-${{ runner.arch }}-${{ env.MYRCTL_COMMIT }}-
+      - name: Find myrctl
         run: |
-          if [ -z "$MYRCTL_URL" ] || [ -z "$MYRCTL_SHA256" ]; then
-            echo "::error title=myrctl::set MYRCTL_URL and MYRCTL_SHA256 in .github/workflows/myrctl.yaml: the archive that scripts/package/myrctl of myriarch makes, and its SHA-256"
+          MYRCTL_CACHE_DIR=$RUNNER_TEMP/myrctl-cache
+          mkdir -p "$MYRCTL_CACHE_DIR"
+          if [ -n "$MYRCTL_URL" ] && [ -n "$MYRCTL_SHA256" ]; then
+            archive=$(mktemp)
+            curl -fsSL --retry 3 -o "$archive" "$MYRCTL_URL"
+            echo "$MYRCTL_SHA256  $archive" | sha256sum -c -
+          elif [ -z "$MYRCTL_URL" ] && [ -n "$MYRCTL_REPOSITORY" ] && echo "$MYRCTL_COMMIT" | grep -qEx '[0-9a-f]{40}'; then
+            archive=$MYRCTL_CACHE_DIR/myrctl-$MYRCTL_COMMIT-$(uname -m).tar.gz
+          else
+            echo "::error title=myrctl::set MYRCTL_REPOSITORY and MYRCTL_COMMIT (a full hash) in .github/workflows/myrctl.yaml, or MYRCTL_URL and MYRCTL_SHA256 for an archive of scripts/package/myrctl"
             exit 1
           fi
-          curl -fsSL --retry 3 -o "$RUNNER_TEMP/myrctl.tar.gz" "$MYRCTL_URL"
-          echo "$MYRCTL_SHA256  $RUNNER_TEMP/myrctl.tar.gz" | sha256sum -c -
+          printf '%s\n' "MYRCTL_CACHE_DIR=$MYRCTL_CACHE_DIR" "ARCHIVE=$archive" >>"$GITHUB_ENV"
+          [ -f "$archive" ] || echo BUILD_MYRCTL=yes >>"$GITHUB_ENV"
+      - if: env.BUILD_MYRCTL == 'yes'
+        uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+        with: {distribution: temurin, java-version: "25", overwrite-settings: false}
+      - if: env.BUILD_MYRCTL == 'yes'
+        uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
+        with: {node-version: "24"}
+      - name: Build myrctl
+        if: env.BUILD_MYRCTL == 'yes'
+        env:
+          MYRCTL_SOURCE_TOKEN: ${{ secrets.MYRCTL_SOURCE_TOKEN }}
+        run: |
+          command -v mvn >/dev/null || { apt-get -qq update && apt-get -qq install -y maven binutils; }
+          source=$(mktemp -d)
+          git init -q "$source"
+          git -C "$source" -c "credential.helper=!f() { echo username=token; echo \"password=\$MYRCTL_SOURCE_TOKEN\"; }; f" \
+            fetch -q --depth 1 "$MYRCTL_REPOSITORY" "$MYRCTL_COMMIT"
+          git -C "$source" checkout -q "$MYRCTL_COMMIT"
+          env -u MYRCTL_SOURCE_TOKEN "$source/scripts/package/myrctl"
+          mv "$source"/target/myrctl-*.tar.gz "$ARCHIVE"
+      - name: Unpack myrctl
+        run: |
           mkdir "$RUNNER_TEMP/myrctl"
-          tar -xzf "$RUNNER_TEMP/myrctl.tar.gz" -C "$RUNNER_TEMP/myrctl" --strip-components=1
+          tar -xzf "$ARCHIVE" -C "$RUNNER_TEMP/myrctl" --strip-components=1
           echo "$RUNNER_TEMP/myrctl/bin" >>"$GITHUB_PATH"
       # Each step that knows more writes the comment anew.
       - run: myrctl validate gitops --strict ${MYRCTL_COLLECTOR:+"--collector=$MYRCTL_COLLECTOR"} --output github --output "markdown=$RUNNER_TEMP/comment.md"
@@ -107,3 +145,14 @@ jobs:
           else
             api -d "@$RUNNER_TEMP/comment.json" "$comments/$NUMBER/comments" >/dev/null
           fi
+      # The key follows the names of the files, so only a new myrctl or collector is uploaded, also after a failed check.
+      - name: List the cache
+        if: always() && env.ARCHIVE != ''
+        run: |
+          files=$(cd "$MYRCTL_CACHE_DIR" && find . -type f | sort | sha256sum | cut -c-16)
+          echo "CACHE_KEY=myrctl-$RUNNER_ARCH-$MYRCTL_COMMIT-$files" >>"$GITHUB_ENV"
+      - if: always() && env.ARCHIVE != '' && env.CACHE_KEY != steps.cache.outputs.cache-matched-key
+        uses: actions/cache/save@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
+        with:
+          path: ${{ runner.temp }}/myrctl-cache
+          key: ${{ env.CACHE_KEY }}
