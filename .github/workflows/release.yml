@@ -32,6 +32,8 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - if: runner.os == 'Linux'
+        run: sudo apt-get update -qq && sudo apt-get install -y -qq rpm
       - run: scripts/release --dry-run dist
       # Packaging goes on without a cache, for example after a timeout on a busy runner.
       - name: Require the AOT caches

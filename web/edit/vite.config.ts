@@ -11,5 +11,6 @@ export default defineConfig({
     emptyOutDir: true,
     target: 'es2022',
     assetsInlineLimit: 0,
+    license: { fileName: 'third-party-licenses.txt' }, // the SBOM is made from it
   },
 });

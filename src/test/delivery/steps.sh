@@ -44,7 +44,8 @@ block() {
     inside && $1 == "```" { exit }
     inside { print substr($0, indent) }
     $1 == "```" language && ++seen == wanted { inside = 1; indent = index($0, "`") }
-    END { exit !inside }' "$root/docs/operate/$1" | sed "s/VERSION/$version/g; s/amd64/$machine/g"
+    END { exit !inside }' "$root/docs/operate/$1" |
+    sed -E "/\.(tar\.gz|deb|rpm)/s/VERSION/$(build_version)/g; s/VERSION/$version/g; s/amd64/$machine/g"
 }
 
 # Runs the commands in block $2 of the page $1, by the shell that follows or by bash. A script of sed in $edit

@@ -25,6 +25,7 @@ final class PackagingScriptsTest {
             """
             (cd "$SOURCE" && cp -R --parents scripts examples/quickstart deploy/systemd pom.xml LICENSE THIRD_PARTY_NOTICES "$CHECKOUT")
             mkdir -p api src/main src/build web docs/operate target/lib jdk/bin
+            echo '#!/bin/sh\ntouch "$2/$3"' >scripts/package/sbom
             echo 'JAVA_VERSION="25"' >jdk/release
             touch docs/operate/runbooks.md target/lib/a.jar target/myriarch.jar target/.built
             """;
@@ -66,6 +67,7 @@ final class PackagingScriptsTest {
         Files.createDirectory(checkout);
         run(0, CHECKOUT);
         fake("javac", "");
+        fake("jar", "");
         fake("jpackage", JPACKAGE);
         fake("myriarch-sim", "echo $$ >>pids; exec sleep 600");
     }
@@ -184,7 +186,7 @@ final class PackagingScriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"server", "updater", "images", "rehearse-server"})
+    @ValueSource(strings = {"server", "updater", "images", "linux", "rehearse-server"})
     void linuxPackagersSaySoFirstOnMacos(String packager) throws IOException {
         fake("uname", "echo Darwin");
         for (String tool : List.of("date", "find", "mkdir", "readlink", "sed")) {
@@ -192,6 +194,66 @@ final class PackagingScriptsTest {
         }
 
         assertThat(run(1, "scripts/package/" + packager)).hasLineCount(1).contains("Linux");
+    }
+
+    @Test
+    void rehearsalTimeoutOfZeroStartsNoServer() throws IOException {
+        fake("java", JAVA + "touch started");
+
+        assertThat(run(0, "scripts/package/server --rehearsal-timeout 0 dist"))
+                .doesNotContain("timed out");
+        assertThat(checkout.resolve("started")).doesNotExist();
+    }
+
+    @Test
+    void onlyASnapshotGetsTheTimeOfItsCommit() {
+        String script =
+                ". scripts/lib.sh; echo '  <version>%s</version>' >pom.xml; SOURCE_DATE_EPOCH=1767225601 %s build_version";
+
+        assertThat(run(0, script.formatted("1.2.0-SNAPSHOT", "")))
+                .isEqualTo("1.2.0-SNAPSHOT.20260101000001");
+        assertThat(run(0, script.formatted("1.2.0", ""))).isEqualTo("1.2.0");
+        assertThat(run(0, script.formatted("1.2.0", "MYRIARCH_VERSION=2.0.0-rc.1")))
+                .isEqualTo("2.0.0-rc.1");
+        assertThat(run(1, script.formatted("1.2.0", "MYRIARCH_VERSION=v2")))
+                .contains("v2 is not a version");
+    }
+
+    @Test
+    void commitIsDirtyAfterAChangeButNotAfterABuild() {
+        String print = "; . scripts/lib.sh; build_commit";
+        String commit =
+                "git init -q; git add .; git -c user.name=a -c user.email=a -c commit.gpgsign=false commit -qm a";
+        assertThat(run(0, "(cd ..; " + commit + ")" + print)).isEqualTo("unknown");
+        String head = run(0, commit + "; git rev-parse HEAD");
+
+        assertThat(run(0, "mkdir dist; touch dist/a.deb" + print)).isEqualTo(head);
+        assertThat(run(0, "touch src/New.java" + print)).isEqualTo(head + "-dirty");
+        assertThat(run(0, "rm src/New.java; echo >>pom.xml" + print)).isEqualTo(head + "-dirty");
+    }
+
+    /** dpkg passes words, and rpm numbers. */
+    @ParameterizedTest
+    @CsvSource({
+        "myriarch, after_install configure, try-restart",
+        "myriarch, before_remove upgrade, ''",
+        "myriarch, before_remove 1, ''",
+        "myriarch, before_remove remove, disable",
+        "myriarch, before_remove 0, disable",
+        "myrctl, after_install 1, ''",
+        "myrctl, before_remove remove, ''"
+    })
+    void upgradeRestartsTheServerAndOnlyItsRemovalStopsIt(String name, String hook, String action)
+            throws IOException {
+        fake("update-alternatives", "");
+        fake("systemctl", "case $1 in daemon-reload | --quiet) ;; *) echo $1 >>actions ;; esac");
+        String hooks =
+                Files.readString(Path.of("src/build/package/hooks.sh"))
+                        .replace("/run/systemd/system", ".");
+
+        run(0, "touch actions; package=%s\n%s\n%s".formatted(name, hooks, hook));
+
+        assertThat(checkout.resolve("actions")).hasContent(action);
     }
 
     private void fake(String name, String script) throws IOException {

@@ -35,7 +35,7 @@ final class PortabilityTest {
                     "release");
 
     private static final Set<String> NOT_FOR_MACOS =
-            Set.of("check", "package/server", "package/updater", "package/images");
+            Set.of("check", "package/server", "package/updater", "package/images", "package/linux");
     private static final Pattern SCRIPT_REFERENCE = Pattern.compile("(?<=scripts/)[\\w./-]*\\w");
     private static final Pattern OTHER_LOOPBACK_ADDRESS =
             Pattern.compile("(?<![\\d.])127\\.(?!0\\.0\\.[01]\\b)\\d+\\.\\d+\\.\\d*");
