@@ -1,11 +1,12 @@
 # The whole of myriarch on one machine, to try it: the server, its database and a simulated fleet.
-# "docker compose up", then look at the lines that begin with url, username and password.
+# "docker compose up --build", then look at the lines that begin with url, username and password.
 # Nothing here is for production: the configuration comes from examples/quickstart of this checkout.
 name: myriarch
 
 services:
   myriarch:
-    # From the release: docker load -i myriarch_VERSION_linux_amd64.oci.tar
+    build: ../..
+    # Without --build, a loaded image is used: docker load -i myriarch_VERSION_linux_amd64.oci.tar
     image: ${MYRIARCH_IMAGE:-localhost/myriarch:0.1.0-SNAPSHOT}
     command:
       - dev

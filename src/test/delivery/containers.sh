@@ -99,7 +99,8 @@ compose_up() {
   cp -R "$root/deploy/compose" deploy
   cp -R "$root/examples/quickstart" examples
   began=$SECONDS
-  follow containers.md 2 >compose.log 2>&1 || fail "$(tail compose.log)"
+  # The sandbox reaches no registry, so Compose uses the loaded image.
+  edit='s/ --build//' follow containers.md 2 >compose.log 2>&1 || fail "$(tail compose.log)"
   echo "healthy after $((SECONDS - began)) s, at a load of $(cut -d' ' -f1 /proc/loadavg)"
   # It answers a moment before it prints how to sign in.
   await "the server has said all" mentions "ready in" docker compose -p myriarch logs myriarch
