@@ -8420,8 +8420,11 @@ components:
         kind: {type: string, description: "One of receiver, processor, exporter and connector"}
         component: {type: string, description: The component's ID}
         signal: {type: string, description: Absent for each signal}
-        effect: {type: string, description: "Either factor or the entry's effect, such as removed"}
+        effect: {type: string, description: "One of factor, between, and the entry's effect, such as fewer or removed"}
         factor: {type: number, description: Items after the change divided by those before}
+        minFactor: {type: number, description: The lower end of a range}
+        maxFactor: {type: number, description: The upper end of a range}
+        mayBeIdle: {type: boolean, description: True for a new receiver that needs no traffic to be promoted}
         file: {type: string, description: The path in the repository}
         line: {type: integer, description: The entry's line}
     RolloutVolume:
@@ -8439,6 +8442,7 @@ components:
         marginBytesPerDay: {type: number, description: The difference that uneven traffic could explain}
         unmeasuredExporters: {type: array, items: {type: string}, description: Up to 10 exporters with items that are not in the figures}
         inputFell: {type: boolean, description: "True if the receivers that the change touches accept fewer items; changeBytesPerDay then shows no saving"}
+        unconfirmed: {type: boolean, description: "True if changeBytesPerDay is absent because a finding is unresolved"}
     DroppedByRestarts:
       type: object
       description: >-

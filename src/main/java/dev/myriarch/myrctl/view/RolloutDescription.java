@@ -56,13 +56,7 @@ public final class RolloutDescription {
                 Column.of("KIND", "kind"),
                 Column.of("COMPONENT", "component"),
                 Column.of("SIGNAL", "signal"),
-                new Column(
-                        "EFFECT",
-                        each ->
-                                (ResponseFields.text(each, "effect")
-                                                + " "
-                                                + ResponseFields.text(each, "factor"))
-                                        .strip()),
+                new Column("EFFECT", RolloutDescription::declaredEffect),
                 new Column(
                         "FILE",
                         each ->
@@ -155,5 +149,21 @@ public final class RolloutDescription {
                         name,
                         Terms.words(ResponseFields.text(check, "state")),
                         DescriptionBuilder.around(": %s", ResponseFields.text(check, "text")));
+    }
+
+    private static String declaredEffect(Value declaration) {
+        String effect = ResponseFields.text(declaration, "effect");
+        return switch (effect) {
+            case "factor" -> "factor " + ResponseFields.text(declaration, "factor");
+            case "between" ->
+                    "between %s and %s"
+                            .formatted(
+                                    ResponseFields.text(declaration, "minFactor"),
+                                    ResponseFields.text(declaration, "maxFactor"));
+            default ->
+                    declaration.at("mayBeIdle").equals(Value.of(true))
+                            ? effect + ", may be idle"
+                            : effect;
+        };
     }
 }

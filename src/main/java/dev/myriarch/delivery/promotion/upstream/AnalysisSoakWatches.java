@@ -43,7 +43,10 @@ public record AnalysisSoakWatches(AnalysisRounds rounds) implements SoakWatches 
                         .map(Analysis.Doubt::text)
                         .toList();
         boolean isIdle =
-                !unproven.isEmpty() && parts.isEmpty() && !Analyzer.hasProvenPart(analysis);
+                !unproven.isEmpty()
+                        && !analysis.doubts().stream().allMatch(Analysis.Doubt::isDeclaredIdle)
+                        && parts.isEmpty()
+                        && !Analyzer.hasProvenPart(analysis);
         return new Proof(
                 isIdle,
                 unproven,

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
+import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.flow.ByteChange;
 import dev.myriarch.delivery.rollout.flow.InputChange;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
@@ -8,6 +9,7 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSample;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,6 +76,7 @@ final class ByteChanges {
         Map<String, InputChange> inputs = new HashMap<>();
         seen.scope().endpoints().stream()
                 .filter(each -> !each.isExporter() && each.fate() != ChangeScope.Fate.KEPT)
+                .filter(each -> !isDeclaredReduction(seen.expectations(), each))
                 .flatMap(each -> each.keys().stream())
                 .collect(Collectors.groupingBy(ComponentSignal::signal, Collectors.toSet()))
                 .forEach((signal, keys) -> {
@@ -91,6 +94,16 @@ final class ByteChanges {
                                             + variance(after, accepted, _ -> 1)));
                 });
         return inputs;
+    }
+
+    /** A listener's senders may have moved, so its fall is no saving even if it is declared. */
+    private static boolean isDeclaredReduction(
+            Expectations declared, ChangeScope.Endpoint receiver) {
+        ComponentSignal name = receiver.name();
+        return !receiver.isShared()
+                && (declared.declares(name, DeclaredEffect.Type.REMOVED)
+                        || (declared.declares(name, DeclaredEffect.Type.FACTOR)
+                                && declared.factor(name).orElseThrow().low() < 1));
     }
 
     /** The first samples, until they are enough and cover {@link ByteChange#WINDOW}. */

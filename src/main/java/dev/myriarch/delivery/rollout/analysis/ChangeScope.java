@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  * @param affected the members of the pipelines that change, and the extensions that change
  * @param parts what needs traffic to be proven; never empty
  * @param filters in the pipelines that change
+ * @param withExactFactor components whose effect does not depend on the data
  */
 record ChangeScope(
         Kind kind,
@@ -31,7 +32,8 @@ record ChangeScope(
         List<Part> parts,
         List<Filter> filters,
         ChangedPaths paths,
-        GraphDiff graph) {
+        GraphDiff graph,
+        Set<ComponentSignal> withExactFactor) {
 
     enum Kind {
         /** The agent had no configuration, or it is not known. */
@@ -124,7 +126,8 @@ record ChangeScope(
         }
         return all.size() == endpoints.size()
                 ? this
-                : new ChangeScope(kind, all, affected, parts, filters, paths, graph);
+                : new ChangeScope(
+                        kind, all, affected, parts, filters, paths, graph, withExactFactor);
     }
 
     private static Endpoint unrendered(ComponentSignal key, List<ComponentSignal> reported) {

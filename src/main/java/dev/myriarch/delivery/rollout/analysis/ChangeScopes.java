@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.analysis.ChangeScope.Fate;
 import dev.myriarch.delivery.rollout.analysis.ChangeScope.Kind;
 import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
 import dev.myriarch.delivery.rollout.backlog.QueueContent;
+import dev.myriarch.delivery.rollout.expectation.ConfigChange;
 import dev.myriarch.delivery.rollout.graph.ChangedPaths;
 import dev.myriarch.delivery.rollout.graph.GraphDiff;
 import dev.myriarch.delivery.rollout.graph.ReceiverAddress;
@@ -148,7 +149,8 @@ public final class ChangeScopes {
                 List.copyOf(filters),
                 ChangedPaths.of(
                         before, after, names, each -> kind == Kind.PROCESS || differs(each, each)),
-                GraphDiff.of(before, after));
+                GraphDiff.of(before, after),
+                ConfigChange.withExactFactor(before, after));
     }
 
     /**

@@ -9,15 +9,22 @@ import dev.myriarch.delivery.rollout.analysis.series.Comparison.Deviation;
 import dev.myriarch.delivery.rollout.analysis.series.LevelStep;
 import dev.myriarch.delivery.rollout.analysis.series.Series.Range;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
+import dev.myriarch.delivery.rollout.analysis.series.StepSum;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,6 +36,9 @@ import java.util.stream.Stream;
 final class EffectRule {
     /** Intervals after an agent's change in which a small step is put down to it. */
     private static final int ATTRIBUTED = 6;
+
+    /** Intervals for which those reports count in the hosts' sum; later the history merges them. */
+    private static final int SUMMED = 30;
 
     /** Hosts follow a change of the fleet's traffic unequally, so it explains this power of it. */
     private static final double CONTROL_EXPONENT = 1.5;
@@ -42,7 +52,20 @@ final class EffectRule {
     private final Map<ExpectedStep, Symptom> deviations = new LinkedHashMap<>();
     private final Map<Part, String> unconfirmed = new HashMap<>();
     private final Map<Part, String> unmeasurable = new HashMap<>();
+    private final List<ExpectedStep> checked = new ArrayList<>();
     private boolean awaitsReports;
+
+    /**
+     * What the round needs besides the symptoms.
+     *
+     * @param belowRange processors that discard more than their range allows, and their exporters
+     * @param hidden see {@link ExpectedStep#hiddenStep}
+     * @param summands of the receivers that are too noisy to judge on one agent
+     */
+    record Result(
+            Set<ComponentSignal> belowRange,
+            Map<ComponentSignal, Double> hidden,
+            Map<ComponentSignal, StepSum> summands) {}
 
     private EffectRule(RoundInput round, ControlGroup control, Observation seen) {
         this.round = round;
@@ -50,16 +73,14 @@ final class EffectRule {
         this.seen = seen;
         boolean applies =
                 !seen.expectations().equals(Expectations.NONE)
-                        || (isStrict() && (isRecent() || open().findAny().isPresent()));
-        steps =
-                applies && !seen.before().isEmpty()
-                        ? ExpectedSteps.of(seen, round.millis(1))
-                        : List.of();
+                        || (isStrict()
+                                && (isRecent() || isSummed() || open().findAny().isPresent()));
+        steps = applies && !seen.before().isEmpty() ? ExpectedSteps.of(seen, round) : List.of();
     }
 
     /**
-     * @param isProven whether an agent has proven a part. Other hosts have other data, so a
-     *     declared factor then only moves the policy's limits
+     * @param isProven whether an agent has proven a part. Other hosts have other data, so an exact
+     *     factor then only moves the policy's limits
      */
     static EffectRule of(
             RoundInput round, ControlGroup control, Observation seen, Predicate<Part> isProven) {
@@ -73,13 +94,23 @@ final class EffectRule {
     }
 
     private boolean isRecent() {
+        return !round.isWatch() && (seen.isFirstJudgement() || isWithin(ATTRIBUTED, round.now()));
+    }
+
+    private boolean isWithin(int intervals, Instant time) {
+        return time.isBefore(seen.target().verifiedAt().plus(round.intervals(intervals)));
+    }
+
+    private boolean isSummed() {
         return !round.isWatch()
-                && (seen.isFirstJudgement()
-                        || round.now()
-                                .isBefore(
-                                        seen.target()
-                                                .verifiedAt()
-                                                .plus(round.intervals(ATTRIBUTED))));
+                && isWithin(SUMMED, round.now())
+                && seen.scope().endpoints().stream()
+                        .anyMatch(each ->
+                                !each.isExporter() && each.fate() == ChangeScope.Fate.CHANGED);
+    }
+
+    private boolean holdsForEveryHost(ExpectedStep expected) {
+        return expected.factors().isRequired() ? expected.factors().isRange() : isStrict();
     }
 
     private Stream<CheckFinding> open() {
@@ -90,12 +121,13 @@ final class EffectRule {
         List<Part> own = seen.scope().parts().stream().filter(expected::isOn).toList();
         List<Part> parts = own.isEmpty() ? seen.scope().parts() : own;
         boolean isRequired = expected.factors().isRequired();
-        boolean needsProof = isRequired && !parts.stream().allMatch(isProven);
+        boolean needsProof = expected.factors().mustShow() && !parts.stream().allMatch(isProven);
         Optional<Subject> finding =
                 isRequired || isStrict() ? ownFinding(expected) : Optional.empty();
-        if (!needsProof && finding.isEmpty() && (isRequired || !isStrict() || !isRecent())) {
+        if (!needsProof && finding.isEmpty() && !(holdsForEveryHost(expected) && isRecent())) {
             return;
         }
+        checked.add(expected);
         Range traffic = traffic(expected);
         Match match = expected.step().isMeasured() ? expected.match(traffic) : Match.UNKNOWN;
         Optional<Symptom> symptom = symptom(expected, match, traffic, finding);
@@ -130,20 +162,44 @@ final class EffectRule {
                         .isPresent();
     }
 
-    /**
-     * An open finding about a step within the policy's limits, which no other rule would continue.
-     */
+    /** An open finding that the other rules would end too early. */
     private Optional<Subject> ownFinding(ExpectedStep expected) {
         return open().filter(each ->
                         round.isWatch() || each.extent().affected().contains(seen.target().agent()))
-                .filter(each ->
-                        each.measurement()
-                                .filter(figures -> round.limits().contains(figures.factor()))
-                                .isPresent())
+                .filter(each -> isSmallStep(each, expected) || isLargeFall(each, expected))
                 .map(CheckFinding::subject)
-                .filter(each ->
-                        each.equals(expected.subject(true)) || each.equals(expected.subject(false)))
                 .findFirst();
+    }
+
+    private boolean isSmallStep(CheckFinding finding, ExpectedStep expected) {
+        return finding.measurement()
+                        .filter(each -> round.limits().contains(each.factor()))
+                        .isPresent()
+                && (finding.subject().equals(expected.subject(true))
+                        || finding.subject().equals(expected.subject(false)));
+    }
+
+    /**
+     * A fall of traffic that began with the change. {@link LevelRules} sees only the latest
+     * reports, so one burst would end it.
+     */
+    private boolean isLargeFall(CheckFinding finding, ExpectedStep expected) {
+        if (round.isWatch()
+                || expected.step().kind() != LevelStep.Kind.TRAFFIC
+                || !holdsForEveryHost(expected)
+                || !isWithin(ATTRIBUTED, finding.extent().since())) {
+            return false;
+        }
+        // No declaration ends a stop, so the return of the items has to.
+        if (finding.subject().equals(Subject.of(FindingCode.VANISHED, expected.name()))) {
+            return seen.after()
+                            .series(expected.metric())
+                            .last(round.millis(Comparison.WINDOW))
+                            .mean()
+                    < expected.step().before().mean()
+                            * Math.min(round.limits().low(), expected.factors().declared().low());
+        }
+        return finding.subject().equals(expected.subject(true));
     }
 
     private Optional<Symptom> symptom(
@@ -154,11 +210,7 @@ final class EffectRule {
         if (match == Match.SUSPECTED && (seen.isFirstJudgement() || !expected.step().hasLasted())) {
             return Optional.of(deviation(expected, traffic, Grade.SUSPECTED));
         }
-        boolean hasEnded =
-                expected.canRecover()
-                        && (match == Match.MATCHES
-                                || expected.hasReturned(traffic, round.millis(Comparison.FALL)));
-        return finding.filter(_ -> !hasEnded)
+        return finding.filter(each -> !hasEnded(each, expected, match, traffic))
                 .map(each ->
                         new Symptom(
                                 each,
@@ -169,12 +221,21 @@ final class EffectRule {
                                 Optional.empty()));
     }
 
+    private boolean hasEnded(Subject finding, ExpectedStep expected, Match match, Range traffic) {
+        if (expected.factors().isRange() && expected.factors().isRequired()) {
+            return expected.reaches(
+                    expected.factors().expected().times(traffic), finding.code().isVolumeDrop());
+        }
+        return expected.canRecover()
+                && (match == Match.MATCHES
+                        || expected.hasReturned(traffic, round.millis(Comparison.FALL)));
+    }
+
     /** The control group can explain a deviation, and never causes one. */
     private Range traffic(ExpectedStep expected) {
         LevelStep step = expected.step();
         if (!step.isMeasured()
-                || (!expected.factors().isRequired()
-                        && expected.match(Range.ONE) == Match.MATCHES)) {
+                || (!expected.factors().mustShow() && expected.match(Range.ONE) == Match.MATCHES)) {
             return Range.ONE;
         }
         return Range.ONE.including(
@@ -222,8 +283,9 @@ final class EffectRule {
         return own.isFall()
                 ? movement == ListenerSum.Movement.MOVED && !listener.closesAddress()
                 : movement != ListenerSum.Movement.NONE
-                        && !seen.expectations()
-                                .declares(listener.name(), DeclaredEffect.Type.FACTOR);
+                        && (seen.expectations().declaresRange(listener.name())
+                                || !seen.expectations()
+                                        .declares(listener.name(), DeclaredEffect.Type.FACTOR));
     }
 
     /** Why a part's declared effect is neither confirmed nor a finding. */
@@ -244,6 +306,63 @@ final class EffectRule {
     }
 
     EffectSymptoms symptoms() {
-        return new EffectSymptoms(round, seen, steps, deviations);
+        return new EffectSymptoms(round, seen, steps, checked, deviations);
+    }
+
+    /**
+     * @param isFix the agent's baseline has an earlier fault, so its step must not count in a sum
+     */
+    Result result(boolean isFix) {
+        Set<ComponentSignal> belowRange = new HashSet<>();
+        Map<ComponentSignal, Double> hidden = new HashMap<>();
+        Map<ComponentSignal, StepSum> summands = new HashMap<>();
+        for (ExpectedStep each : steps.stream().filter(this::holdsForEveryHost).toList()) {
+            Symptom own = deviations.get(each);
+            if (own == null
+                    && checked.contains(each)
+                    && seen.covers(round.millis(Judge.EVIDENCE))) {
+                each.hiddenStep().ifPresent(share -> hidden.put(each.name(), share));
+            }
+            if (own != null
+                    && own.isCertain()
+                    && own.subject().code().isVolumeDrop()
+                    && each.factors().isRange()
+                    && each.step().kind() == LevelStep.Kind.SHARE) {
+                belowRange.add(each.name());
+                belowRange.addAll(each.exporters());
+            }
+            if (!isFix && isSummed()) {
+                seen.scope()
+                        .endpoint(each.name())
+                        .filter(endpoint -> !endpoint.isExporter())
+                        .flatMap(receiver -> summand(each, receiver))
+                        .ifPresent(sum -> summands.put(each.name(), sum));
+            }
+        }
+        return new Result(belowRange, hidden, summands);
+    }
+
+    private Optional<StepSum> summand(ExpectedStep expected, Endpoint receiver) {
+        LevelStep step =
+                LevelStep.ofFirstReports(
+                        seen.before().series(expected.metric()),
+                        seen.after().series(expected.metric()),
+                        round.millis(1),
+                        ATTRIBUTED);
+        if (!step.isMeasured()
+                || !step.hasLasted()
+                || !Double.isFinite(step.noise())
+                || expected.step().noise() <= ExpectedStep.TRAFFIC_TOLERANCE
+                || !isWithin(ATTRIBUTED, step.after().period().start())) {
+            return Optional.empty();
+        }
+        Deviation own = step.deviation(1);
+        Range allowed = expected.factors().expected();
+        if (receiver.isShared() && haveSendersMoved(receiver, own)) {
+            allowed = allowed.including(step.factor());
+        }
+        return Optional.of(
+                StepSum.of(
+                        step, allowed, control.factor(seen, expected.metric(), own).orElse(1.0)));
     }
 }

@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.analysis.series.Series.Range;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
+import dev.myriarch.delivery.rollout.graph.ChangedPaths;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import java.util.ArrayList;
@@ -23,12 +24,14 @@ import java.util.function.Predicate;
 /**
  * Combines the results of {@link EffectRule} with the symptoms that the policy's limits give. Pure.
  *
- * @param deviations of some of the steps
+ * @param checked the steps that the rule has judged in this round
+ * @param deviations of some of those
  */
 record EffectSymptoms(
         RoundInput round,
         Observation seen,
         List<ExpectedStep> steps,
+        List<ExpectedStep> checked,
         Map<ExpectedStep, Symptom> deviations) {
 
     /**
@@ -52,12 +55,20 @@ record EffectSymptoms(
             if (isAbout && (each.factors().isDeclared() || hasDeclaredSource(chart))) {
                 Range allowed = each.factors().declared().including(1).times(round.limits());
                 double factor = isBytes ? chart.factor() : overCycles(each, chart);
-                if (allowed.contains(factor)) {
+                if (allowed.contains(factor) && (isBytes || keepsRange(each, factor))) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    /** A range already has the room for unlike hosts, so the policy's limits do not add to it. */
+    private static boolean keepsRange(ExpectedStep expected, double latest) {
+        Range declared = expected.factors().declared();
+        return !expected.factors().isRange()
+                || declared.contains(latest)
+                || expected.reaches(declared, latest < 1);
     }
 
     /**
@@ -103,6 +114,7 @@ record EffectSymptoms(
     /** A filter without a factor of its own is covered by those of all exporters behind it. */
     private boolean isDeclaredAtExporters(Symptom symptom) {
         Expectations declared = seen.expectations();
+        boolean hasStopped = symptom.chart().orElseThrow().after() == 0;
         return seen.scope().paths().processors().stream()
                 .filter(each ->
                         symptom.isAbout(Set.of(each.name()))
@@ -112,8 +124,11 @@ record EffectSymptoms(
                                 && each.exporters().stream()
                                         .allMatch(exporter ->
                                                 declared.factor(exporter)
-                                                        .filter(factor -> factor.low() < 1)
-                                                        .isPresent()));
+                                                                .filter(factor -> factor.low() < 1)
+                                                                .isPresent()
+                                                        && !(hasStopped
+                                                                && declared.declaresRange(
+                                                                        exporter))));
     }
 
     private static boolean isLevel(Symptom symptom) {
@@ -168,7 +183,7 @@ record EffectSymptoms(
         });
         // A series that is too noisy for this rule can still be beyond the policy's limits.
         for (ExpectedStep expected : steps) {
-            if (seen.isFirstJudgement()
+            if ((seen.isFirstJudgement() || checked.contains(expected))
                     && (expected.factors().isRequired()
                             || round.rules().pausesOnUndeclaredEffect())) {
                 all.replaceAll(each ->
@@ -176,11 +191,25 @@ record EffectSymptoms(
                                         && each.isCertain()
                                         && isLevel(each)
                                         && each.isAbout(Set.of(expected.name()))
-                                ? withFactors(each, expected)
+                                ? withFactors(each, cause(expected, each))
                                 : each);
             }
         }
         return all;
+    }
+
+    /** An exporter follows a declared processor before it, so that entry is the one to correct. */
+    private ExpectedStep cause(ExpectedStep shown, Symptom symptom) {
+        boolean isFall = symptom.subject().code().isVolumeDrop();
+        return steps.stream()
+                .filter(each ->
+                        each.step().kind() == LevelStep.Kind.SHARE
+                                && each.exporters().contains(shown.name())
+                                && each.factors().isRequired()
+                                && each.step().isMeasured()
+                                && !each.reaches(each.factors().declared(), isFall))
+                .findFirst()
+                .orElse(shown);
     }
 
     private boolean isKnown(Symptom symptom) {
@@ -195,15 +224,7 @@ record EffectSymptoms(
         }
         ComponentSignal name = expected.name();
         double measured = expected.asDeclared(expected.step().factor());
-        String due =
-                expected.factors().isDeclared()
-                        ? "a factor of "
-                                + Figures.number(
-                                        expected.asDeclared(
-                                                expected.factors()
-                                                        .declared()
-                                                        .closestTo(expected.step().factor())))
-                        : "no change";
+        String due = expected.factors().isDeclared() ? due(expected) : "no change";
         String text =
                 "expected %s%s, measured a factor of %s"
                         .formatted(
@@ -215,15 +236,60 @@ record EffectSymptoms(
         if (!round.isWatch()
                 && symptom.subject().code() != FindingCode.VANISHED
                 && seen.scope().kind() != ChangeScope.Kind.PROCESS) {
-            text +=
-                    "; "
-                            + seen.expectations()
-                                    .matchingDeclaration(
-                                            DeclaredEffect.ofFactor(
-                                                    name.component(),
-                                                    Optional.of(name.signal()),
-                                                    measured));
+            text += "; " + declaration(expected, measured, symptom);
         }
         return symptom.graded(symptom.grade(), text);
+    }
+
+    /** As the files have it, if the component has an entry of its own. */
+    private String due(ExpectedStep expected) {
+        Range range =
+                seen.expectations()
+                        .factor(expected.name(), round.directionLimits())
+                        .map(each -> new Range(each.low(), each.high()))
+                        .orElseGet(() ->
+                                Range.of(
+                                        expected.asDeclared(
+                                                expected.factors()
+                                                        .declared()
+                                                        .closestTo(expected.step().factor()))));
+        String low = Figures.number(range.low());
+        if (Double.isInfinite(range.high())) {
+            return "a factor of at least " + low;
+        }
+        return range.low() == range.high()
+                ? "a factor of " + low
+                : "a factor from " + low + " to " + Figures.number(range.high());
+    }
+
+    private String declaration(ExpectedStep expected, double measured, Symptom symptom) {
+        ComponentSignal name = expected.name();
+        if (hasExactFactor(expected)) {
+            return seen.expectations()
+                    .matchingDeclaration(
+                            DeclaredEffect.ofFactor(
+                                    name.component(), Optional.of(name.signal()), measured));
+        }
+        // A filter that had no effect on this host must not be declared to add items.
+        LevelStep step = expected.step();
+        double neutral = expected.factors().neutral().closestTo(step.factor());
+        boolean hasNoEffect =
+                !symptom.subject().code().isVolumeDrop()
+                        && expected.factors().declared().high() < neutral
+                        && LevelStep.distance(step.factor(), neutral) <= step.margin(neutral);
+        return seen.expectations()
+                .matchingRange(name, hasNoEffect ? 1 : measured, round.directionLimits());
+    }
+
+    private boolean hasExactFactor(ExpectedStep expected) {
+        Set<ComponentSignal> exact = seen.scope().withExactFactor();
+        List<ChangedPaths.Feed> feeds =
+                seen.scope().paths().exporters().getOrDefault(expected.name(), List.of());
+        return !expected.factors().isRange()
+                && (exact.contains(expected.name())
+                        || feeds.stream()
+                                .anyMatch(each ->
+                                        each.pathsAfter() == 0
+                                                || !Collections.disjoint(each.members(), exact)));
     }
 }

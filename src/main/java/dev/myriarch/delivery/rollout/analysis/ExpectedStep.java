@@ -12,6 +12,7 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -29,13 +30,16 @@ record ExpectedStep(
     /** Smaller steps are no finding. A restart alone moves traffic more than it moves a ratio. */
     private static final double RATIO_TOLERANCE = 0.05;
 
-    private static final double TRAFFIC_TOLERANCE = 0.1;
+    static final double TRAFFIC_TOLERANCE = 0.1;
 
     /** With more noise than this, only the policy's limits apply. */
     private static final double MAX_MARGIN = 0.7;
 
     /** With more noise than this, a step does not confirm a declaration. */
     private static final double MAX_CONFIRMING_MARGIN = 0.35;
+
+    /** With more noise than this, the verdict says which steps it could not see. */
+    private static final double MAX_QUIET_MARGIN = 0.15;
 
     /** A deviation of this share of the limit is worth further reports. */
     private static final double SUSPICIOUS = 0.7;
@@ -44,11 +48,22 @@ record ExpectedStep(
      * @param neutral if the change has no effect; another mix of sources moves it away from 1
      * @param declared with the declared effects of the component, or of those before it
      * @param expected the same with what processors before it were measured to do
-     * @param isRequired a declared factor must show in this series
+     * @param isRequired a declared factor is checked in this series
+     * @param isRange a range or a direction is declared, which holds for every host
      */
-    record Factors(Range neutral, Range declared, Range expected, boolean isRequired) {
-        static Factors of(Range neutral, Range own, boolean isRequired) {
-            return new Factors(neutral, neutral.times(own), neutral.times(own), isRequired);
+    record Factors(
+            Range neutral, Range declared, Range expected, boolean isRequired, boolean isRange) {
+        static Factors of(Range neutral, Range own, boolean isRequired, boolean isRange) {
+            return new Factors(
+                    neutral, neutral.times(own), neutral.times(own), isRequired, isRange);
+        }
+
+        /** A range that includes no effect needs no agent to confirm it. */
+        boolean mustShow() {
+            return isRequired
+                    && !(isRange
+                            && declared.contains(neutral.low())
+                            && declared.contains(neutral.high()));
         }
 
         boolean isDeclared() {
@@ -90,7 +105,7 @@ record ExpectedStep(
         }
         return distance <= tolerance()
                         && step.hasLasted()
-                        && (!factors.isRequired || confirms(traffic, margin))
+                        && (!factors.mustShow() || confirms(traffic, margin))
                 ? Match.MATCHES
                 : Match.UNKNOWN;
     }
@@ -121,13 +136,43 @@ record ExpectedStep(
                 <= tolerance();
     }
 
+    /** Whether the mean of the reports is not below these factors, or for a rise not above. */
+    boolean reaches(Range allowed, boolean isFall) {
+        if (!step.isMeasured()) {
+            return false;
+        }
+        double end =
+                isFall
+                        ? Math.max(step.factor(), allowed.low())
+                        : Math.min(step.factor(), allowed.high());
+        return LevelStep.distance(step.factor(), end) <= tolerance();
+    }
+
+    /**
+     * The share by which the series could be off unnoticed; infinite if only the policy's limits
+     * apply. Empty if it is steady, or inside its range by more than the noise.
+     */
+    Optional<Double> hiddenStep() {
+        if (!step.isMeasured()) {
+            return step.kind() == LevelStep.Kind.TRAFFIC && step.before().mean() > 0
+                    ? Optional.of(Double.POSITIVE_INFINITY)
+                    : Optional.empty();
+        }
+        double margin = step.margin(closestExpected(Range.ONE));
+        double share = margin > MAX_MARGIN ? Double.POSITIVE_INFINITY : 2 * margin / (2 - margin);
+        boolean isInside =
+                factors.expected.contains(step.factor() / (1 + share))
+                        && factors.expected.contains(step.factor() * (1 + share));
+        return margin <= MAX_QUIET_MARGIN || isInside ? Optional.empty() : Optional.of(share);
+    }
+
     double closestExpected(Range traffic) {
         return factors.expected.times(traffic).closestTo(step.factor());
     }
 
     private double tolerance() {
         double size = declaredSize();
-        if (!factors.isRequired || size < DeclaredEffect.MIN_TOLERANCE) {
+        if (!factors.isRequired || factors.isRange || size < DeclaredEffect.MIN_TOLERANCE) {
             return step.kind() == LevelStep.Kind.TRAFFIC ? TRAFFIC_TOLERANCE : RATIO_TOLERANCE;
         }
         return DeclaredEffect.tolerance(size);

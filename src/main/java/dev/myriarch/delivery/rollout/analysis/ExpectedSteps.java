@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Derives what each series that a change touches should do on one agent. A declared effect is
@@ -36,17 +37,19 @@ final class ExpectedSteps {
     private final Expectations declared;
     private final ChangedPaths paths;
     private final long interval;
+    private final Expectations.Range limits;
     private final Map<ChangedPaths.Processor, ExpectedStep> processors = new LinkedHashMap<>();
 
-    private ExpectedSteps(Observation seen, long interval) {
+    private ExpectedSteps(Observation seen, RoundInput round) {
         this.seen = seen;
-        this.interval = interval;
+        interval = round.millis(1);
+        limits = round.directionLimits();
         declared = seen.expectations();
         paths = seen.scope().paths();
     }
 
-    static List<ExpectedStep> of(Observation seen, long interval) {
-        return new ExpectedSteps(seen, interval).all();
+    static List<ExpectedStep> of(Observation seen, RoundInput round) {
+        return new ExpectedSteps(seen, round).all();
     }
 
     private List<ExpectedStep> all() {
@@ -82,7 +85,7 @@ final class ExpectedSteps {
     }
 
     private Optional<Range> factor(ComponentSignal key) {
-        return declared.factor(key).map(each -> new Range(each.low(), each.high()));
+        return declared.factor(key, limits).map(each -> new Range(each.low(), each.high()));
     }
 
     private boolean isRequired(ComponentSignal key) {
@@ -96,7 +99,11 @@ final class ExpectedSteps {
     }
 
     private Factors own(ComponentSignal name, Range neutral) {
-        return Factors.of(neutral, factor(name).orElse(Range.ONE), isRequired(name));
+        return Factors.of(
+                neutral,
+                factor(name).orElse(Range.ONE),
+                isRequired(name),
+                declared.declaresRange(name));
     }
 
     private ExpectedStep receiver(Endpoint receiver) {
@@ -106,7 +113,7 @@ final class ExpectedSteps {
                 LevelStep.ofTraffic(
                         seen.before().series(metric), seen.after().series(metric), interval);
         Range neutral = Range.ONE;
-        if (step.isMeasured() && !isRequired(name)) {
+        if (step.isMeasured() && (!isRequired(name) || declared.declaresRange(name))) {
             // New receivers of its type may have taken items over.
             double moved =
                     rate(seen.after(), receiver.related(), step.after()) / step.before().mean();
@@ -119,7 +126,11 @@ final class ExpectedSteps {
                         .map(Endpoint::name)
                         .collect(Collectors.toSet());
         return new ExpectedStep(
-                name, metric, exporters, step, Factors.of(neutral, own, isRequired(name)));
+                name,
+                metric,
+                exporters,
+                step,
+                Factors.of(neutral, own, isRequired(name), declared.declaresRange(name)));
     }
 
     /**
@@ -200,7 +211,10 @@ final class ExpectedSteps {
                 neutral,
                 mix(feeds, step, each -> along(each, name, false)).times(replacement),
                 mix(feeds, step, each -> along(each, name, true)).times(replacement),
-                isRequired);
+                isRequired,
+                feeds.stream()
+                        .flatMap(each -> each.members().stream())
+                        .anyMatch(declared::declaresRange));
     }
 
     /**
@@ -218,6 +232,11 @@ final class ExpectedSteps {
                 feed.members().stream()
                         .map(each -> at(each, exporter, withMeasured))
                         .reduce(Range.ONE, Range::times);
+        if (withMeasured
+                && Stream.concat(feed.source().stream(), feed.members().stream())
+                        .anyMatch(declared::declaresRange)) {
+            all = all.times(ofUnchangedFilters(feed));
+        }
         if (declared.declares(exporter, DeclaredEffect.Type.SECOND_PATH)) {
             all =
                     all.including(2 * all.high())
@@ -228,6 +247,19 @@ final class ExpectedSteps {
         }
         // Another of its pipelines may pass these processors by.
         return feed.pathsAfter() > 1 ? all.including(1) : all;
+    }
+
+    /** A filter that keeps its settings gets other items behind a range, so its share moves too. */
+    private Range ofUnchangedFilters(Feed feed) {
+        return paths.processors().stream()
+                .filter(each ->
+                        feed.members().contains(each.name())
+                                && !each.mayLoseItems()
+                                && !processors.containsKey(each))
+                .map(each -> processor(each).step())
+                .filter(each -> each.isMeasured() && each.before().mean() < 1)
+                .map(each -> Range.ONE.including(each.factor()))
+                .reduce(Range.ONE, Range::times);
     }
 
     private Range at(ComponentSignal member, ComponentSignal exporter, boolean withMeasured) {

@@ -45,19 +45,23 @@ final class Findings {
             Severity severity,
             int wave,
             Optional<Measurement> measurement) {
-        String host = seen.target().host();
         return new CheckFinding(
                 symptom.subject(),
                 severity,
                 symptom.text(),
-                new CheckFinding.Extent(
-                        wave,
-                        symptom.since(),
-                        1,
-                        host.isEmpty() ? List.of() : List.of(host),
-                        List.of(seen.target().agent())),
+                extent(seen, wave, symptom.since()),
                 measurement,
                 Optional.empty());
+    }
+
+    static CheckFinding.Extent extent(Observation seen, int wave, Instant since) {
+        String host = seen.target().host();
+        return new CheckFinding.Extent(
+                wave,
+                since,
+                1,
+                host.isEmpty() ? List.of() : List.of(host),
+                List.of(seen.target().agent()));
     }
 
     /** Without the series, which is costly. */

@@ -6,6 +6,7 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -57,9 +58,12 @@ final class GraphRule {
                         receiver.component(),
                         Optional.of(receiver.signal()),
                         DeclaredEffect.Type.NEW);
+        boolean isIdle =
+                seen.after().samples().size() >= Judge.EVIDENCE
+                        && !seen.after().hasTraffic(Set.of(receiver));
         return symptom(
                 seen,
-                effect,
+                isIdle ? effect.possiblyIdle() : effect,
                 "new_source",
                 "the new receiver %s adds %s"
                         .formatted(receiver.component().id(), receiver.signal().text()));

@@ -45,7 +45,7 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
      *     enough
      */
     Judgement judge(Observation seen, Predicate<Part> proven) {
-        return judge(seen, proven, _ -> false);
+        return judge(seen, proven, false, _ -> false);
     }
 
     /**
@@ -58,6 +58,7 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
         return judge(
                 seen,
                 proven,
+                true,
                 each -> each.isChangeOfLevel() && hasReturned(each, original, remaining));
     }
 
@@ -76,7 +77,7 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
     }
 
     private Judgement judge(
-            Observation seen, Predicate<Part> proven, Predicate<Symptom> isIgnored) {
+            Observation seen, Predicate<Part> proven, boolean isFix, Predicate<Symptom> isIgnored) {
         boolean isProven = seen.scope().parts().stream().allMatch(proven);
         EffectRule effects = EffectRule.of(round, control, seen, proven);
         ProcessRules process = new ProcessRules(round, control);
@@ -142,7 +143,8 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
                 missed,
                 doubts,
                 isYoung,
-                summary(seen, result, symptoms, doubts.values()));
+                summary(seen, result, symptoms, doubts.values()),
+                effects.result(isFix));
     }
 
     /** A rare source may have had no items in the baseline, and has some now. */

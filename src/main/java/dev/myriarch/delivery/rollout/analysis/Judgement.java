@@ -25,7 +25,8 @@ record Judgement(
         Set<String> missed,
         Map<String, FlowSummary.Group> doubts,
         boolean isYoung,
-        FlowSummary.Group summary) {
+        FlowSummary.Group summary,
+        EffectRule.Result effects) {
 
     /**
      * Whether the next wave waits for a suspicion. A silence or a restart can stay suspected for

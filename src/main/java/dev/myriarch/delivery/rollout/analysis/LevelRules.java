@@ -158,7 +158,7 @@ record LevelRules(RoundInput round, ControlGroup control) {
                         subject, Grade.PAUSE, text, seen.target().startedAt(), Optional.of(chart)));
     }
 
-    /** The factor of an exporter that stays includes the sources that it loses. */
+    /** The exact factor of an exporter that stays includes the sources that it loses. */
     private static boolean isDeclared(
             Observation seen, ComponentSignal name, ComponentSignal source) {
         List<ComponentSignal> converters = removedConverters(seen, name, source);
@@ -166,7 +166,9 @@ record LevelRules(RoundInput round, ControlGroup control) {
                 || mayBeRemoved(seen, source)
                 || (!converters.isEmpty()
                         && converters.stream().allMatch(each -> mayBeRemoved(seen, each)))
-                || (!name.equals(source) && seen.expectations().factor(name).isPresent());
+                || (!name.equals(source)
+                        && seen.expectations().factor(name).isPresent()
+                        && !seen.expectations().declaresRange(name));
     }
 
     private static boolean mayBeRemoved(Observation seen, ComponentSignal key) {

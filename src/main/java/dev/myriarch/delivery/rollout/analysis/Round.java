@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * One round of the analysis: judges the changed agents page by page, and sums up. Confined to it.
@@ -145,6 +146,7 @@ final class Round {
         List<CheckFinding> found = new ArrayList<>(failures);
         found.addAll(tally.raised(recovery.openFamilies()));
         found.addAll(senders.findings());
+        tally.noisy().deviating().forEach(each -> addFindingOfSum(each, found));
         List<CheckFinding> findings =
                 Findings.next(
                         withAccepted.findings(),
@@ -204,11 +206,23 @@ final class Round {
                         all,
                         proven,
                         trialHosts.doubts(unproven),
-                        changes.notChecked()),
+                        Stream.concat(
+                                        changes.notChecked().stream(),
+                                        tally.noisy().notes(input.previous().notChecked()).stream())
+                                .toList()),
                 waves(all),
                 results,
                 Map.of(),
                 tally.suspected() > 0);
+    }
+
+    private void addFindingOfSum(NoisySteps.Sum sum, List<CheckFinding> found) {
+        Symptom symptom = sum.symptom(input);
+        Subject family = Tally.family(symptom.subject());
+        if (found.stream().noneMatch(each -> Tally.family(each.subject()).equals(family))) {
+            acceptIfUndone(sum.first(), symptom);
+            found.add(sum.finding(symptom));
+        }
     }
 
     private void judge(List<AnalyzedTarget> page, ControlGroup control, SenderAnalysis senders) {
@@ -233,7 +247,8 @@ final class Round {
                 continue;
             }
             Judgement judgement = judge.judge(seen, isProven(change));
-            if (judgement.symptoms().stream().anyMatch(Symptom::isChangeOfLevel)) {
+            if (judgement.symptoms().stream().anyMatch(Symptom::isChangeOfLevel)
+                    || !judgement.effects().summands().isEmpty()) {
                 originals = originals == null ? source.originalBaselines(agents) : originals;
                 AnalysisSource.Original original = originals.get(target.agent());
                 judgement =
@@ -260,12 +275,19 @@ final class Round {
 
     private void add(Observation seen, String change, Judgement judgement, ControlGroup control) {
         AnalyzedTarget target = seen.target();
-        FlowSummary summary = Summaries.of(seen, judgement, input.millis(Comparison.WINDOW));
+        FlowSummary summary =
+                TargetResults.summary(seen, judgement, input.millis(Comparison.WINDOW));
         judgement.symptoms().forEach(each -> acceptIfUndone(seen, each));
         List<Symptom> certain =
                 judgement.symptoms().stream()
                         .filter(each -> each.isCertain() && !isAccepted(seen, each))
                         .toList();
+        // Too few agents may have lost items for a finding, and their loss is still no saving.
+        if (certain.stream().anyMatch(each -> each.subject().code().isVolumeDrop())
+                && recovery.openFamilies().isEmpty()
+                && !summary.bytes().hasInputFallen()) {
+            summary = summary.withBytes(ByteChange.NONE);
+        }
         Judged judged =
                 new Judged(
                         target,
@@ -313,7 +335,12 @@ final class Round {
                                         .noneMatch(
                                                 each -> each.subject().equals(symptom.subject()))));
             } else if (judgement.result() != CheckResult.FAILED || input.isWatch()) {
-                sum.addCertain(cohort, symptom.subject(), finding);
+                sum.addCertain(
+                        cohort,
+                        symptom.subject(),
+                        symptom.subject().code().isVolumeDrop()
+                                && symptom.isAbout(judgement.effects().belowRange()),
+                        finding);
             }
         }
         if (judgement.result() != CheckResult.PENDING) {
@@ -436,7 +463,8 @@ final class Round {
                     input.previous().findings().stream()
                             .filter(known -> known.subject().equals(subject))
                             .findFirst();
-            if (earlier.map(CheckFinding::isOpen).orElse(each.isFinal())) {
+            if (earlier.map(CheckFinding::isOpen).orElse(each.isFinal())
+                    && !each.doubt().isDeclaredIdle()) {
                 all.add(
                         earlier.orElseGet(() ->
                                 CheckFinding.of(

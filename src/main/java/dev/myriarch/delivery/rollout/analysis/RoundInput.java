@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.analysis;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
 import dev.myriarch.delivery.rollout.analysis.series.Series.Range;
 import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.platform.domain.ServerAvailability;
 import java.time.Duration;
@@ -47,6 +48,11 @@ public record RoundInput(
                 rules().maxIncreaseFactor() == 0
                         ? Double.POSITIVE_INFINITY
                         : rules().maxIncreaseFactor());
+    }
+
+    /** Where a declared direction ends. */
+    Expectations.Range directionLimits() {
+        return new Expectations.Range(limits().low(), limits().high());
     }
 
     Duration intervals(int count) {

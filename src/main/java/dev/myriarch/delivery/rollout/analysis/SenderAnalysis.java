@@ -111,7 +111,8 @@ final class SenderAnalysis {
                 own.missed(),
                 own.doubts(),
                 own.isYoung(),
-                new FlowSummary.Group(FlowFinding.DATA_REFUSED, 1, own.summary().hosts(), text));
+                new FlowSummary.Group(FlowFinding.DATA_REFUSED, 1, own.summary().hosts(), text),
+                own.effects());
     }
 
     private static boolean isBackpressure(Symptom symptom) {

@@ -1,9 +1,11 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.analysis.series.LevelStep;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.flow.FlowFinding;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
@@ -40,6 +42,15 @@ final class Tally {
     /** By {@link TrialHosts#key}: the agents that deviate in a part, less those that show it. */
     private final Map<String, Integer> objections = new HashMap<>();
 
+    /**
+     * By {@link TrialHosts#key}: whether every agent declares the part's sources as possibly idle.
+     */
+    private final Map<String, Boolean> possiblyIdle = new HashMap<>();
+
+    /** What one agent is enough for: a processor's own counts show that it leaves its range. */
+    private final Set<Key> belowRange = new HashSet<>();
+
+    private final NoisySteps noisy = new NoisySteps();
     private int judged;
     private int young;
     private int suspected;
@@ -62,6 +73,17 @@ final class Tally {
 
     void add(Cohort cohort, Observation seen, Judgement judgement, RoundInput round) {
         boolean isPending = judgement.result() == CheckResult.PENDING;
+        if (judgement.result() != CheckResult.FAILED) {
+            noisy.add(cohort.change(), seen, judgement.effects());
+        }
+        for (ChangeScope.Part part : seen.scope().parts()) {
+            if (seen.scope().isAdded(part.receivers())) {
+                possiblyIdle.merge(
+                        TrialHosts.key(cohort.change(), part.name()),
+                        part.receivers().stream().allMatch(seen.expectations()::mayBeIdle),
+                        Boolean::logicalAnd);
+            }
+        }
         judged += isPending ? 0 : 1;
         young +=
                 judgement.result() != CheckResult.FAILED && (isPending || judgement.isYoung())
@@ -117,13 +139,40 @@ final class Tally {
     }
 
     /**
-     * @param finding of one agent; only the first one of a subject needs its figures
+     * @param finding of one agent; only the one whose text is shown needs its figures
      */
-    void addCertain(Cohort cohort, Subject subject, Function<Boolean, CheckFinding> finding) {
+    void addCertain(
+            Cohort cohort,
+            Subject subject,
+            boolean isBelowRange,
+            Function<Boolean, CheckFinding> finding) {
         Key key = new Key(cohort, subject);
-        if (certain.size() < MAX_SUBJECTS || certain.containsKey(key)) {
-            certain.merge(key, finding.apply(!certain.containsKey(key)), CheckFinding::plus);
+        CheckFinding known = certain.get(key);
+        if (known == null && certain.size() >= MAX_SUBJECTS) {
+            return;
         }
+        CheckFinding own = finding.apply(known == null);
+        certain.merge(
+                key,
+                known != null && needsWiderDeclaration(own, known) ? finding.apply(true) : own,
+                Tally::merged);
+        if (isBelowRange) {
+            belowRange.add(key);
+        }
+    }
+
+    /** The declaration that a finding proposes must also cover its worst agent. */
+    private static CheckFinding merged(CheckFinding one, CheckFinding other) {
+        return needsWiderDeclaration(other, one) ? other.plus(one) : one.plus(other);
+    }
+
+    private static boolean needsWiderDeclaration(CheckFinding one, CheckFinding other) {
+        return !Expectations.withoutDeclaration(one.text()).equals(one.text())
+                && size(one) > size(other);
+    }
+
+    private static double size(CheckFinding finding) {
+        return finding.measurement().map(each -> LevelStep.distance(each.factor(), 1)).orElse(0.0);
     }
 
     void addSummary(int wave, FlowSummary summary) {
@@ -138,7 +187,11 @@ final class Tally {
             theirs.withTraffic.forEach(
                     (key, agents) -> members.withTraffic.merge(key, agents, Integer::sum));
         });
-        other.certain.forEach((key, finding) -> certain.merge(key, finding, CheckFinding::plus));
+        other.certain.forEach((key, finding) -> certain.merge(key, finding, Tally::merged));
+        belowRange.addAll(other.belowRange);
+        noisy.addAll(other.noisy);
+        other.possiblyIdle.forEach(
+                (part, isDeclared) -> possiblyIdle.merge(part, isDeclared, Boolean::logicalAnd));
         reporting.addAll(other.reporting);
         other.summaries.forEach((wave, sum) -> addSummary(wave, sum.summary()));
         other.misses.forEach((part, agents) -> misses.merge(part, agents, Integer::sum));
@@ -158,8 +211,9 @@ final class Tally {
         Map<Subject, CheckFinding> findings = new LinkedHashMap<>();
         certain.forEach((key, finding) -> {
             if (isCommon(finding, comparable(key) + members(key).awaited)
+                    || belowRange.contains(key)
                     || open.contains(family(key.subject()))) {
-                findings.merge(key.subject(), finding, CheckFinding::plus);
+                findings.merge(key.subject(), finding, Tally::merged);
             }
         });
         return List.copyOf(findings.values());
@@ -234,6 +288,20 @@ final class Tally {
      */
     Optional<String> reason(String part) {
         return Optional.ofNullable(reasons.get(part));
+    }
+
+    /**
+     * Whether a part, by {@link TrialHosts#key}, only lacks traffic that it is declared not to
+     * need.
+     */
+    boolean isIdleAsDeclared(String part) {
+        return possiblyIdle.getOrDefault(part, false)
+                && misses(part) == 0
+                && reason(part).isEmpty();
+    }
+
+    NoisySteps noisy() {
+        return noisy;
     }
 
     int judged() {

@@ -5,15 +5,22 @@ import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.flow.ByteChange;
+import dev.myriarch.delivery.rollout.flow.FlowFinding;
 import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
+import dev.myriarch.delivery.rollout.flow.FlowSummary.Volume;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -145,5 +152,52 @@ record TargetResults(RoundInput input, int firstWave, Set<String> proven, Set<St
                         .filter(last -> input.availability().awaitsHeartbeat(last, start, bakeTime))
                         .isPresent();
         return awaitsHeartbeat && !input.now().isBefore(end) ? Instant.MAX : end;
+    }
+
+    /**
+     * The figures of one agent, as its wave's summary adds them up.
+     *
+     * @param window milliseconds that "before" and "after" are the means of
+     */
+    static FlowSummary summary(Observation seen, Judgement judgement, long window) {
+        SortedSet<ComponentSignal> keys = new TreeSet<>(seen.before().endpoints());
+        keys.addAll(seen.after().endpoints());
+        List<FlowSummary.Comparison> components = new ArrayList<>();
+        List<Volume> volumes = new ArrayList<>();
+        boolean hasVolumes =
+                seen.baseline().isPresent()
+                        && !seen.after().isEmpty()
+                        && judgement.result() != CheckResult.FAILED;
+        for (ComponentSignal key : keys) {
+            FlowSummary.Figures before = seen.before().recent(key, window);
+            FlowSummary.Figures after = seen.after().recent(key, window);
+            components.add(new FlowSummary.Comparison(key, before, after));
+            if (hasVolumes && key.component().kind() == FlowComponentKind.EXPORTER) {
+                double earlier = before.items() + before.lost();
+                double later = after.items() + after.lost();
+                volumes.add(new Volume(key.signal().text(), "", earlier, later));
+                if (before.agents() > 0 && after.agents() > 0) {
+                    volumes.add(
+                            new Volume(key.signal().text(), key.component().id(), earlier, later));
+                }
+            }
+        }
+
+        boolean hasPassed =
+                judgement.summary().finding() == FlowFinding.NO_TRAFFIC
+                        && seen.target().outcome().equals(Optional.of(FlowFinding.Outcome.PASSED));
+        FlowSummary.Group group =
+                hasPassed
+                        ? new FlowSummary.Group(
+                                FlowFinding.FLOWING,
+                                1,
+                                judgement.summary().hosts(),
+                                FlowFinding.FLOWING_TEXT)
+                        : judgement.summary();
+        return new FlowSummary(
+                List.of(group),
+                components,
+                volumes,
+                hasVolumes ? ByteChanges.of(seen) : ByteChange.NONE);
     }
 }

@@ -306,10 +306,15 @@ record TrialHosts(
      * @param isFinal no waiting target of any wave is going to show it; known only if the policy
      *     asks
      */
-    record Unproven(String part, String text, boolean isFinal) {}
+    record Unproven(String part, String text, boolean isFinal) {
+        Analysis.Doubt doubt() {
+            return new Analysis.Doubt(Optional.of(part), text);
+        }
+    }
 
     List<Unproven> unproven(List<AnalyzedTarget> targets) {
         Map<String, Unproven> all = new TreeMap<>();
+        Map<String, Unproven> idle = new TreeMap<>();
         List<AnalyzedTarget> changed =
                 targets.stream()
                         .filter(each ->
@@ -330,6 +335,13 @@ record TrialHosts(
                                     && round.rules().pausesIfInconclusive()
                                     && isFinal(change, targets);
                     for (String part : parts) {
+                        if (isIdleAsDeclared(change, part, targets, members) && !isUnheard) {
+                            idle.put(
+                                    part,
+                                    new Unproven(
+                                            part, Analysis.Doubt.declaredIdle(part).text(), false));
+                            continue;
+                        }
                         String reason =
                                 tally.reason(key(change, part))
                                         .orElseGet(() ->
@@ -339,7 +351,32 @@ record TrialHosts(
                         all.putIfAbsent(part, new Unproven(part, part + ": " + reason, isFinal));
                     }
                 });
-        return Stream.concat(untried(targets), all.values().stream()).limit(MAX_UNPROVEN).toList();
+        idle.keySet().removeAll(all.keySet());
+        return Stream.concat(
+                        untried(targets),
+                        Stream.concat(all.values().stream(), idle.values().stream()))
+                .limit(MAX_UNPROVEN)
+                .toList();
+    }
+
+    /** The agents that have failed may be those with traffic. The tally lacks earlier targets. */
+    private boolean isIdleAsDeclared(
+            String change,
+            String part,
+            List<AnalyzedTarget> targets,
+            List<AnalyzedTarget> members) {
+        boolean wasIdle =
+                members.stream().allMatch(AnalyzedTarget::isEarlier)
+                        && round.previous().doubts().contains(Analysis.Doubt.declaredIdle(part));
+        return (wasIdle || tally.isIdleAsDeclared(key(change, part)))
+                && !hasFailed(change, targets);
+    }
+
+    private boolean hasFailed(String change, List<AnalyzedTarget> targets) {
+        return targets.stream()
+                .anyMatch(each ->
+                        each.status() == TargetStatus.FAILED
+                                && changes.of(each.configs()).key().equals(change));
     }
 
     /** The changes whose agents were all skipped or have failed, while another has succeeded. */
@@ -373,9 +410,7 @@ record TrialHosts(
     List<Analysis.Doubt> doubts(List<Unproven> unproven) {
         return Stream.concat(
                         round.previous().doubts().stream().filter(each -> each.part().isEmpty()),
-                        unproven.stream()
-                                .map(each ->
-                                        new Analysis.Doubt(Optional.of(each.part()), each.text())))
+                        unproven.stream().map(Unproven::doubt))
                 .toList();
     }
 
@@ -383,9 +418,7 @@ record TrialHosts(
         if (undecided.contains(change)) {
             return "no changed agent has shown yet that it works";
         }
-        return targets.stream()
-                        .filter(each -> each.status() == TargetStatus.FAILED)
-                        .anyMatch(each -> changes.of(each.configs()).key().equals(change))
+        return hasFailed(change, targets)
                 ? "the changed agents have failed, or had no traffic for it"
                 : "no changed agent had traffic for it";
     }

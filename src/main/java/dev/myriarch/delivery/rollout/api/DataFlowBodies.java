@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.flow.ByteChange;
@@ -114,16 +115,32 @@ final class DataFlowBodies {
                 || status == RolloutStatus.ROLLED_BACK) {
             return Optional.empty();
         }
+        boolean isUnconfirmed =
+                hasUnresolvedFinding(rollout)
+                        && !sum.hasInputFallen()
+                        && sum.difference().orElse(0.0) <= 0;
+        long targets = rollout.counts().total();
         return Optional.of(
                 new RolloutVolumeDto(
-                        sum.describe(rollout.counts().total()),
+                        isUnconfirmed ? sum.describeUnconfirmed(targets) : sum.describe(targets),
                         sum.agents(),
                         perDay(sum.before()),
                         perDay(sum.after()),
-                        sum.difference().map(DataFlowBodies::perDay),
+                        isUnconfirmed
+                                ? Optional.empty()
+                                : sum.difference().map(DataFlowBodies::perDay),
                         perDay(sum.margin()),
                         sum.unmeasured().stream().sorted().toList(),
-                        Optional.of(true).filter(_ -> sum.hasInputFallen())));
+                        Optional.of(true).filter(_ -> sum.hasInputFallen()),
+                        isUnconfirmed ? Optional.of(true) : Optional.empty()));
+    }
+
+    /** Failed agents are in no figure, so their findings do not count. */
+    private static boolean hasUnresolvedFinding(Rollout rollout) {
+        return rollout.analysis().filter(Analysis::hasClosedRegression).isPresent()
+                || DataFlowNotes.findings(rollout).stream()
+                        .anyMatch(each ->
+                                each.isOpen() && each.severity() != CheckFinding.Severity.FAIL);
     }
 
     private static double perDay(double perSecond) {
@@ -192,14 +209,20 @@ final class DataFlowBodies {
 
     private static RolloutDeclarationDto declaration(Declaration declaration) {
         DeclaredEffect effect = declaration.effect();
+        DeclaredEffect.Bounds bounds = effect.bounds();
+        boolean isBetween = !bounds.isExact() && bounds.direction().isEmpty();
         return new RolloutDeclarationDto(
                 declaration.change(),
                 effect.component().kind().text(),
                 effect.component().id(),
                 effect.signal().map(FlowSignal::text),
-                effect.type().text(),
+                isBetween ? "between" : bounds.direction().orElse(effect.type().text()),
                 Optional.of(effect.factor())
-                        .filter(_ -> effect.type() == DeclaredEffect.Type.FACTOR),
+                        .filter(_ ->
+                                effect.type() == DeclaredEffect.Type.FACTOR && bounds.isExact()),
+                isBetween ? Optional.of(bounds.low()) : Optional.empty(),
+                isBetween ? Optional.of(bounds.high()) : Optional.empty(),
+                effect.mayBeIdle() ? Optional.of(true) : Optional.empty(),
                 declaration.file(),
                 declaration.line());
     }

@@ -62,7 +62,18 @@ public record Analysis(
      * @param part of the change that no agent has shown to work, and the detail of its finding;
      *     empty for a regression that was closed before it had gone away
      */
-    public record Doubt(Optional<String> part, String text) {}
+    public record Doubt(Optional<String> part, String text) {
+        public static Doubt declaredIdle(String part) {
+            return new Doubt(
+                    Optional.of(part),
+                    part + ": no traffic yet; its source is declared as possibly idle");
+        }
+
+        /** Such a part neither pauses a rollout nor holds a promotion. */
+        public boolean isDeclaredIdle() {
+            return part.map(Doubt::declaredIdle).filter(this::equals).isPresent();
+        }
+    }
 
     /**
      * @param nextAt when the next round is due; it identifies the round
@@ -116,6 +127,7 @@ public record Analysis(
 
     public boolean hasUnprovenWithoutFinding() {
         return doubts.stream()
+                .filter(each -> !each.isDeclaredIdle())
                 .flatMap(each -> each.part.stream())
                 .map(part -> Subject.of(FindingCode.UNPROVEN, part))
                 .anyMatch(subject ->

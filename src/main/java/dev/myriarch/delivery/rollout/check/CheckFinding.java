@@ -73,6 +73,15 @@ public record CheckFinding(
         public Extent(int wave, Instant since, int agents, List<String> hosts) {
             this(wave, since, agents, hosts, List.of());
         }
+
+        public Extent plus(Extent other) {
+            return new Extent(
+                    Math.min(wave, other.wave),
+                    Collections.min(List.of(since, other.since)),
+                    agents + other.agents,
+                    Stream.concat(hosts.stream(), other.hosts.stream()).toList(),
+                    Stream.concat(affected.stream(), other.affected.stream()).toList());
+        }
     }
 
     /**
@@ -158,14 +167,7 @@ public record CheckFinding(
 
     /** This finding with the agents of another one about the same subject. */
     public CheckFinding plus(CheckFinding other) {
-        return with(
-                new Extent(
-                        Math.min(extent.wave, other.extent.wave),
-                        Collections.min(List.of(extent.since, other.extent.since)),
-                        extent.agents + other.extent.agents,
-                        Stream.concat(extent.hosts.stream(), other.extent.hosts.stream()).toList(),
-                        Stream.concat(extent.affected.stream(), other.extent.affected.stream())
-                                .toList()));
+        return with(extent.plus(other.extent));
     }
 
     /** This finding as the continuation of an earlier one. */

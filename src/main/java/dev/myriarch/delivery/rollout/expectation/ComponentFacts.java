@@ -27,6 +27,10 @@ public final class ComponentFacts {
         topology = new Lazy<>(() -> text.get().map(Topology::of).orElse(Topology.EMPTY));
     }
 
+    ComponentFacts(Topology parsed) {
+        topology = () -> parsed;
+    }
+
     Topology topology() {
         return topology.get();
     }

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.expectation;
 
+import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An agent's configuration before and after a change, with the hashes of both. */
@@ -26,6 +28,18 @@ public record ConfigChange(String from, ComponentFacts before, String to, Compon
 
     public static ConfigChange between(RenderedRevision before, RenderedRevision after) {
         return new ConfigChange(before.hash(), before.config(), after.hash(), after.config());
+    }
+
+    /** The components whose factor follows from their settings: samplers and scrape intervals. */
+    public static Set<ComponentSignal> withExactFactor(Topology before, Topology after) {
+        var change =
+                new ConfigChange("", new ComponentFacts(before), "", new ComponentFacts(after));
+        return change.after
+                .components()
+                .filter(key ->
+                        DiffFactors.needsFactor(change, key)
+                                && DiffFactors.factor(change, key).isPresent())
+                .collect(Collectors.toSet());
     }
 
     /** Whether both texts are there, and have pipelines. */

@@ -6,6 +6,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.Declaration;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,30 @@ public record Expectations(
     }
 
     /** Every factor from {@code low} to {@code high} is right. It includes no tolerance. */
-    public record Range(double low, double high) {}
+    public record Range(double low, double high) {
+        private static final Range ONE = new Range(1, 1);
+        private static final Range UNLIMITED = new Range(0, Double.POSITIVE_INFINITY);
+
+        private static Range of(Bounds declared, Range limits) {
+            return declared.direction().isEmpty()
+                    ? new Range(declared.low(), declared.high())
+                    : new Range(
+                            Math.max(declared.low(), limits.low),
+                            Math.min(declared.high(), limits.high));
+        }
+
+        private Range times(Range other) {
+            return new Range(low * other.low, high * other.high);
+        }
+
+        private Range inverse() {
+            return new Range(1 / high, 1 / low);
+        }
+
+        private Range orNoEffect() {
+            return new Range(Math.min(1, low), Math.max(1, high));
+        }
+    }
 
     /** Requires effects that no file has. */
     public static Expectations of(List<DeclaredEffect> effects) {
@@ -62,28 +86,52 @@ public record Expectations(
         return new Expectations(required, possible, undone, reverted, true);
     }
 
+    /** Without a policy, a direction ends at zero or has no end. */
+    public Optional<Range> factor(ComponentSignal key) {
+        return factor(key, Range.UNLIMITED);
+    }
+
     /**
      * The factors of several changes multiply, and a reverted one divides a required one. Empty if
      * none is declared.
+     *
+     * @param limits of the policy, where a direction ends
      */
-    public Optional<Range> factor(ComponentSignal key) {
-        Stream<Double> certain = factors(required, key);
-        Stream<Double> uncertain =
-                Stream.concat(factors(possible, key), factors(undone, key).map(each -> 1 / each));
+    public Optional<Range> factor(ComponentSignal key, Range limits) {
+        Stream<Range> certain = factors(required, key, limits);
+        Stream<Range> uncertain =
+                Stream.concat(
+                        factors(possible, key, limits),
+                        factors(undone, key, limits).map(Range::inverse));
         // On its own, a reverted factor would give an undeclared filter a range to hide in.
         if (declares(key, DeclaredEffect.Type.FACTOR)) {
-            certain = Stream.concat(certain, factors(reverted, key).map(each -> 1 / each));
+            certain = Stream.concat(certain, factors(reverted, key, limits).map(Range::inverse));
         }
-        return Stream.concat(
-                        certain.map(each -> new Range(each, each)),
-                        uncertain.map(each -> new Range(Math.min(1, each), Math.max(1, each))))
-                .reduce((one, other) -> new Range(one.low * other.low, one.high * other.high));
+        return Stream.concat(certain, uncertain.map(Range::orNoEffect)).reduce(Range::times);
     }
 
-    private static Stream<Double> factors(List<Declaration> all, ComponentSignal key) {
-        return effects(all)
-                .filter(each -> each.type() == DeclaredEffect.Type.FACTOR && each.isAbout(key))
-                .map(DeclaredEffect::factor);
+    /** A direction counts once, so that several of them do not move the policy's limit. */
+    private static Stream<Range> factors(List<Declaration> all, ComponentSignal key, Range limits) {
+        List<Bounds> declared =
+                effects(all)
+                        .filter(each ->
+                                each.type() == DeclaredEffect.Type.FACTOR && each.isAbout(key))
+                        .map(DeclaredEffect::bounds)
+                        .toList();
+        return Stream.concat(
+                        declared.stream().filter(each -> each.direction().isEmpty()),
+                        declared.stream().filter(each -> each.direction().isPresent()).distinct())
+                .map(each -> Range.of(each, limits));
+    }
+
+    /** Whether the agent must stay within a range or a direction. */
+    public boolean declaresRange(ComponentSignal key) {
+        return effects(required).anyMatch(each -> each.isAbout(key) && !each.bounds().isExact());
+    }
+
+    public boolean mayBeIdle(ComponentSignal receiver) {
+        return Stream.concat(effects(required), effects(possible))
+                .anyMatch(each -> each.mayBeIdle() && each.isAbout(receiver));
     }
 
     /** Whether the effect must happen. */
@@ -116,6 +164,50 @@ public record Expectations(
                                 "at %s would be %s"
                                         .formatted(each.location(), each.effect().yaml()))
                         .orElseGet(() -> "is " + withoutReverted(measured).yaml());
+    }
+
+    /**
+     * As {@link #matchingDeclaration}, for an effect that depends on the data. The range has room
+     * for other hosts, and includes the entry that it replaces, which earlier hosts have met.
+     */
+    public String matchingRange(ComponentSignal key, double measured, Range limits) {
+        List<Declaration> own =
+                required.stream()
+                        .filter(each ->
+                                each.effect().isAbout(key) && isReplacedByFactor(each.effect()))
+                        .sorted(
+                                Comparator.comparing((Declaration each) ->
+                                                each.effect().type() == DeclaredEffect.Type.FACTOR)
+                                        .thenComparing(each -> !each.effect().bounds().isExact()))
+                        .toList();
+        Range others =
+                Stream.concat(
+                                factors(own.subList(0, Math.max(0, own.size() - 1)), key, limits),
+                                factors(reverted, key, limits).map(Range::inverse))
+                        .reduce(Range.ONE, Range::times);
+        Bounds wanted = Bounds.around(measured / Math.clamp(measured, others.low, others.high));
+        Optional<FlowSignal> signal = Optional.of(key.signal());
+        String verb = "is ";
+        if (!own.isEmpty()) {
+            Declaration replaced = own.getLast();
+            Bounds old = replaced.effect().bounds();
+            Range kept = Range.of(old.isExact() ? Bounds.around(old.low()) : old, limits);
+            wanted =
+                    Bounds.between(
+                            Math.min(wanted.low(), kept.low), Math.max(wanted.high(), kept.high));
+            signal = hasOtherSignal(replaced) ? Optional.empty() : signal;
+            verb = replaced.file().isEmpty() ? verb : "at " + replaced.location() + " would be ";
+        }
+        return MATCHING + verb + DeclaredEffect.of(key.component(), signal, wanted).yaml();
+    }
+
+    /** An entry without a signal is required once for each signal that the change touches. */
+    private boolean hasOtherSignal(Declaration entry) {
+        return Stream.of(FlowSignal.values())
+                        .map(entry::withSignal)
+                        .filter(required::contains)
+                        .count()
+                > 1;
     }
 
     /** For the plan of a branch, which has no next step. */

@@ -114,6 +114,15 @@ public record ByteChange(
                                         + String.join(", ", new TreeSet<>(unmeasured)));
     }
 
+    /** For a rollout with a finding, whose fall may be lost data. */
+    public String describeUnconfirmed(long targets) {
+        return "No saving is counted while a finding is unresolved. Exports are %s a day, uncompressed, on %d of %s"
+                .formatted(
+                        ByteRates.perDay(after),
+                        agents,
+                        Plural.of(Math.max(agents, targets), "agent"));
+    }
+
     private String describeLostInput(long targets) {
         String falls =
                 new TreeMap<>(inputs)

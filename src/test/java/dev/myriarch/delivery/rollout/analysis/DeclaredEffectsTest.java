@@ -208,9 +208,9 @@ final class DeclaredEffectsTest {
                 .contains(
                         "from 100 to 60 %",
                         "expected a factor of 0.8, measured a factor of 0.6",
-                        "{processor: filter, signal: logs, factor: 0.6}");
+                        "{processor: filter, signal: logs, between: [0.3, 1]}");
 
-        lab.declare(FILTER, 0.6);
+        lab.followAdvice();
         assertThat(lab.run(2, 0)).isEqualTo("passed");
     }
 

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
@@ -13,12 +14,15 @@ import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A canary, and a host of the next wave, with two pipelines to one exporter. Not thread-safe. */
@@ -72,6 +76,27 @@ final class EffectLab {
                 Expectations.of(List.of(DeclaredEffect.of(component, Optional.empty(), type)));
     }
 
+    void declare(ComponentRef component, Bounds bounds) {
+        fleet.expectations =
+                Expectations.of(List.of(DeclaredEffect.of(component, Optional.empty(), bounds)));
+    }
+
+    /** Declares the range that the finding proposes. */
+    void followAdvice() {
+        Matcher entry =
+                Pattern.compile("\\{(\\w+): (\\S+), signal: logs, between: \\[(.+), (.+)]}$")
+                        .matcher(finding().text());
+        assertThat(entry.find()).as(finding().text()).isTrue();
+        declare(
+                new ComponentRef(
+                        FlowComponentKind.parse(entry.group(1)).orElseThrow(), entry.group(2)),
+                new Bounds(Double.parseDouble(entry.group(3)), Double.parseDouble(entry.group(4))));
+    }
+
+    Analysis analysis() {
+        return latest;
+    }
+
     String canary(Configs change, FlowFigures before, FlowFigures after) {
         return canary(change, report -> report < 0 ? before : after, _ -> before);
     }
@@ -90,11 +115,16 @@ final class EffectLab {
 
     /** Another host gets the change now. */
     String laterWave(Configs change, FlowFigures before, FlowFigures after) {
+        start(change, report -> report < 0 ? before : after);
+        return run(5, 1);
+    }
+
+    /** A host of the second wave gets the change now, at its report 0. */
+    void start(Configs change, IntFunction<FlowFigures> figures) {
         int start = reports;
-        fleet.add(1, TargetStatus.VERIFYING, change, report -> report < start ? before : after)
+        fleet.add(1, TargetStatus.VERIFYING, change, report -> figures.apply(report - start))
                         .startsAt =
                 start;
-        return run(5, 1);
     }
 
     /** Reports arrive, and no round runs. */

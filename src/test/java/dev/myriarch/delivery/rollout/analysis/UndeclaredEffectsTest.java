@@ -63,7 +63,7 @@ final class UndeclaredEffectsTest {
         assertThat(lab.finding().text())
                 .contains(
                         "expected no change",
-                        "{processor: filter, signal: logs, factor: " + passed / 100.0);
+                        "{processor: filter, signal: logs, between: [" + passed / 200.0);
     }
 
     @Test
@@ -109,7 +109,7 @@ final class UndeclaredEffectsTest {
                 report -> flow(report >= 0 ? 10 : Math.floorMod(report, 6) < 3 ? 75 : 125, 0),
                 _ -> flow(100, 0));
         assertThat(lab.finding().text())
-                .containsOnlyOnce("{receiver: file_log/app, signal: logs, factor: ");
+                .containsOnlyOnce("{receiver: file_log/app, signal: logs, between: [");
     }
 
     @Test

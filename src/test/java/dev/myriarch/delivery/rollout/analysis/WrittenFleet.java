@@ -128,7 +128,8 @@ final class WrittenFleet implements AnalysisSource {
                         analysis.release(),
                         analysis.findings(),
                         analysis.proven(),
-                        analysis.doubts());
+                        analysis.doubts(),
+                        analysis.notChecked());
         RoundResult result =
                 analyzer.run(
                         new RoundInput(

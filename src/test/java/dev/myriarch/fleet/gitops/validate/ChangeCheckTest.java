@@ -33,8 +33,8 @@ final class ChangeCheckTest {
                     processor: filter/debug, factor: 1001 | ERROR | from 0.0001 to 1000
                     processor: filter/debug, factor: 40% | ERROR | a number
                     processor: filter/debug, factor: .nan | ERROR | number
-                    processor: filter/debug | ERROR | either factor or effect
-                    processor: filter/debug, factor: 2, effect: new | ERROR | either factor or effect
+                    processor: filter/debug | ERROR | exactly one of factor
+                    processor: filter/debug, factor: 2, effect: new | ERROR | exactly one of factor
                     processor: filter/debug, effect: localSink | ERROR | only for exporters
                     processor: a b, factor: 2 | ERROR | one component
                     receiver: nop, exporter: nop, factor: 2 | ERROR | exactly one

@@ -56,6 +56,29 @@ public record LevelStep(Kind kind, Series before, Series after, double noise, bo
     }
 
     /**
+     * The traffic right after the change, for a {@link StepSum}. Its noise is that of the means on
+     * both sides, so it shrinks with further reports.
+     *
+     * @param reports how many count at most, after the first one
+     */
+    public static LevelStep ofFirstReports(
+            Series baseline, Series changed, long interval, int reports) {
+        Series history = baseline.last(HISTORY * interval).sinceLull(Comparison.PLATEAU * interval);
+        Series before = history.last(2L * Comparison.WINDOW * interval);
+        long start = changed.isEmpty() ? 0 : changed.points().getFirst().to();
+        Series after = changed.over(new Series.Period(start, start + reports * interval));
+        double noise =
+                Noise.ofPeriods(
+                        history, Math.max(interval, Math.min(after.span(), history.span() / 4)));
+        return new LevelStep(
+                Kind.TRAFFIC,
+                before,
+                after,
+                noise * Math.sqrt(1 + (double) after.span() / before.span()),
+                lasts(after, interval));
+    }
+
+    /**
      * The first report is left out: it lacks the batch that is still filling.
      *
      * @param delay milliseconds for which items may be held back
