@@ -90,6 +90,7 @@ const PLAN: SavePlan = {
   branch: 'edit',
   message: 'Edit',
   files: [{ path: 'web.yaml', kind: 'edit', isNew: false, diff: '+a: 2' }],
+  drops: [],
   effects: [{ key: 'k', fleet: 'web', component: 'filter', factor: '0.6', basis: '' }],
 };
 
@@ -212,6 +213,21 @@ test('typed YAML survives closing the dialog, and keeps CRLF', async () => {
       text: 'a: 1\r\nb: 3\r\n',
     }),
   );
+});
+
+test('a service that loses everything must be confirmed before saving', async () => {
+  const { posted, answers } = open();
+  answers['save/plan'] = { ...PLAN, drops: [{ name: 'cart', text: '', losesEverything: true }] };
+  await click('Review and save');
+  const confirmation = await screen.findByLabelText(/^Drop everything from cart/);
+  expect(screen.getByRole('button', { name: 'Save the files' })).toHaveProperty('disabled', true);
+
+  answers['save/plan'] = { ...answers['save/plan'], notes: ['planned again'] };
+  fireEvent.click(confirmation);
+  await screen.findByText('Planned again');
+  await click('Save the files');
+  await screen.findByText('Saved, without a commit');
+  expect(posted['save/plan']).toMatchObject({ dropsAll: ['cart'] });
 });
 
 test('a corrected factor needs a new plan before saving', async () => {

@@ -33,6 +33,7 @@ function SaveForm({ version, onClose }: { version: number; onClose: () => void }
     test: false,
     includeUncommitted: false,
     factors: {},
+    dropsAll: [],
   });
   const [factors, setFactors] = useState<Values>(options.factors);
   const [wantsCommit, setWantsCommit] = useState(true);
@@ -61,12 +62,15 @@ function SaveForm({ version, onClose }: { version: number; onClose: () => void }
   const commits = wantsCommit && !plan.commitUnavailable;
   const { branch = plan.branch, message = plan.message } = typed;
   const factorsEdited = factors !== options.factors;
+  const hasUnconfirmedLoss = plan.drops.some(
+    ({ name, losesEverything }) => losesEverything && !options.dropsAll.includes(name),
+  );
   const saveLabel = commits ? 'Save and commit' : 'Save the files';
   return (
     <EditForm
       submit={factorsEdited ? 'Update the diff' : saveLabel}
       run={{ isPending: save.isPending || query.isFetching, error: query.error ?? save.error }}
-      incomplete={!factorsEdited && (!query.data || plan.files.length === 0)}
+      incomplete={!factorsEdited && (!query.data || plan.files.length === 0 || hasUnconfirmedLoss)}
       onClose={onClose}
       onSubmit={() =>
         factorsEdited

@@ -56,13 +56,20 @@ export function SaveReview({
             ))}
           </div>
         )}
+        {plan.drops.length > 0 && (
+          <Drops
+            drops={plan.drops}
+            confirmed={options.dropsAll}
+            onChange={(dropsAll) => onOptions({ ...options, dropsAll })}
+          />
+        )}
         <Warnings texts={plan.notes} />
         {plan.effects.length > 0 && (
           <div>
             <h3>Expected effect</h3>
             <p className={styles.hint}>
-              The canary analysis expects the record rate to change by this factor. For example, 0.8
-              keeps 80%. Correct it if your sample is not typical.
+              The canary analysis compares the record rate with this. With “0.4 to 1”, every host
+              must keep at least 40%. You can also enter “fewer”, “more” or one exact factor.
             </p>
           </div>
         )}
@@ -107,6 +114,39 @@ export function SaveReview({
       </div>
       <div className={styles.stack}>{diffs('edit', 'uncommitted', 'effect', 'golden')}</div>
     </div>
+  );
+}
+
+function Drops({
+  drops,
+  confirmed,
+  onChange,
+}: {
+  drops: SavePlan['drops'];
+  confirmed: string[];
+  onChange: (confirmed: string[]) => void;
+}) {
+  return (
+    <section aria-label="Dropped records">
+      <h3>Dropped records</h3>
+      {drops.map(({ name, text, losesEverything }, index) =>
+        losesEverything ? (
+          <Checkbox
+            key={index}
+            label={`Drop everything from ${name}`}
+            hint={`${sentence(text)}. To save, confirm this or correct the change.`}
+            checked={confirmed.includes(name)}
+            onChange={(checked) =>
+              onChange(checked ? [...confirmed, name] : confirmed.filter((each) => each !== name))
+            }
+          />
+        ) : (
+          <p key={index} className={styles.hint}>
+            {sentence(text)}
+          </p>
+        ),
+      )}
+    </section>
   );
 }
 

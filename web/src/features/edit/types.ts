@@ -162,7 +162,13 @@ export type Matches =
       unmatched: string[];
     };
 
-export type SaveOptions = { test: boolean; includeUncommitted: boolean; factors: Values };
+export type SaveOptions = {
+  test: boolean;
+  includeUncommitted: boolean;
+  factors: Values;
+  /** The sources and services that the user means to drop completely. */
+  dropsAll: string[];
+};
 
 export type SavePlan = {
   id: string;
@@ -174,6 +180,7 @@ export type SavePlan = {
     diff: string;
   }[];
   effects: { key: string; fleet: string; component: string; factor: string; basis: string }[];
+  drops: { name: string; text: string; losesEverything: boolean }[];
   /** As in the commit message and the pull request, without sensitive values. */
   findings: string[];
   volume: string[];

@@ -7,8 +7,8 @@ export function MissingDeclarations({ plan }: { plan: GitopsPlan }) {
     <>
       {plan.missingFactors?.map(({ fleet, component, signal }) => (
         <p key={`${fleet} ${component} ${signal}`}>
-          <code>{component}</code> probably changes the volume of {signal} in {fleet}. Declare its
-          factor with <code>myrctl add change</code>.
+          <code>{component}</code> may change the volume of {signal} in {fleet}, which can pause the
+          rollout. Declare its effect with <code>myrctl add change</code>.
         </p>
       ))}
       {plan.missingDeclarations?.map(({ path, yaml }) => (

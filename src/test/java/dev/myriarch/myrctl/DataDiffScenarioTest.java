@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ final class DataDiffScenarioTest {
                 logs: {receivers: [forward, file_log], processors: [resource, transform/mask, filter], exporters: [otlp_http]}
             """;
 
+    private static final String ADD_CHANGE = "add change --dir new --base old --fleet one";
     private static final List<String> PROCESSORS = List.of("resource", "transform/mask", "filter");
 
     private static final List<String> LOGS =
@@ -148,22 +150,91 @@ final class DataDiffScenarioTest {
     }
 
     @Test
-    void aFactorFromASmallSampleIsDeclaredWithAWarning() {
+    void aTotalLossIsDeclaredOnlyAfterTheAuthorNamesIt() {
         save(
                 "logs",
                 List.of(),
                 Collections.nCopies(20, LOGS).stream().flatMap(List::stream).toList());
         write(CONFIG.replace("GET /health", "health"));
 
+        assertThat(addChange("--drops-all", "clinic"))
+                .contains(
+                        "exit code 1",
+                        "source /var/log/web.log loses 20 of 40 sampled logs",
+                        "--drops-all /var/log/db.log");
+        assertThat(folder.resolve("new/changes")).doesNotExist();
         assertThat(
-                        run(
-                                Stream.of(
-                                        "add change --dir new --base old --fleet one --dry-run"
-                                                .split(" ", -1))))
+                        addChange(
+                                "--drops-all",
+                                "clinic",
+                                "--drops-all",
+                                "/var/log/db.log",
+                                "--dry-run"))
                 .contains(
                         "exit code 0",
-                        "factor: 0.4",
-                        "too small for a reliable factor of filter in one");
+                        "{processor: filter, signal: logs, between: [0.13, 1]}",
+                        "{signal: logs, service: 'clinic', dropped: 20, of: 20, all: true}",
+                        "{signal: logs, source: '/var/log/web.log', dropped: 20, of: 40}");
+    }
+
+    @Test
+    void aSampleReplacesAnEarlierDirectionAndPutsNoSensitiveNameIntoGit() throws IOException {
+        save(
+                "logs",
+                List.of(),
+                Stream.of("it's", "ada@example.com")
+                        .flatMap(service ->
+                                IntStream.range(0, 10)
+                                        .mapToObj(index -> sent(service, "step " + index)))
+                        .toList());
+        write(CONFIG.replace("log_conditions: [", "log_conditions: ['log.body == \"step 1\"', "));
+        assertThat(CommandRun.in(folder, ADD_CHANGE.split(" ", -1)).err()).contains("\"fewer\"");
+
+        assertThat(addChange()).contains("exit code 0", "updated ");
+
+        try (Stream<Path> files = Files.list(folder.resolve("new/changes"))) {
+            List<Path> all = files.toList();
+            assertThat(all).hasSize(1);
+            assertThat(Files.readString(all.getFirst()))
+                    .contains("between: [0.54, 1]", "service: 'it''s', dropped: 1, of: 10")
+                    .doesNotContain("fewer", "ada@");
+        }
+    }
+
+    @Test
+    void anEditWithoutAnEffectOnTheSampleHasNothingToDeclare() {
+        save("logs", List.of(), LOGS);
+        write(CONFIG.replace("GET /health", "GET /(health)"));
+
+        assertThat(addChange())
+                .contains("filter in one: no effect on the sample; nothing to declare")
+                .doesNotContain("note:", "--base");
+    }
+
+    @Test
+    void aFileThatIsNoLongerReadIsATotalLoss() {
+        save("logs", List.of(), LOGS);
+        write(CONFIG.replace("/*.log]", "/web.log]"));
+
+        assertThat(addChange())
+                .contains("exit code 1", "--drops-all /var/log/db.log")
+                .doesNotContain("web.log");
+    }
+
+    @Test
+    void whatASamplerDropsByChanceIsNoTotalLoss() {
+        save("logs", List.of(), LOGS);
+        write(CONFIG);
+        CommandRun.in(
+                folder,
+                "add step sample-logs --dir new --blueprint one --param percent=1".split(" ", -1));
+
+        assertThat(addChange("--dry-run"))
+                .contains("exit code 0", "0 instead of", "between: [0.01, 1]");
+    }
+
+    private String addChange(String... options) {
+        return run(Stream.concat(Stream.of(ADD_CHANGE.split(" ", -1)), Stream.of(options)));
     }
 
     @Test

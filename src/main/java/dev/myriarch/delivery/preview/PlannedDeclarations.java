@@ -94,7 +94,7 @@ public record PlannedDeclarations(
             }
         });
         return new PlannedDeclarations(
-                planner.drafts(candidate),
+                planner.drafts(candidate, Set.of()),
                 planner.missingFactors(),
                 warnings(planner, active, candidate, partlyChecked));
     }

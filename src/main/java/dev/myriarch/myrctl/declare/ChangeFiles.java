@@ -42,17 +42,12 @@ public final class ChangeFiles {
                                                                 : "  - {" + each + "}")
                                                         + "\n")
                                         .collect(Collectors.joining()));
-        ParsedRepository parsed =
-                RepositoryParser.parse(
-                        List.of(
-                                new RepositoryFile(
-                                        "change.yaml", text.getBytes(StandardCharsets.UTF_8))),
-                        TimeBudget.UNLIMITED);
+        ParsedRepository parsed = read(text);
         for (Issue issue : parsed.issues()) {
             if (issue.isError()) {
                 throw CommandException.trouble(
                         OutputText.plain(
-                                "--expect%s: %s. Example: --expect 'processor: filter/debug, factor: 0.4'"
+                                "--expect%s: %s. Example: --expect 'processor: filter/debug, between: [0.4, 1]'"
                                         .formatted(
                                                 issue.path()
                                                         .replaceFirst("^spec.expect(\\[\\d+])?", "")
@@ -61,6 +56,23 @@ public final class ChangeFiles {
             }
         }
         return parsed.snapshot("").changes().getFirst().effects();
+    }
+
+    /** The entries of a proposed file; none if this version cannot read it. */
+    static List<DeclaredEffect> effects(String yaml) {
+        // An unconfirmed total loss under drops would make the whole file invalid.
+        ParsedRepository parsed = read(yaml.split("\n  drops:\n", 2)[0]);
+        return parsed.issues().stream().anyMatch(Issue::isError)
+                ? List.of()
+                : parsed.snapshot("").changes().stream()
+                        .flatMap(each -> each.effects().stream())
+                        .toList();
+    }
+
+    private static ParsedRepository read(String text) {
+        return RepositoryParser.parse(
+                List.of(new RepositoryFile("change.yaml", text.getBytes(StandardCharsets.UTF_8))),
+                TimeBudget.UNLIMITED);
     }
 
     /** Never replaces a file, and follows no link out of the repository. */

@@ -1,10 +1,12 @@
 package dev.myriarch.myrctl.declare;
 
-import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
-import dev.myriarch.fleet.dataflow.ComponentRef;
-import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner.Subject;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.JsonObject;
+import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.report.Markdown;
 import dev.myriarch.platform.gen.GitOpsPlanDeclarationDto;
@@ -12,52 +14,93 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The declarations in the response to a plan. */
 public final class PlanDeclarations {
     private static final String DRAFTS = "missingDeclarations";
     private static final String FACTORS = "missingFactors";
+    private static final String WARNINGS = "sampleWarnings";
 
     private PlanDeclarations() {}
 
-    /** With the factors that saved samples gave, which the server does not have. */
+    /**
+     * Replaces the server's directions by what the saved samples show, which the server does not
+     * have.
+     *
+     * @param measured has only the ranges and drops of the samples; it gets the server's other
+     *     entries
+     */
     public static Value withMeasured(
-            Value plan, List<ChangeDraft> drafts, List<DeclarationPlanner.Subject> measured) {
+            Value plan,
+            DeclarationPlanner measured,
+            Snapshot repository,
+            Set<String> named,
+            List<String> warnings) {
+        List<Subject> subjects = measured.subjects();
+        List<Value> drafts = new ArrayList<>();
+        for (Value draft : ResponseFields.list(plan, DRAFTS)) {
+            List<DeclaredEffect> effects = ChangeFiles.effects(ResponseFields.text(draft, "yaml"));
+            if (effects.isEmpty()) {
+                drafts.add(draft);
+            }
+            for (String fleet : JsonObject.ofStored(draft, "plan").texts("fleets")) {
+                effects.stream()
+                        .filter(effect ->
+                                effect.type() != DeclaredEffect.Type.FACTOR
+                                        || subjects.stream()
+                                                .noneMatch(each ->
+                                                        each.fleet().equals(fleet)
+                                                                && effect.isAbout(each.key())))
+                        .forEach(effect -> measured.require(fleet, effect));
+            }
+        }
+        measured.drafts(repository, named)
+                .forEach(each ->
+                        drafts.add(
+                                new GitOpsPlanDeclarationDto(
+                                                each.path(), each.fleets(), each.yaml())
+                                        .toValue()));
         Map<String, Value> fields = new LinkedHashMap<>(plan.entriesOrEmpty());
-        List<Value> all = new ArrayList<>(ResponseFields.list(plan, DRAFTS));
-        drafts.forEach(each ->
-                all.add(
-                        new GitOpsPlanDeclarationDto(each.path(), each.fleets(), each.yaml())
-                                .toValue()));
-        fields.put(DRAFTS, new Value.Sequence(all));
+        fields.put(DRAFTS, new Value.Sequence(drafts));
         fields.put(
                 FACTORS,
                 new Value.Sequence(
                         ResponseFields.list(plan, FACTORS).stream()
                                 .filter(missing ->
-                                        measured.stream().noneMatch(each -> covers(each, missing)))
+                                        subjects.stream()
+                                                .map(MissingFactor::of)
+                                                .noneMatch(missingFactor(missing)::equals))
                                 .toList()));
+        fields.put(WARNINGS, Value.ofTexts(warnings));
         return new Value.Mapping(fields);
     }
 
-    private static boolean covers(DeclarationPlanner.Subject measured, Value missing) {
-        ComponentRef component = measured.key().component();
-        return measured.fleet().equals(ResponseFields.text(missing, "fleet"))
-                && measured.key().signal().text().equals(ResponseFields.text(missing, "signal"))
-                && (component.kind() == FlowComponentKind.EXPORTER
-                        || component.id().equals(ResponseFields.text(missing, "component")));
+    private static MissingFactor missingFactor(Value value) {
+        return new MissingFactor(
+                ResponseFields.text(value, "fleet"),
+                ResponseFields.text(value, "kind"),
+                ResponseFields.text(value, "component"),
+                ResponseFields.text(value, "signal"));
     }
 
     public static List<String> warnings(Value plan) {
-        return MissingFactor.notes(
-                ResponseFields.list(plan, FACTORS).stream()
-                        .map(each ->
-                                new MissingFactor(
-                                        ResponseFields.text(each, "fleet"),
-                                        ResponseFields.text(each, "kind"),
-                                        ResponseFields.text(each, "component"),
-                                        ResponseFields.text(each, "signal")))
-                        .toList());
+        return Stream.of(
+                        JsonObject.ofStored(plan, "plan").texts(WARNINGS),
+                        MissingFactor.notes(
+                                ResponseFields.list(plan, FACTORS).stream()
+                                        .map(PlanDeclarations::missingFactor)
+                                        .toList()),
+                        EffectNotes.of(
+                                ResponseFields.list(plan, DRAFTS).stream()
+                                        .flatMap(each ->
+                                                ChangeFiles.effects(
+                                                        ResponseFields.text(each, "yaml"))
+                                                        .stream())))
+                .flatMap(List::stream)
+                .map(OutputText::plain)
+                .toList();
     }
 
     /** One block for each file. */
@@ -69,10 +112,10 @@ public final class PlanDeclarations {
                                 ResponseFields.text(each, "yaml")))
                 .map(text ->
                         isMarkdown
-                                ? "\nIf this is intended, add this file, or run `myrctl add change` (with `--collector` for a measured factor):\n\n"
+                                ? "\nIf this is intended, add this file, or run `myrctl add change` (with `--collector` for a measured range):\n\n"
                                         + Markdown.fenced("yaml", text)
                                         + "\n"
-                                : "if this is intended, add this file, or run \"myrctl add change\" (with --collector for a measured factor):\n"
+                                : "if this is intended, add this file, or run \"myrctl add change\" (with --collector for a measured range):\n"
                                         + text.indent(4))
                 .toList();
     }

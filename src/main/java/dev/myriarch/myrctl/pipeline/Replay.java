@@ -59,6 +59,14 @@ public record Replay(
                 .toList();
     }
 
+    /** The record's source, with the receiver in place of a placeholder path. */
+    String sourceOf(ReplayRecord record) {
+        return record.id()
+                .map(ReplayRecord.Id::input)
+                .filter(receiversWithoutPath()::contains)
+                .orElseGet(record::source);
+    }
+
     Stream<Input.Tapped> samples() {
         return inputs.stream().filter(Input.Tapped.class::isInstance).map(Input.Tapped.class::cast);
     }

@@ -72,8 +72,7 @@ public final class ReplayFindings {
             destination.findDuplicates(before, after);
             destination.findCollisions();
             destination.findChangedFields();
-            destination.findDropped(
-                    before.receiversWithoutPath(), destination.joinedLines(before, after));
+            destination.findDropped(before, joinedLines(before, after, changes));
             all.addAll(masking.at(exporters, changes));
             all.addAll(destination.findings);
         }
@@ -82,7 +81,7 @@ public final class ReplayFindings {
     }
 
     /** Groups the exporters by where they connect; for one in both replays, after the change. */
-    private static Collection<List<String>> destinations(Replay before, Replay after) {
+    static Collection<List<String>> destinations(Replay before, Replay after) {
         Map<String, ExporterConnection> connections = new TreeMap<>();
         for (Replay side : List.of(before, after)) {
             side.exporters()
@@ -245,9 +244,13 @@ public final class ReplayFindings {
     }
 
     /** The earlier records whose line now arrives only as a part of multiline records. */
-    private Set<ReplayRecord.Id> joinedLines(Replay before, Replay after) {
+    static Set<ReplayRecord.Id> joinedLines(
+            Replay before, Replay after, List<RecordChange> changes) {
         Set<Optional<ReplayRecord.Id>> arrived =
-                later(_ -> true).map(ReplayRecord::id).collect(Collectors.toSet());
+                changes.stream()
+                        .flatMap(each -> each.after().stream())
+                        .map(ReplayRecord::id)
+                        .collect(Collectors.toSet());
         Set<String> joined = new HashSet<>();
         Set<String> others = new HashSet<>();
         for (ReplayRecord record : received(after)) {
@@ -273,7 +276,7 @@ public final class ReplayFindings {
                 .toList();
     }
 
-    private void findDropped(List<String> receiversWithoutPath, Set<ReplayRecord.Id> joined) {
+    private void findDropped(Replay before, Set<ReplayRecord.Id> joined) {
         List<ReplayRecord> dropped =
                 earlier(each ->
                         each.after().isEmpty()
@@ -281,14 +284,7 @@ public final class ReplayFindings {
                                         .flatMap(ReplayRecord::id)
                                         .filter(joined::contains)
                                         .isEmpty());
-        addDropped(
-                "source",
-                dropped,
-                each ->
-                        each.id()
-                                .map(ReplayRecord.Id::input)
-                                .filter(receiversWithoutPath::contains)
-                                .orElseGet(each::source));
+        addDropped("source", dropped, before::sourceOf);
         addDropped("service", dropped, ReplayRecord::service);
     }
 

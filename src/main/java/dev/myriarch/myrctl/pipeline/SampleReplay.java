@@ -111,7 +111,8 @@ public record SampleReplay(Input.Tapped sample, Value before, Value after, Set<S
         return notes;
     }
 
-    private boolean needsSourceMark(String processor) {
+    /** Whether the processor is limited to a source, and the sample does not name its sources. */
+    public boolean needsSourceMark(String processor) {
         return Stream.of(before, after)
                 .filter(side -> new SourceMarking(side).isReadBy(processor))
                 .anyMatch(side ->
@@ -165,19 +166,5 @@ public record SampleReplay(Input.Tapped sample, Value before, Value after, Set<S
 
     private List<String> effective(Value config) {
         return processors(config).stream().filter(id -> !isTransparent(id)).toList();
-    }
-
-    /** The processors that change; none if the sample cannot show all of the change. */
-    List<String> measurableProcessors() {
-        List<String> changed =
-                changed("processors").stream().filter(id -> !isTransparent(id)).toList();
-        return changed("receivers").isEmpty()
-                        && changed.stream()
-                                .noneMatch(id ->
-                                        skipped.contains(id)
-                                                || needsSourceMark(id)
-                                                || sample.passed().containsKey(id))
-                ? changed
-                : List.of();
     }
 }

@@ -281,11 +281,6 @@ public final class SavingEstimator {
         }
     }
 
-    /** See {@link #designEffect()}. */
-    static double designEffect(List<SampleEffect> effects) {
-        return new SavingEstimator(effects).designEffect();
-    }
-
     /** The factor by which unequal weights raise the variance. */
     private double designEffect() {
         return IntStream.range(0, samples.size())

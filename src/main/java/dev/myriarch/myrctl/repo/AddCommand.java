@@ -25,7 +25,7 @@ import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.declare.ChangeFiles;
-import dev.myriarch.myrctl.declare.MissingFactor;
+import dev.myriarch.myrctl.declare.EffectNotes;
 import dev.myriarch.myrctl.fix.StepFileEdit;
 import dev.myriarch.myrctl.report.ReportFormat;
 import java.nio.file.Path;
@@ -115,7 +115,7 @@ public final class AddCommand implements Callable<Integer> {
             names = "--expect",
             paramLabel = "ENTRY",
             description =
-                    "With change: declares this instead, such as 'processor: filter/debug, factor: 0.4'. Repeatable.")
+                    "With change: declares this instead, such as 'processor: filter/debug, between: [0.4, 1]'. Repeatable.")
     private List<String> expected = new ArrayList<>();
 
     @Option(
@@ -263,7 +263,7 @@ public final class AddCommand implements Callable<Integer> {
         Snapshot next = after.snapshot("add");
         List<String> users =
                 snapshot.fleetsByBlueprint().getOrDefault(request.blueprint(), List.of());
-        DeclarationPlanner effects =
+        DeclarationOptions.Proposal proposal =
                 declarations.plan(
                         cli,
                         new DiffSides.Snapshots(snapshot, next, root),
@@ -292,8 +292,11 @@ public final class AddCommand implements Callable<Integer> {
                         .println(
                                 "warning %s: %s"
                                         .formatted(each.code(), OutputText.plain(each.message()))));
-        effects.drafts(next).forEach(draft -> ChangeFiles.write(cli, root, draft));
-        MissingFactor.notes(effects).forEach(each -> cli.out().println("note: " + each));
+        DeclarationPlanner effects = proposal.planner();
+        effects.allowIdleSources();
+        effects.drafts(next, proposal.named())
+                .forEach(draft -> ChangeFiles.write(cli, root, draft));
+        EffectNotes.of(effects).forEach(each -> cli.out().println("note: " + each));
         cli.out()
                 .println(
                         helmValues.isEmpty()

@@ -137,7 +137,7 @@ record DataComparison(List<PipelineCaseFiles> directories, PipelineRuns runs) {
                 .toList();
     }
 
-    private static Optional<Subject> rendered(
+    static Optional<Subject> rendered(
             String sample, Snapshot snapshot, Map<String, SampleAgent> samples) {
         try {
             return Optional.of(PipelineRuns.subject(sample, Map.of(), snapshot, samples));

@@ -5,25 +5,29 @@ import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.delivery.rollout.expectation.RenderedRevision;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.declare.ChangeFiles;
-import dev.myriarch.myrctl.declare.MissingFactor;
+import dev.myriarch.myrctl.declare.EffectNotes;
+import dev.myriarch.myrctl.declare.PendingChanges;
+import dev.myriarch.myrctl.declare.PlanDeclarations;
+import dev.myriarch.myrctl.declare.SampleEvidence;
 import dev.myriarch.myrctl.pipeline.SampleDirectories;
-import dev.myriarch.myrctl.pipeline.SampleFactors.Factor;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +40,13 @@ public final class DeclarationOptions {
             description =
                     "What the files were before the change (default: HEAD for add change, the server's revision for plan --collector).")
     private @Nullable String base;
+
+    @Option(
+            names = "--drops-all",
+            paramLabel = "NAME",
+            description =
+                    "With --collector: a source or service that is meant to lose all its sampled records. Repeatable.")
+    private List<String> dropsAll = new ArrayList<>();
 
     @Mixin private final PipelineOptions pipelines = new PipelineOptions();
 
@@ -53,29 +64,41 @@ public final class DeclarationOptions {
         if (hasBase() && !runs) {
             throw CommandException.trouble("--base needs --collector PATH or --collector auto");
         }
+        requireCollector(runs);
         return runs;
     }
 
-    /**
-     * @param subjects the components that the drafts give a factor
-     */
-    public record Measured(List<ChangeDraft> drafts, List<DeclarationPlanner.Subject> subjects) {}
+    private void requireCollector(boolean isGiven) {
+        if (!isGiven && !dropsAll.isEmpty()) {
+            throw CommandException.trouble(
+                    "--drops-all needs --collector PATH or --collector auto, and cannot be used with --expect");
+        }
+    }
 
-    /** Only what the saved samples add to the effects that the configurations show. */
-    public Measured measure(CliContext cli, String defaultBase, Path folder) {
+    /** Adds what the saved samples show to the server's plan. */
+    public Value withMeasured(CliContext cli, Value plan, String defaultBase, Path folder) {
         DiffSides.Snapshots both = sides(cli, defaultBase, folder);
         Predicate<Fleet> wanted = fleet -> fleet.selfTelemetry().isPresent();
         DeclarationPlanner derived = ofSampleAgents(both, wanted);
+        SampleEvidence evidence = measure(cli, both, wanted, derived);
         var measured = new DeclarationPlanner();
-        List<DeclarationPlanner.Subject> subjects = new ArrayList<>();
-        factors(cli, both, wanted)
-                .forEach((subject, factor) -> {
-                    if (addMeasured(cli, derived, subject, factor)
-                            && measured.addMeasured(subject, factor.value())) {
-                        subjects.add(subject);
-                    }
-                });
-        return new Measured(measured.drafts(both.after()), subjects);
+        evidence.effects()
+                .forEach((subject, effect) ->
+                        derived.proposal(subject)
+                                .filter(effect.bounds()::equals)
+                                .ifPresent(each -> measured.addStated(subject, each)));
+        evidence.drops().forEach(measured::addDrops);
+        var pending = PendingChanges.between(both.before(), both.after());
+        Set<String> named = named(pending);
+        List<String> warnings = new ArrayList<>(evidence.unconfirmed(named));
+        if (warnings.isEmpty()) {
+            warnings.addAll(pending.advice(evidence, List.of()));
+        }
+        return PlanDeclarations.withMeasured(plan, measured, both.after(), named, warnings);
+    }
+
+    private Set<String> named(PendingChanges pending) {
+        return Stream.concat(dropsAll.stream(), pending.named()).collect(Collectors.toSet());
     }
 
     /** Under other policies, a declaration would only add a check that nobody has asked for. */
@@ -99,33 +122,83 @@ public final class DeclarationOptions {
                                 repository.fleets().stream().map(Fleet::name).toList()));
             }
         }
-        DeclarationPlanner planner =
-                expected.isEmpty()
-                        ? plan(
-                                cli,
-                                sides(cli, "HEAD", root),
-                                fleet ->
-                                        fleets.isEmpty()
-                                                ? fleet.selfTelemetry().isPresent()
-                                                : fleets.contains(fleet.name()))
-                        : given(cli, repository, fleets, expected);
-        List<ChangeDraft> drafts = planner.drafts(repository);
-        if (dryRun) {
-            cli.out()
-                    .print(
-                            drafts.stream()
-                                    .map(each -> ChangeFiles.text(each.path(), each.yaml()))
-                                    .collect(Collectors.joining("---\n")));
-        } else {
-            drafts.forEach(each -> ChangeFiles.write(cli, root, each));
+        if (!expected.isEmpty()) {
+            requireCollector(false);
+            return save(
+                    cli,
+                    root,
+                    given(cli, repository, fleets, expected).drafts(repository, Set.of()),
+                    List.of(),
+                    dryRun);
         }
-        MissingFactor.notes(planner).forEach(each -> cli.err().println("note: " + each));
-        if (drafts.isEmpty() && planner.missingFactors().isEmpty()) {
+        DiffSides.Snapshots both = sides(cli, "HEAD", root);
+        Proposal proposal =
+                plan(
+                        cli,
+                        both,
+                        fleet ->
+                                fleets.isEmpty()
+                                        ? fleet.selfTelemetry().isPresent()
+                                        : fleets.contains(fleet.name()));
+        var pending = PendingChanges.between(both.before(), both.after());
+        List<RepositoryFile> files = RepositoryFiles.read(cli, root).files();
+        List<ChangeDraft> updates =
+                pending.updates(
+                        proposal.evidence,
+                        proposal.named,
+                        path ->
+                                files.stream()
+                                        .filter(each -> each.path().equals(path))
+                                        .map(each ->
+                                                new String(each.content(), StandardCharsets.UTF_8))
+                                        .findFirst()
+                                        .orElse(""));
+        int exitCode =
+                save(
+                        cli,
+                        root,
+                        proposal.planner.drafts(repository, proposal.named),
+                        updates,
+                        dryRun);
+        List<String> notes = new ArrayList<>(EffectNotes.of(proposal.planner));
+        notes.addAll(pending.advice(proposal.evidence, updates));
+        notes.forEach(each -> cli.err().println("note: " + each));
+        if (exitCode != 0
+                && notes.isEmpty()
+                && proposal.evidence.effects().keySet().stream()
+                        .noneMatch(proposal.planner.subjects()::contains)) {
             cli.err()
                     .println(
                             "the sample agents show no undeclared effect in a fleet with selfTelemetry; if the change is committed already, name the revision before it with --base");
         }
-        return drafts.isEmpty() ? CommandException.NEGATIVE : 0;
+        return exitCode;
+    }
+
+    /** Returns the exit code. */
+    private static int save(
+            CliContext cli,
+            Path root,
+            List<ChangeDraft> drafts,
+            List<ChangeDraft> updates,
+            boolean dryRun) {
+        if (dryRun) {
+            cli.out()
+                    .print(
+                            Stream.concat(drafts.stream(), updates.stream())
+                                    .map(each -> ChangeFiles.text(each.path(), each.yaml()))
+                                    .collect(Collectors.joining("---\n")));
+        } else {
+            drafts.forEach(each -> ChangeFiles.write(cli, root, each));
+            for (ChangeDraft update : updates) {
+                Path file = root.resolve(update.path());
+                RepositoryFiles.replace(cli.resolve(file), update.yaml());
+                cli.out()
+                        .println(
+                                "updated %s from the samples"
+                                        .formatted(OutputText.plain(cli.shown(file))));
+            }
+        }
+        return drafts.isEmpty() && updates.isEmpty() ? CommandException.NEGATIVE : 0;
     }
 
     private static DeclarationPlanner given(
@@ -153,11 +226,26 @@ public final class DeclarationOptions {
         return planner;
     }
 
-    /** From the sample agents, and with {@code --collector} from the saved samples too. */
-    DeclarationPlanner plan(CliContext cli, DiffSides.Snapshots both, Predicate<Fleet> wanted) {
+    /**
+     * @param named the sources and services that the author means to drop completely
+     */
+    record Proposal(DeclarationPlanner planner, SampleEvidence evidence, Set<String> named) {}
+
+    /**
+     * From the sample agents, and with {@code --collector} from the saved samples too.
+     *
+     * @throws CommandException if a source or service loses everything, and the author has not
+     *     named it
+     */
+    Proposal plan(CliContext cli, DiffSides.Snapshots both, Predicate<Fleet> wanted) {
         DeclarationPlanner planner = ofSampleAgents(both, wanted);
-        factors(cli, both, wanted)
-                .forEach((subject, factor) -> addMeasured(cli, planner, subject, factor));
+        SampleEvidence evidence = measure(cli, both, wanted, planner);
+        Set<String> named = named(PendingChanges.between(both.before(), both.after()));
+        List<String> losses = evidence.unconfirmed(named);
+        if (!losses.isEmpty()) {
+            throw CommandException.negative(
+                    "nothing was written:\n  " + String.join("\n  ", losses));
+        }
         Set<String> unsampled =
                 both.after().fleets().stream()
                         .filter(wanted)
@@ -173,46 +261,31 @@ public final class DeclarationOptions {
                             "note: no sample agent shows the effect on %s; myrctl plan prints what to declare there"
                                     .formatted(String.join(", ", unsampled)));
         }
-        return planner;
+        return new Proposal(planner, evidence, named);
     }
 
-    /** Whether the planner uses the factor. Warns if it does, and the sample is too small. */
-    private static boolean addMeasured(
+    /** Runs the saved samples if there is a collector, and prints what they show. */
+    private SampleEvidence measure(
             CliContext cli,
-            DeclarationPlanner planner,
-            DeclarationPlanner.Subject subject,
-            Factor factor) {
-        boolean isUsed = planner.addMeasured(subject, factor.value());
-        if (isUsed && factor.shortfall() > 1) {
-            String warning =
-                    "warning: the sample is too small for a reliable factor of %s in %s, so the rollout can pause; tap %d times as many records with --max-records, or state the factor"
-                            .formatted(
-                                    subject.key().component().id(),
-                                    subject.fleet(),
-                                    factor.shortfall());
-            cli.err().println(OutputText.plain(warning));
-        }
-        return isUsed;
-    }
-
-    private Map<DeclarationPlanner.Subject, Factor> factors(
-            CliContext cli, DiffSides.Snapshots both, Predicate<Fleet> wanted) {
-        Map<DeclarationPlanner.Subject, Factor> factors = new LinkedHashMap<>();
-        pipelines
-                .runs(cli)
-                .ifPresent(runs -> {
-                    factors.putAll(
-                            new SampleComparison(SampleDirectories.tests(cli, both.folder()), runs)
-                                    .factors(both));
-                    if (factors.isEmpty()) {
-                        cli.err()
-                                .println(
-                                        "note: no saved sample gives a factor; myrctl diff --data shows what the change does to them");
-                    }
-                });
-        factors.keySet()
-                .removeIf(each -> both.after().fleet(each.fleet()).filter(wanted).isEmpty());
-        return factors;
+            DiffSides.Snapshots both,
+            Predicate<Fleet> wanted,
+            DeclarationPlanner planner) {
+        Optional<PipelineRuns> runs = pipelines.runs(cli);
+        requireCollector(runs.isPresent());
+        SampleEvidence evidence =
+                runs.map(each ->
+                                new SampleComparison(
+                                                SampleDirectories.tests(cli, both.folder()), each)
+                                        .evidence(
+                                                both,
+                                                name ->
+                                                        both.after()
+                                                                .fleet(name)
+                                                                .filter(wanted)
+                                                                .isPresent()))
+                        .orElse(SampleEvidence.NONE);
+        evidence.applyTo(planner).forEach(cli.err()::println);
+        return evidence;
     }
 
     private static DeclarationPlanner ofSampleAgents(

@@ -10,7 +10,6 @@ import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.declare.PlanDeclarations;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.repo.DeclarationOptions;
@@ -101,10 +100,12 @@ public final class PlanCommand implements Callable<Integer> {
             if (runsSamples
                     && PlanFormatter.isValid(plan)
                     && plan.at("base") instanceof Value.Text(String base)) {
-                DeclarationOptions.Measured measured =
-                        declarations.measure(
-                                cli, base, Optional.ofNullable(folder).orElseGet(cli::repository));
-                plan = PlanDeclarations.withMeasured(plan, measured.drafts(), measured.subjects());
+                plan =
+                        declarations.withMeasured(
+                                cli,
+                                plan,
+                                base,
+                                Optional.ofNullable(folder).orElseGet(cli::repository));
             }
             cli.out()
                     .print(

@@ -71,9 +71,9 @@ final class StepPlannerTest {
     }
 
     @Test
-    void asksForTheFactorOfAFilterAndLeavesFixNothingToDo() {
+    void declaresTheDirectionOfAFilterAndLeavesFixNothingToDo() {
         assertThat(repository.add("drop-debug-logs", "source=app"))
-                .contains("filter/drop-debug-logs probably changes the volume of logs");
+                .contains("accepts any fall at filter/drop-debug-logs");
         assertThat(repository.succeed("fix")).doesNotContain("fragment");
     }
 

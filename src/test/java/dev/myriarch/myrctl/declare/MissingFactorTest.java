@@ -18,7 +18,7 @@ final class MissingFactorTest {
         assertThat(notes)
                 .map(each -> each.substring(each.indexOf("--fleet")))
                 .containsExactly(
-                        "--fleet production --fleet staging --expect 'processor: filter, signal: logs, factor: FACTOR'",
-                        "--fleet staging --expect 'processor: ID, signal: logs, factor: FACTOR'");
+                        "--fleet production --fleet staging --expect 'processor: filter, signal: logs, effect: DIRECTION'",
+                        "--fleet staging --expect 'processor: ID, signal: logs, effect: DIRECTION'");
     }
 }

@@ -19,12 +19,12 @@ final class SampleReplayTest {
 
     @Test
     void measuresAStepOfOneSourceOnlyOnASampleThatNamesItsSources() {
-        assertThat(replay("host.name").measurableProcessors()).isEmpty();
+        assertThat(replay("host.name").needsSourceMark("filter")).isTrue();
         assertThat(replay("host.name").unseenChanges())
                 .singleElement()
                 .asString()
                 .contains("limited to a source");
-        assertThat(replay("myriarch.source").measurableProcessors()).containsExactly("filter");
+        assertThat(replay("myriarch.source").needsSourceMark("filter")).isFalse();
     }
 
     @Test

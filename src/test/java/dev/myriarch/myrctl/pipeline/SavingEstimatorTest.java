@@ -360,42 +360,4 @@ final class SavingEstimatorTest {
 
         assertThat(report.text() + report.markdown()).isEmpty();
     }
-
-    @Test
-    void aSampleGivesTheFactorOfItsOneChangedProcessorOrElseOfTheExporter() {
-        assertThat(factors(SHARED, "transform", "filter, transform")).containsExactly("filter 0.5");
-        assertThat(factors(ONE, "", "transform, filter")).containsExactly("out 0.5");
-        assertThat(factors(ONE, "filter/old", "filter, filter/old")).containsExactly("out 0.5");
-        assertThat(factors(SHARED, "", "transform, filter")).isEmpty();
-        assertThat(factors(ONE, "filter/old", "filter")).as("the sample has passed it").isEmpty();
-        assertThat(SampleFactors.of("web", List.of(ofHost("web-1", 10, 5))))
-                .as("too few records")
-                .isEmpty();
-    }
-
-    @Test
-    void aFactorAsksForMoreRecordsIfOneSmallSampleDecidesIt() {
-        SampleEffect busy = ofHost("web-1", 1000, 100);
-        SampleEffect quiet = ofHost("web-2", 1, 100);
-
-        assertThat(shortfall(busy)).isGreaterThan(1);
-        assertThat(shortfall(busy, busy, busy, busy)).isOne();
-        assertThat(shortfall(busy, quiet, quiet, quiet)).isGreaterThan(1);
-    }
-
-    private static int shortfall(SampleEffect... effects) {
-        return SampleFactors.of("web", List.of(effects)).values().iterator().next().shortfall();
-    }
-
-    private static List<String> factors(String pipelines, String before, String after) {
-        var effect =
-                new SampleEffect(
-                        "test",
-                        replay(true, config(pipelines, before), config(pipelines, after)),
-                        output(Map.of("out", 200)),
-                        output(Map.of("out", 100)));
-        return SampleFactors.of("web", List.of(effect)).entrySet().stream()
-                .map(each -> each.getKey().component().id() + " " + each.getValue().value())
-                .toList();
-    }
 }

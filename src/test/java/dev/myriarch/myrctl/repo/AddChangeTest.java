@@ -82,6 +82,10 @@ final class AddChangeTest {
                     {scrapers | {collection_interval: 10s, scrapers | {receiver: hostmetrics, signal: metrics, factor: 6}
                     15s | 45s | {receiver: prometheus, signal: metrics, factor: 0.33}
                     [hostmetrics, | [ | {receiver: hostmetrics, signal: metrics, effect: removed}
+                    job_name: a | job_name: a, scrape_interval: 5s | {receiver: prometheus, signal: metrics, between: [1, 3]}
+                    cpu: {} | cpu: {}, disk: null | {receiver: hostmetrics, signal: metrics, effect: more}
+                    , {job_name: b}] | ] | {receiver: prometheus, signal: metrics, effect: fewer}
+                    "ping" | "ping", name == "pong" | {processor: filter, signal: traces, effect: fewer}
                     4317 | 4417 | {receiver: otlp, effect: closedAddress}
                     , probabilistic_sampler] | ] | {processor: probabilistic_sampler, signal: traces, factor: 2}
                     """)
@@ -100,8 +104,10 @@ final class AddChangeTest {
             delimiter = '|',
             textBlock =
                     """
-                    ping | health | processor: filter, signal: traces, factor: FACTOR
-                    job_name: a | job_name: a, scrape_interval: 5s | receiver: prometheus, signal: metrics, factor: FACTOR
+                    ping | health | processor: filter, signal: traces, effect: DIRECTION
+                    cpu | disk | receiver: hostmetrics, signal: metrics, effect: DIRECTION
+                    filter | filter/renamed | processor: filter/renamed
+                    {scrapers | {timeout: 5s, scrapers | no undeclared effect
                     {scrapers: { | {collection_interval: 10s, scrapers: {disk: {}, | receiver: hostmetrics
                     percentage: 50 | percentage: 0 | processor: probabilistic_sampler
                     otlp/old | otlp/new | no undeclared effect
@@ -169,7 +175,25 @@ final class AddChangeTest {
         Files.writeString(folder.resolve("gitops/root.yaml"), ROOT.replace("pause", "continue"));
         assertThat(run("add", "sample-traces", "--blueprint", "b").exitCode()).isZero();
 
-        assertThat(written()).contains("{receiver: nginx, signal: metrics, effect: new}");
+        assertThat(written())
+                .contains("{receiver: nginx, signal: metrics, effect: new, mayBeIdle: true}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"sample-logs | between: [0.1, 1]", "drop-debug-logs | effect: fewer"})
+    void aStepThatDropsRecordsIsDeclaredWithoutASample(String step, String effect)
+            throws IOException {
+        Files.writeString(
+                folder.resolve("gitops/team/all.yaml"),
+                REPOSITORY + "        logs: {receivers: [otlp], exporters: [otlp/old]}\n");
+
+        CommandRun run = run("add", "step", step, "--blueprint", "b");
+
+        assertThat(run.exitCode()).as(run.transcript()).isZero();
+        assertThat(written())
+                .contains("{processor: filter/%s, signal: logs, %s}".formatted(step, effect));
     }
 
     @Test

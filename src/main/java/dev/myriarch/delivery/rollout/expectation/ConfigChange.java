@@ -38,7 +38,9 @@ public record ConfigChange(String from, ComponentFacts before, String to, Compon
                 .components()
                 .filter(key ->
                         DiffFactors.needsFactor(change, key)
-                                && DiffFactors.factor(change, key).isPresent())
+                                && DiffFactors.bounds(change, key)
+                                        .filter(DeclaredEffect.Bounds::isExact)
+                                        .isPresent())
                 .collect(Collectors.toSet());
     }
 

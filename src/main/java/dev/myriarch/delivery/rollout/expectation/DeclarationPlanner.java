@@ -5,10 +5,13 @@ import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.gitops.model.ChangeObject;
+import dev.myriarch.fleet.gitops.model.ChangeObject.Drop;
 import dev.myriarch.fleet.gitops.model.Declaration;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -26,9 +30,10 @@ import java.util.stream.Stream;
 public final class DeclarationPlanner {
     private final Map<String, Set<DeclaredEffect>> effects = new TreeMap<>();
 
-    /** Empty where the configurations give no factor, or different ones for the fleet's agents. */
-    private final Map<Subject, Optional<Double>> factors = new LinkedHashMap<>();
+    /** Empty where the configurations do not show the effect, or the fleet's agents disagree. */
+    private final Map<Subject, Optional<Bounds>> factors = new LinkedHashMap<>();
 
+    private final Map<String, List<Drop>> drops = new HashMap<>();
     private final Set<Subject> declared = new HashSet<>();
     private final List<Declaration> matched = new ArrayList<>();
     private final Map<Declaration, String> mismatches = new LinkedHashMap<>();
@@ -74,39 +79,90 @@ public final class DeclarationPlanner {
                 declared.add(subject);
             }
             if (DiffFactors.needsFactor(change, key)) {
-                Optional<Double> factor = DiffFactors.factor(change, key);
-                factor.ifPresent(each -> compare(key, each, expected));
+                Optional<Bounds> factor = DiffFactors.bounds(change, key);
+                factor.filter(Bounds::isExact)
+                        .ifPresent(each -> compare(key, each.low(), expected));
                 if (!isDeclared
                         && (factor.isPresent() || change.after().has(key))
                         && !undo.get().explains(key.component())) {
                     factors.merge(
                             subject,
                             factor,
-                            (one, other) -> one.equals(other) ? one : Optional.empty());
+                            (one, other) ->
+                                    one.flatMap(first ->
+                                            other.flatMap(second -> covering(first, second))));
                 }
             }
         }
+    }
+
+    private static Optional<Bounds> covering(Bounds one, Bounds other) {
+        if (one.equals(other)) {
+            return Optional.of(one);
+        }
+        return one.direction().isEmpty() && other.direction().isEmpty()
+                ? Optional.of(
+                        DiffFactors.spanning(
+                                List.of(one.low(), one.high(), other.low(), other.high())))
+                : Optional.empty();
     }
 
     public void require(String fleet, DeclaredEffect effect) {
         effects.computeIfAbsent(fleet, _ -> new LinkedHashSet<>()).add(effect);
     }
 
-    /** Takes a factor from a sample, unless a declaration or the settings give one. */
-    public boolean addMeasured(Subject subject, double factor) {
-        if (declared.contains(subject)
-                || factors.getOrDefault(subject, Optional.empty()).isPresent()) {
+    /**
+     * Takes the bounds from samples, unless a declaration or the settings give some. A direction
+     * stays if the samples show no effect, because other hosts have other records.
+     *
+     * @return whether it took them
+     */
+    public boolean addMeasured(Subject subject, Bounds bounds) {
+        boolean isWanted =
+                proposal(subject)
+                        .map(each -> each.direction().isPresent() && !bounds.equals(Bounds.ONE))
+                        .orElse(true);
+        return isWanted && addStated(subject, bounds);
+    }
+
+    /** Takes the author's bounds, unless the subject has a declaration; returns whether it did. */
+    public boolean addStated(Subject subject, Bounds bounds) {
+        if (isDeclared(subject)) {
             return false;
         }
-        if (subject.key().component().kind() == FlowComponentKind.EXPORTER) {
-            factors.entrySet()
-                    .removeIf(each ->
-                            each.getValue().isEmpty()
-                                    && each.getKey().fleet().equals(subject.fleet())
-                                    && each.getKey().key().signal() == subject.key().signal());
-        }
-        factors.put(subject, Optional.of(factor));
+        factors.put(subject, Optional.of(bounds));
         return true;
+    }
+
+    public boolean isDeclared(Subject subject) {
+        return declared.contains(subject);
+    }
+
+    public Optional<Bounds> proposal(Subject subject) {
+        return factors.getOrDefault(subject, Optional.empty());
+    }
+
+    /** The undeclared components whose volume may change, with or without a proposal. */
+    public List<Subject> subjects() {
+        return List.copyOf(factors.keySet());
+    }
+
+    /** What the change drops from the fleet's samples, for the reviewer. */
+    public void addDrops(String fleet, List<Drop> sampled) {
+        drops.put(fleet, List.copyOf(sampled));
+    }
+
+    /** Declares the new receivers so far as possibly idle. */
+    public void allowIdleSources() {
+        effects.replaceAll((_, own) ->
+                own.stream()
+                        .map(each -> isNewSource(each) ? each.possiblyIdle() : each)
+                        .collect(Collectors.toCollection(LinkedHashSet::new)));
+    }
+
+    public static boolean isNewSource(DeclaredEffect effect) {
+        return effect.type() == DeclaredEffect.Type.NEW
+                && effect.component().kind() == FlowComponentKind.RECEIVER;
     }
 
     private static boolean isIncludedInExporter(
@@ -223,7 +279,7 @@ public final class DeclarationPlanner {
                         .findFirst();
     }
 
-    /** The components that probably need a factor, which only data can give. */
+    /** The components whose volume may change in a way that only data or the author can tell. */
     public List<Subject> missingFactors() {
         return factors.entrySet().stream()
                 .filter(each -> each.getValue().isEmpty())
@@ -231,32 +287,49 @@ public final class DeclarationPlanner {
                 .toList();
     }
 
-    /** One for each group of fleets with the same effects. */
-    public List<ChangeDraft> drafts(Snapshot repository) {
+    /** The entries to declare, by fleet. */
+    public Map<String, List<DeclaredEffect>> effects() {
         Map<String, List<DeclaredEffect>> byFleet = new TreeMap<>();
-        factors.forEach((subject, factor) ->
-                factor.map(each ->
-                                DeclaredEffect.ofFactor(
-                                        subject.key().component(),
-                                        Optional.of(subject.key().signal()),
-                                        each))
-                        .filter(each -> each.factor() != 1)
+        factors.forEach((subject, bounds) ->
+                bounds.map(each -> entry(subject.key(), each))
+                        .filter(each -> !each.bounds().equals(Bounds.ONE))
                         .ifPresent(each ->
                                 byFleet.computeIfAbsent(subject.fleet(), _ -> new ArrayList<>())
                                         .add(each)));
         effects.forEach(
                 (fleet, own) -> byFleet.computeIfAbsent(fleet, _ -> new ArrayList<>()).addAll(own));
+        return byFleet;
+    }
+
+    private static DeclaredEffect entry(ComponentSignal key, Bounds bounds) {
+        return bounds.isExact()
+                ? DeclaredEffect.ofFactor(key.component(), Optional.of(key.signal()), bounds.low())
+                : DeclaredEffect.of(key.component(), Optional.of(key.signal()), bounds);
+    }
+
+    /**
+     * One for each group of fleets with the same effects.
+     *
+     * @param named the sources and services that the author means to drop completely
+     */
+    public List<ChangeDraft> drafts(Snapshot repository, Set<String> named) {
         Map<List<DeclaredEffect>, List<String>> groups = new LinkedHashMap<>();
-        byFleet.forEach((fleet, own) ->
-                own.stream()
-                        .gather(Gatherers.windowFixed(ChangeObject.MAX_EFFECTS))
-                        .forEach(part ->
-                                groups.computeIfAbsent(part, _ -> new ArrayList<>()).add(fleet)));
+        effects()
+                .forEach((fleet, own) ->
+                        own.stream()
+                                .gather(Gatherers.windowFixed(ChangeObject.MAX_EFFECTS))
+                                .forEach(part ->
+                                        groups.computeIfAbsent(part, _ -> new ArrayList<>())
+                                                .add(fleet)));
         return groups.entrySet().stream()
                 .flatMap(group ->
                         group.getValue().stream()
                                 .gather(Gatherers.windowFixed(ChangeObject.MAX_FLEETS))
-                                .map(fleets -> ChangeDraft.of(repository, fleets, group.getKey())))
+                                .map(fleets ->
+                                        ChangeDraft.of(
+                                                repository,
+                                                new ChangeDraft.Spec(
+                                                        fleets, group.getKey(), drops, named))))
                 .toList();
     }
 }

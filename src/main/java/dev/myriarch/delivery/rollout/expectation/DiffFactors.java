@@ -1,30 +1,50 @@
 package dev.myriarch.delivery.rollout.expectation;
 
+import dev.myriarch.delivery.rollout.graph.ReceiverSettings;
 import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Derives a component's factor from its settings: a sampling percentage or an interval. Pure. */
-final class DiffFactors {
+/**
+ * Derives a component's effect from its settings: a factor from a sampling percentage or an
+ * interval, and a direction from what it selects. Pure.
+ */
+public final class DiffFactors {
     private static final Set<String> DISCARDING =
             Set.of("filter", "probabilistic_sampler", "tail_sampling", "logdedup", "log_dedup");
+    private static final String SAMPLER = "probabilistic_sampler";
     private static final String COLLECTION = "collection_interval";
     private static final String SCRAPE = "scrape_interval";
 
     /** The default of the host metrics receiver and of Prometheus. */
     private static final Value MINUTE = Value.of("1m");
 
+    /** The percentage in the condition of the catalogue's {@code sample-logs}. */
+    private static final Pattern LOG_SAMPLING =
+            Pattern.compile(
+                    "UUID\\(\\), 0, 8\\), 16\\)\\) / 42949672\\.96 >= (\\d{1,3}\\.\\d{1,9})");
+
     private DiffFactors() {}
+
+    /** Whether a processor drops only by chance, and keeps some share of every source. */
+    public static boolean isSampler(String id, Value settings) {
+        return (Topology.type(id).equals(SAMPLER) ? percentage(settings) : logPercentage(settings))
+                .filter(each -> each > 0)
+                .isPresent();
+    }
 
     /** Whether the change is of a kind that usually alters the component's volume. */
     static boolean needsFactor(ConfigChange change, ComponentSignal key) {
@@ -40,38 +60,122 @@ final class DiffFactors {
                                                     .pipeline(name)
                                                     .isPresent());
         }
+
         return key.component().kind() == FlowComponentKind.RECEIVER
-                && key.signal() == FlowSignal.METRICS
                 && change.before().has(key)
                 && change.after().has(key)
-                && !intervals(change.before(), key).equals(intervals(change.after(), key));
+                && (selectsOtherData(change, key)
+                        || (key.signal() == FlowSignal.METRICS
+                                && !intervals(change.before(), key)
+                                        .equals(intervals(change.after(), key))));
     }
 
-    /** For a component that {@link #needsFactor}; empty if the settings do not decide it. */
-    static Optional<Double> factor(ConfigChange change, ComponentSignal key) {
+    private static boolean selectsOtherData(ConfigChange change, ComponentSignal key) {
+        return DiffDirection.of(
+                        withoutIntervals(selection(change.before(), key)),
+                        withoutIntervals(selection(change.after(), key)))
+                != DiffDirection.NONE;
+    }
+
+    private static Value selection(ComponentFacts config, ComponentSignal key) {
+        return ReceiverSettings.affectingVolume(config.settings(key.component()));
+    }
+
+    /**
+     * For a component that {@link #needsFactor}; empty if the settings show not even a direction.
+     */
+    static Optional<Bounds> bounds(ConfigChange change, ComponentSignal key) {
+        Optional<Bounds> bounds =
+                key.component().kind() == FlowComponentKind.PROCESSOR
+                        ? ofProcessor(change, key)
+                        : ofReceiver(change, key);
+        return bounds.filter(each -> each.direction().isEmpty() || !mayMoveItems(change, key));
+    }
+
+    /**
+     * A new receiver may take over files of this one, and a new filter may replace a removed one.
+     */
+    private static boolean mayMoveItems(ConfigChange change, ComponentSignal key) {
+        ConfigChange adding =
+                key.component().kind() == FlowComponentKind.RECEIVER ? change : change.inverse();
+        return adding.after()
+                .components()
+                .anyMatch(each ->
+                        each.signal() == key.signal()
+                                && each.component().kind() == key.component().kind()
+                                && Topology.presentType(each.component())
+                                        .equals(Topology.presentType(key.component()))
+                                && !adding.before().has(each));
+    }
+
+    private static Optional<Bounds> ofProcessor(ConfigChange change, ComponentSignal key) {
         ComponentFacts before = change.before();
         ComponentFacts after = change.after();
-        if (key.component().kind() == FlowComponentKind.PROCESSOR) {
-            boolean isMoved =
-                    before.has(key)
-                            && after.has(key)
-                            && !before.pipelinesOf(key).equals(after.pipelinesOf(key));
-            return Topology.type(key.component().id()).equals("probabilistic_sampler") && !isMoved
-                    ? ratio(percentage(after, key), percentage(before, key))
-                    : Optional.empty();
-        }
-        if (!withoutIntervals(before.settings(key.component()))
-                .equals(withoutIntervals(after.settings(key.component())))) {
+        if (before.has(key)
+                && after.has(key)
+                && !before.pipelinesOf(key).equals(after.pipelinesOf(key))) {
             return Optional.empty();
         }
-        List<Optional<Double>> old = intervals(before, key);
-        List<Optional<Double>> next = intervals(after, key);
-        List<Optional<Double>> ratios =
+        Value old = before.settings(key.component());
+        Value next = after.settings(key.component());
+        Optional<Double> all = Optional.of(100.0);
+        if (Topology.type(key.component().id()).equals(SAMPLER)) {
+            return ratio(
+                            after.has(key) ? percentage(next) : all,
+                            before.has(key) ? percentage(old) : all)
+                    .map(Bounds::exactly);
+        }
+        if (!after.has(key)) {
+            return Optional.empty();
+        }
+        if (logPercentage(next).isPresent()
+                && (!before.has(key) || withoutPercentage(old).equals(withoutPercentage(next)))) {
+            // It keeps all warnings and errors, and a host may have nothing else.
+            return ratio(logPercentage(next), before.has(key) ? logPercentage(old) : all)
+                    .map(each -> spanning(List.of(each, 1.0)));
+        }
+        return before.has(key) ? DiffDirection.of(old, next).bounds() : Optional.of(Bounds.FEWER);
+    }
+
+    private static Optional<Bounds> ofReceiver(ConfigChange change, ComponentSignal key) {
+        if (selectsOtherData(change, key)) {
+            return DiffDirection.of(selection(change.before(), key), selection(change.after(), key))
+                    .bounds();
+        }
+        List<Optional<Double>> old = intervals(change.before(), key);
+        List<Optional<Double>> next = intervals(change.after(), key);
+        List<Double> ratios =
                 IntStream.range(0, Math.min(old.size(), next.size()))
                         .mapToObj(index -> ratio(old.get(index), next.get(index)))
-                        .distinct()
+                        .flatMap(Optional::stream)
                         .toList();
-        return ratios.size() == 1 ? ratios.getFirst() : Optional.empty();
+        return ratios.size() == Math.max(old.size(), next.size())
+                ? Optional.of(spanning(ratios))
+                : Optional.empty();
+    }
+
+    /** The one factor, or the range that has them all. */
+    static Bounds spanning(List<Double> factors) {
+        double low = Collections.min(factors);
+        double high = Collections.max(factors);
+        return low == high ? Bounds.exactly(low) : Bounds.between(low, high);
+    }
+
+    /** Empty unless the filter's only condition is that of {@code sample-logs}. */
+    private static Optional<Double> logPercentage(Value filter) {
+        List<Value> groups = filter.at("log_conditions").elementsOrEmpty();
+        return groups.size() == 1
+                        && groups.getFirst().at("conditions").elementsOrEmpty().size() == 1
+                ? LOG_SAMPLING
+                        .matcher(groups.toString())
+                        .results()
+                        .findFirst()
+                        .map(each -> Double.valueOf(each.group(1)))
+                : Optional.empty();
+    }
+
+    private static String withoutPercentage(Value filter) {
+        return LOG_SAMPLING.matcher(Topology.leaves(filter).toString()).replaceAll("");
     }
 
     private static Optional<Double> ratio(Optional<Double> dividend, Optional<Double> divisor) {
@@ -79,11 +183,8 @@ final class DiffFactors {
                 .flatMap(one -> divisor.filter(each -> each > 0).map(other -> one / other));
     }
 
-    private static Optional<Double> percentage(ComponentFacts config, ComponentSignal key) {
-        Value setting =
-                config.has(key)
-                        ? config.settings(key.component()).at("sampling_percentage")
-                        : Value.of(100);
+    private static Optional<Double> percentage(Value sampler) {
+        Value setting = sampler.at("sampling_percentage");
         if (setting instanceof Value.Int(var number)) {
             return Optional.of(Math.min(100, number.doubleValue()));
         }
@@ -129,7 +230,7 @@ final class DiffFactors {
             return settings;
         }
         Map<String, Value> rest = new TreeMap<>(entries);
-        rest.keySet().removeAll(Set.of(COLLECTION, SCRAPE, "scrape_timeout", "global"));
+        rest.keySet().removeAll(Set.of(COLLECTION, SCRAPE));
         rest.replaceAll((_, each) -> withoutIntervals(each));
         return new Value.Mapping(rest);
     }

@@ -8,17 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the components with which a change can alter what records contain. Pure. */
 final class ContentEditors {
     private static final Set<String> NEUTRAL = Set.of("batch", "memory_limiter", "forward");
-
-    /** The settings with which receivers parse or label their input. */
-    private static final Pattern PARSING =
-            Pattern.compile(
-                    "::(operators|multiline|encoding|header|attributes|resource|location|protocol|parser|scrape_configs)(::|$)");
 
     private ContentEditors() {}
 
@@ -69,8 +63,6 @@ final class ContentEditors {
     }
 
     private static Map<String, Value> parsing(Topology config, ComponentRef receiver) {
-        Map<String, Value> settings = Topology.leaves(config.settings(receiver));
-        settings.keySet().removeIf(path -> !PARSING.matcher(path).find());
-        return settings;
+        return ReceiverSettings.affectingContents(config.settings(receiver));
     }
 }

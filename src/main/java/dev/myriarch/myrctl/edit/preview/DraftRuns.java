@@ -65,7 +65,8 @@ record DraftRuns(
     }
 
     /** Leaves out the leading processors whose work is already in the sample. */
-    Replay replay(Value config) {
+    @Override
+    public Replay replay(Value config) {
         Value rest =
                 tap.filter(Input.Tapped::isProcessed)
                         .map(each ->
@@ -123,20 +124,8 @@ record DraftRuns(
     }
 
     @Override
-    public List<SampleRuns.Step> counts(Value config) {
-        Set<String> passed = tap.map(each -> each.passed().keySet()).orElse(Set.of());
-        return replay(config).steps().stream()
-                .filter(each ->
-                        each.section().equals("processors")
-                                && each.notRun().isEmpty()
-                                && !passed.contains(each.id()))
-                .map(each ->
-                        new SampleRuns.Step(
-                                each.pipeline(),
-                                each.id(),
-                                each.before().records().size(),
-                                each.after().records().size()))
-                .toList();
+    public Set<String> passed() {
+        return tap.map(each -> each.passed().keySet()).orElse(Set.of());
     }
 
     @Override

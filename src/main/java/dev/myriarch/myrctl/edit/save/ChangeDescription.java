@@ -114,7 +114,7 @@ record ChangeDescription(
                                 effects.stream()
                                         .map(each -> JsonObject.ofRequest(each.toValue()))
                                         .map(each ->
-                                                "%s in %s: factor %s (%s)"
+                                                "%s in %s: %s (%s)"
                                                         .formatted(
                                                                 each.text("component"),
                                                                 each.text("fleet"),

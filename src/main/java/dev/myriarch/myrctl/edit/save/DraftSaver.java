@@ -44,6 +44,11 @@ public final class DraftSaver {
         if (plan.files().isEmpty()) {
             throw new EditRejectedException("there is nothing to save");
         }
+        if (!plan.unconfirmed().isEmpty()) {
+            throw new EditRejectedException(
+                    plan.unconfirmed().getFirst()
+                            + "; correct the change, or confirm that it is intended");
+        }
         branch.ifPresent(name -> requireCommittable(plan.commit(), name, message));
         List<String> paths = plan.files().stream().map(PlannedFile::path).toList();
         write(plan.files(), () -> branch.ifPresent(name -> git.commit(name, message, paths)));

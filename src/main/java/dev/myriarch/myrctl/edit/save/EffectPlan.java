@@ -1,48 +1,82 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
+import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner.Subject;
 import dev.myriarch.delivery.rollout.expectation.RenderedRevision;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
+import dev.myriarch.fleet.gitops.model.ChangeObject.Drop;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
 import dev.myriarch.fleet.gitops.model.Fleet;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.redaction.SecretRedactor;
+import dev.myriarch.myrctl.declare.EffectNotes;
+import dev.myriarch.myrctl.declare.MeasuredEffect;
 import dev.myriarch.myrctl.edit.draft.EditRejectedException;
 import dev.myriarch.myrctl.edit.draft.EditScope;
 import dev.myriarch.myrctl.edit.draft.FleetRendering;
 import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.edit.draft.TeamDirectory;
+import dev.myriarch.myrctl.pipeline.PipelineException;
+import dev.myriarch.myrctl.pipeline.Replay;
+import dev.myriarch.myrctl.pipeline.SampleDrops;
 import dev.myriarch.myrctl.repo.DeclarationOptions;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The declarations of a save: what the configurations show, what the records measure, and what the
  * user states. Confined to one plan.
  */
 final class EffectPlan {
+    private static final Pattern NUMBERS =
+            Pattern.compile("(\\d{0,9}\\.?\\d{1,9})(?: +to +(\\d{0,9}\\.?\\d{1,9}))?");
+
     private final DeclarationPlanner planner = new DeclarationPlanner();
     private final List<PageObject> rows = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final FleetRendering previewed;
-    private final Optional<FleetRendering> previewedBefore;
-    private final Map<ComponentSignal, MeasuredFactor> measured;
+    private final Map<ComponentSignal, MeasuredEffect> measured = new TreeMap<>();
+    private final List<Drop> drops = new ArrayList<>();
     private final Map<String, String> stated;
+    private final Set<String> named;
 
     /**
-     * @param stated factors as typed, by the key of their row
+     * @param stated effects as typed, by the key of their row
+     * @param named the sources and services that the user means to drop completely
      */
-    EffectPlan(
-            FleetRendering previewed,
-            Optional<FleetRendering> previewedBefore,
-            Map<ComponentSignal, MeasuredFactor> measured,
-            Map<String, String> stated) {
+    EffectPlan(FleetRendering previewed, Map<String, String> stated, Set<String> named) {
         this.previewed = previewed;
-        this.previewedBefore = previewedBefore;
-        this.measured = measured;
         this.stated = stated;
+        this.named = named;
+    }
+
+    /** Call it before {@link #add}. */
+    void measure(Value before, SampleRuns runs, SecretRedactor redactor) {
+        Replay next = runs.replay(previewed.config());
+        Replay old;
+        try {
+            old = runs.replay(before);
+        } catch (PipelineException _) {
+            // As for records of a source that only the draft has. The review's findings say so.
+            old =
+                    new Replay(
+                            before, Map.of(), List.of(), List.of(), List.of(), List.of(),
+                            List.of());
+        }
+        measured.putAll(MeasuredEffect.all(old, next, runs.passed()));
+        drops.addAll(SampleDrops.of(old, next, redactor).list());
+        planner.addDrops(previewed.fleet().name(), drops);
     }
 
     /**
@@ -68,98 +102,115 @@ final class EffectPlan {
         changed.agents()
                 .forEach(each ->
                         planner.add(fleet.name(), revision(each.before()), revision(each.after())));
-        Map<ComponentSignal, MeasuredFactor> factors = new TreeMap<>();
-        planner.missingFactors().stream()
+        Map<ComponentSignal, String> bases = new TreeMap<>();
+        planner.subjects().stream()
                 .filter(each -> each.fleet().equals(fleet.name()))
                 .forEach(each ->
-                        factors.put(
+                        bases.put(
                                 each.key(),
-                                new MeasuredFactor(
-                                        Optional.empty(),
-                                        "not measured: that needs records in each of its pipelines, and the open fleet's settings")));
-        measured.forEach((key, each) -> {
-            if ((factors.containsKey(key) || !each.factor().equals(Optional.of(1.0)))
-                    && changesAsPreviewed(changed, key)) {
-                factors.put(
+                                "not measured: that needs records that reach it, and the open fleet's settings"));
+        String open = previewed.fleet().name();
+        measured.forEach((key, effect) -> {
+            if ((bases.containsKey(key) || effect.hasEffect())
+                    && changed.agents().stream()
+                            .anyMatch(each ->
+                                    effect.appliesTo(
+                                            key, each.before().config(), each.after().config()))) {
+                planner.addMeasured(new Subject(fleet.name(), key), effect.bounds());
+                bases.put(
                         key,
-                        fleet.name().equals(previewed.fleet().name())
-                                ? each
-                                : new MeasuredFactor(
-                                        each.factor(),
-                                        "assumed as in %s: %s"
-                                                .formatted(
-                                                        previewed.fleet().name(), each.basis())));
+                        (fleet.name().equals(open) ? "" : "assumed as in %s: ".formatted(open))
+                                + effect.basis());
             }
         });
-        factors.forEach((key, each) -> declare(fleet.name(), key, each));
+        bases.forEach((key, basis) -> declare(new Subject(fleet.name(), key), basis));
     }
 
-    private boolean changesAsPreviewed(ChangedFleet changed, ComponentSignal key) {
-        return changed.agents().stream()
-                .anyMatch(each ->
-                        MeasuredFactor.settings(each.after(), key)
-                                        .equals(MeasuredFactor.settings(previewed, key))
-                                && MeasuredFactor.settings(each.before(), key)
-                                        .equals(
-                                                MeasuredFactor.settings(
-                                                        previewedBefore.orElseThrow(), key)));
-    }
-
-    private void declare(String fleet, ComponentSignal key, MeasuredFactor proposal) {
-        String id = key.component().id();
-        String row = String.join(" ", fleet, key.signal().text(), id);
-        String typed = stated.get(row);
-        Optional<Double> factor =
-                (typed == null ? proposal.factor() : parse(id, typed.strip()))
-                        .map(each ->
-                                DeclaredEffect.ofFactor(key.component(), Optional.empty(), each)
-                                        .factor());
-        if (!planner.addMeasured(new DeclarationPlanner.Subject(fleet, key), factor.orElse(1.0))) {
+    private void declare(Subject subject, String basis) {
+        String id = subject.key().component().id();
+        String fleet = subject.fleet();
+        Optional<Bounds> proposal = planner.proposal(subject);
+        if (planner.isDeclared(subject)) {
             notes.add(
-                    "%s in %s keeps the factor of its settings or of an uncommitted Change; in the preview, %s"
-                            .formatted(id, fleet, proposal.basis()));
+                    "%s in %s keeps the entry of an uncommitted Change; in the preview, %s"
+                            .formatted(id, fleet, basis));
             return;
         }
-        if (factor.isEmpty()) {
+        // The settings give the factor, so the user has nothing to decide.
+        if (proposal.filter(each -> each.isExact() && !each.equals(Bounds.ONE)).isPresent()) {
+            return;
+        }
+        String row = String.join(" ", fleet, subject.key().signal().text(), id);
+        String typed = stated.get(row);
+        Optional<Bounds> bounds = typed == null ? proposal : parse(id, typed.strip());
+        planner.addStated(subject, bounds.orElse(Bounds.ONE));
+        if (bounds.isEmpty()) {
             notes.add(
-                    "%s has no expected factor in %s, so the rollout can pause there; load more records, or state the factor"
+                    "%s has no expected effect in %s, so the rollout can pause there; load more records, or state the effect"
                             .formatted(id, fleet));
-        } else if (typed == null && proposal.shortfall() > 1) {
-            notes.add(
-                    "the sample is too small for a reliable factor of %s, so the rollout can pause; load %d times as many records, or state the factor"
-                            .formatted(id, proposal.shortfall()));
+        } else if (bounds.get().direction().isPresent()) {
+            notes.add(EffectNotes.limit(id, bounds.get()) + "; for another limit, state a range");
         }
         rows.add(
                 new PageObject()
                         .with("key", row)
                         .with("fleet", fleet)
                         .with("component", id)
-                        .with(
-                                "factor",
-                                factor.map(each ->
-                                                BigDecimal.valueOf(each)
-                                                        .stripTrailingZeros()
-                                                        .toPlainString())
-                                        .orElse(""))
+                        .with("factor", bounds.map(EffectPlan::text).orElse(""))
                         .with(
                                 "basis",
-                                (typed != null && factor.isPresent()
+                                (typed != null && bounds.isPresent()
                                                 ? "stated by the author; "
                                                 : "")
-                                        + proposal.basis()));
+                                        + basis));
     }
 
-    private static Optional<Double> parse(String id, String typed) {
-        if (typed.isEmpty()) {
-            return Optional.empty();
+    private static String text(Bounds bounds) {
+        return bounds.direction()
+                .orElseGet(() ->
+                        Stream.of(bounds.low(), bounds.high())
+                                .distinct()
+                                .map(each ->
+                                        BigDecimal.valueOf(each)
+                                                .stripTrailingZeros()
+                                                .toPlainString())
+                                .collect(Collectors.joining(" to ")));
+    }
+
+    private static Optional<Bounds> parse(String id, String typed) {
+        Optional<Bounds> direction = Bounds.parseDirection(typed);
+        if (typed.isEmpty() || direction.isPresent()) {
+            return direction;
         }
-        double factor = typed.matches("\\d{0,9}\\.?\\d{1,9}") ? Double.parseDouble(typed) : 0;
-        if (factor < DeclaredEffect.MIN_FACTOR || factor > DeclaredEffect.MAX_FACTOR) {
-            throw new EditRejectedException(
-                    "the factor of %s must be a number from 0.0001 to 1000, such as 0.4 if 40 %% of the records remain"
-                            .formatted(id));
+        Matcher numbers = NUMBERS.matcher(typed);
+        if (numbers.matches()) {
+            double low = Double.parseDouble(numbers.group(1));
+            double high = numbers.group(2) == null ? low : Double.parseDouble(numbers.group(2));
+            if (DeclaredEffect.MIN_FACTOR <= low
+                    && low <= high
+                    && high <= DeclaredEffect.MAX_FACTOR) {
+                return Optional.of(new Bounds(low, high));
+            }
         }
-        return Optional.of(factor);
+        throw new EditRejectedException(
+                "the effect of %s must be fewer, more, or one or two factors from 0.0001 to 1000, such as \"0.4 to 1\" if at least 40 %% of the records remain"
+                        .formatted(id));
+    }
+
+    List<String> unconfirmed() {
+        return SampleDrops.unconfirmed(drops, named).stream().map(SampleDrops::text).toList();
+    }
+
+    Stream<Drop> drops() {
+        return SampleDrops.shown(drops).stream();
+    }
+
+    Stream<PageObject> dropRows() {
+        return drops().map(each ->
+                new PageObject()
+                        .with("name", ChangeDraft.nameOf(each))
+                        .with("text", SampleDrops.text(each))
+                        .with("losesEverything", Value.of(each.losesEverything())));
     }
 
     private static RenderedRevision revision(FleetRendering rendering) {
@@ -171,7 +222,11 @@ final class EffectPlan {
 
     /** In the directory of the edited fleet's team, also where they name another team's fleets. */
     List<PlannedFile> files(TeamDirectory team) {
-        return planner.drafts(previewed.snapshot()).stream()
+        if (!unconfirmed().isEmpty()) {
+            return List.of();
+        }
+        planner.allowIdleSources();
+        return planner.drafts(previewed.snapshot(), named).stream()
                 .map(each ->
                         PlannedFile.created(
                                 team.prefix()
@@ -187,6 +242,6 @@ final class EffectPlan {
     }
 
     List<String> notes() {
-        return notes;
+        return notes.stream().distinct().toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.edit.save;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.lib.yaml.CanonicalYaml;
 import dev.myriarch.myrctl.edit.draft.EditRejectedException;
@@ -93,7 +94,7 @@ record PipelineCaseWriter(
                         .collect(Collectors.toSet());
         skipped.retainAll(used);
         used.stream()
-                .filter(id -> MeasuredFactor.isRandom(rendering.config().at("processors").at(id)))
+                .filter(id -> isRandom(rendering.config().at("processors").at(id)))
                 .forEach(skipped::add);
         if (!skipped.isEmpty()) {
             notes.add("the test skips " + String.join(", ", skipped));
@@ -105,6 +106,11 @@ record PipelineCaseWriter(
                 skipped,
                 given.delay(),
                 given.timeZone());
+    }
+
+    /** As {@code sample-logs} is. */
+    private static boolean isRandom(Value settings) {
+        return Json.write(settings).contains("UUID()");
     }
 
     private static List<Expectation> expectations(PipelineOutput output) {

@@ -4,21 +4,23 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.pipeline.PipelineCase;
 import dev.myriarch.myrctl.pipeline.PipelineOutput;
+import dev.myriarch.myrctl.pipeline.Replay;
 import java.util.List;
+import java.util.Set;
 
 /** Runs the records of the preview. Each method may throw a {@code PipelineException}. */
 public interface SampleRuns {
-    /** The records that enter and leave a processor. */
-    record Step(String pipeline, String processor, long in, long out) {}
-
     /** Of the draft, and of its change since the configuration {@code before}. */
     ReviewFindings findings(Value before, SecretRedactor redactor);
 
     /** For each exporter, the records and bytes with {@code before} and with the draft. */
     List<String> volume(Value before);
 
-    /** For all records, without the processors that did not run. */
-    List<Step> counts(Value config);
+    /** Of all records. */
+    Replay replay(Value config);
+
+    /** The processors whose work is already in the records. */
+    Set<String> passed();
 
     /** All records. */
     List<PipelineCase.Input> inputs();

@@ -13,6 +13,7 @@ public final class SavePlan {
     private final String revision;
     private final List<PlannedFile> files;
     private final CommitProposal commit;
+    private final List<String> unconfirmed;
     private final Value view;
     private final String id;
 
@@ -30,8 +31,15 @@ public final class SavePlan {
 
     /**
      * @param revision of the files on disk
+     * @param unconfirmed the total losses that keep it from being saved
      */
-    SavePlan(String revision, List<PlannedFile> files, CommitProposal commit, PageObject view) {
+    SavePlan(
+            String revision,
+            List<PlannedFile> files,
+            CommitProposal commit,
+            List<String> unconfirmed,
+            PageObject view) {
+        this.unconfirmed = List.copyOf(unconfirmed);
         this.revision = revision;
         this.files = List.copyOf(files);
         this.commit = commit;
@@ -51,6 +59,10 @@ public final class SavePlan {
 
     public Value toValue() {
         return view;
+    }
+
+    List<String> unconfirmed() {
+        return unconfirmed;
     }
 
     String revision() {

@@ -15,6 +15,7 @@ import dev.myriarch.myrctl.edit.draft.PageObject;
 import dev.myriarch.myrctl.edit.draft.TeamDirectory;
 import dev.myriarch.myrctl.pipeline.PipelineCaseFiles;
 import dev.myriarch.myrctl.pipeline.PipelineException;
+import dev.myriarch.myrctl.pipeline.SampleDrops;
 import dev.myriarch.myrctl.repo.OutputRedaction;
 import dev.myriarch.myrctl.repo.SampleRendering;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -93,7 +95,7 @@ public final class SavePlanner {
             EffectPlan effects = addEffects(before, fleets);
             addGoldenRenderings(before);
             ReviewFindings findings = findings(before, fleets);
-            ChangeDescription texts = describe(included, findings, volume(before));
+            ChangeDescription texts = describe(included, findings, volume(before), effects);
             boolean hasTest = options.optionalFlag("test").orElse(false);
             if (hasTest) {
                 addTest(texts, findings);
@@ -116,6 +118,7 @@ public final class SavePlanner {
                     changes.disk().revision(),
                     files,
                     commit,
+                    effects.unconfirmed(),
                     new PageObject()
                             .with(
                                     "fleets",
@@ -125,6 +128,7 @@ public final class SavePlanner {
                                                             .with("name", each.fleet().name())
                                                             .with("note", each.note())))
                             .with("effects", effects.rows().stream())
+                            .with("drops", effects.dropRows())
                             .with("findings", warnings)
                             .with("volume", texts.volume())
                             .with("notes", notes)
@@ -165,12 +169,14 @@ public final class SavePlanner {
             var effects =
                     new EffectPlan(
                             previewed,
-                            old,
-                            old.flatMap(each ->
-                                            runs.map(sample ->
-                                                    MeasuredFactor.all(each, previewed, sample)))
-                                    .orElse(Map.of()),
-                            options.textMap("factors"));
+                            options.textMap("factors"),
+                            Set.copyOf(options.texts("dropsAll")));
+            if (old.isPresent() && runs.isPresent()) {
+                effects.measure(
+                        old.get().config(),
+                        runs.get(),
+                        new OutputRedaction(before, previewed.snapshot()).redactor());
+            }
             fleets.forEach(effects::add);
             files.addAll(effects.files(team));
             notes.addAll(effects.notes());
@@ -241,7 +247,10 @@ public final class SavePlanner {
         }
 
         private ChangeDescription describe(
-                List<String> included, ReviewFindings findings, List<String> volume) {
+                List<String> included,
+                ReviewFindings findings,
+                List<String> volume,
+                EffectPlan effects) {
             SecretRedactor redactor = new OutputRedaction(previewed.snapshot()).redactor();
             UnaryOperator<List<String>> shown =
                     edits ->
@@ -259,7 +268,8 @@ public final class SavePlanner {
                     shown.apply(changes.titles()),
                     shown.apply(changes.details()),
                     volume,
-                    changes.losses());
+                    Stream.concat(effects.drops().map(SampleDrops::text), changes.losses().stream())
+                            .toList());
         }
 
         private Optional<String> testObstacle() {

@@ -75,7 +75,7 @@ final class DraftSaverTest {
                 .contains(
                         "git push -u origin less-debug",
                         "## Fleets\n\n- linux-hosts",
-                        "factor 0.4 (stated by the author",
+                        ": 0.4 (stated by the author",
                         "has no working preview");
         assertThat(git.git("diff", "--name-only", "main", "HEAD"))
                 .contains("samples/golden/linux.yaml");
@@ -156,18 +156,26 @@ final class DraftSaverTest {
     }
 
     @Test
-    void savesWithoutGitAndSaysThatTheFactorIsMissing(@TempDir Path plain) throws IOException {
+    void savesWithoutGitAndDeclaresADirectionWithoutRecords(@TempDir Path plain)
+            throws IOException {
         edit = DraftFixture.starter(plain);
         edit.add("drop-debug-logs", "");
         assertThatThrownBy(() -> plan(FACTOR.replace("0.4", "40 %")))
-                .hasMessageContaining("must be a number");
+                .hasMessageContaining("must be fewer, more, or");
+        assertThatThrownBy(() -> plan(FACTOR.replace("0.4", "1 to 0.4")))
+                .hasMessageContaining("must be fewer, more, or");
+        assertThat(Json.write(plan(FACTOR.replace("0.4", "0.4 to 1")).toValue()))
+                .contains("between: [0.4, 1]");
+        assertThat(Json.write(plan(FACTOR.replace("0.4", "")).toValue()))
+                .contains("has no expected effect in linux-hosts")
+                .doesNotContain("kind: Change");
         assertThatThrownBy(() -> commit(plan(""), "b"))
                 .hasMessageContaining("not a git repository");
 
         write(plan(""));
 
         assertThat(edit.onDisk(BLUEPRINT)).contains("use: drop-debug-logs@");
-        assertThat(edit.printed.toString()).contains("has no expected factor in linux-hosts");
+        assertThat(edit.printed.toString()).contains("in linux-hosts: fewer (not measured");
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.myriarch.myrctl.edit.save;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.myrctl.collector.CollectorProgram;
@@ -12,6 +14,7 @@ import dev.myriarch.myrctl.pipeline.MaskedValues;
 import dev.myriarch.myrctl.pipeline.PipelineCase;
 import dev.myriarch.myrctl.pipeline.PipelineOutput;
 import dev.myriarch.myrctl.pipeline.PipelineRunner;
+import dev.myriarch.myrctl.pipeline.Replay;
 import dev.myriarch.myrctl.pipeline.Replayer;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
@@ -63,17 +66,13 @@ final class SavePlannerScenarioTest {
         }
 
         @Override
-        public List<Step> counts(Value config) {
-            return new Replayer(RUNNER)
-                    .run(collector, config, config, examples(records)).steps().stream()
-                            .filter(each -> each.section().equals("processors"))
-                            .map(each ->
-                                    new Step(
-                                            each.pipeline(),
-                                            each.id(),
-                                            each.before().records().size(),
-                                            each.after().records().size()))
-                            .toList();
+        public Replay replay(Value config) {
+            return new Replayer(RUNNER).run(collector, config, config, examples(records));
+        }
+
+        @Override
+        public Set<String> passed() {
+            return Set.of();
         }
 
         @Override
@@ -162,8 +161,9 @@ final class SavePlannerScenarioTest {
         assertThat(saveAndTest(edit, runs, "teams/web/"))
                 .contains(
                         "fleets: [web-production, web-staging]",
-                        "{processor: filter/drop-debug-logs, signal: logs, factor: 0.5}",
-                        "{processor: filter/drop-logs-by-field, signal: logs, factor: 0.8}",
+                        "{processor: filter/drop-debug-logs, signal: logs, between: [0.19, 1]}",
+                        "{processor: filter/drop-logs-by-field, signal: logs, between: [0.45, 1]}",
+                        "dropped: 60, of: 100}",
                         "count: 5")
                 .doesNotContain(SECRET);
         assertThat(CommandRun.in(edit.root, "validate", "--strict", ".").exitCode()).isZero();
@@ -174,6 +174,30 @@ final class SavePlannerScenarioTest {
         edit.remove("transform/mask-field");
         edit.flush();
         assertThat(test(edit, runs).out()).containsPattern("\\+ +email: ada@example.com");
+    }
+
+    @Test
+    void savesATotalLossOnlyAfterTheUserNamesItsSource(@TempDir Path folder) {
+        Optional<SampleRuns> runs =
+                Optional.of(new Runs(collector(), 20, SavePlannerScenarioTest::tapped));
+        DraftFixture edit = DraftFixture.starter(folder);
+        edit.add("drop-logs-by-text", "text: level");
+        var planner = new SavePlanner(edit.cli, edit.root);
+        var saver = new DraftSaver(edit.cli, edit.root);
+
+        SavePlan unasked = planner.plan(edit.draft, runs, Value.emptyMapping());
+        assertThatThrownBy(() -> saver.save(unasked, Value.ofTexts(Map.of("id", unasked.id()))))
+                .hasMessageContaining("loses everything: 20 of 20");
+
+        Value name = unasked.toValue().at("drops").elementsOrEmpty().getFirst().at("name");
+        SavePlan named =
+                planner.plan(
+                        edit.draft,
+                        runs,
+                        DraftFixture.yaml("{dropsAll: [%s]}".formatted(Json.write(name))));
+        saver.save(named, Value.ofTexts(Map.of("id", named.id())));
+        assertThat(Json.write(named.toValue())).contains("dropped: 20, of: 20, all: true}");
+        assertThat(CommandRun.in(edit.root, "validate", ".").exitCode()).isZero();
     }
 
     @Test
@@ -193,11 +217,11 @@ final class SavePlannerScenarioTest {
         edit.add("sample-logs", "where: path=/cart");
 
         assertThat(saveAndTest(edit, runs, ""))
-                .contains("effect: new", "count: 12", "skipProcessors")
+                .contains("effect: new, mayBeIdle: true", "count: 12", "skipProcessors")
                 .doesNotContain(SECRET, "factor:");
         assertThat(edit.printed.toString())
                 .contains(
-                        "a factor needs 20 that pass",
+                        "filter/sample-logs in linux-hosts: 0.1 to 1",
                         "the golden file records email addresses (12 records), redacted secrets that no step masks (12 records)");
     }
 }

@@ -1,0 +1,54 @@
+package dev.myriarch.myrctl.declare;
+
+import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
+import dev.myriarch.fleet.dataflow.FlowComponentKind;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
+import dev.myriarch.myrctl.cli.OutputText;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Tells the author where a proposed entry can still stop the rollout. */
+public final class EffectNotes {
+    private EffectNotes() {}
+
+    /** With the components that have no proposal. */
+    public static List<String> of(DeclarationPlanner planner) {
+        return Stream.concat(
+                        of(planner.effects().values().stream().flatMap(List::stream)).stream(),
+                        MissingFactor.notes(planner).stream())
+                .toList();
+    }
+
+    static List<String> of(Stream<DeclaredEffect> effects) {
+        return effects.flatMap(each -> note(each).stream())
+                .distinct()
+                .map(OutputText::plain)
+                .toList();
+    }
+
+    private static Optional<String> note(DeclaredEffect effect) {
+        String id = effect.component().id();
+        if (DeclarationPlanner.isNewSource(effect) && !effect.mayBeIdle()) {
+            return Optional.of(
+                    "if %s receives nothing, the change is not promoted; for a quiet source, add mayBeIdle: true to its entry"
+                            .formatted(id));
+        }
+        return effect.bounds()
+                .direction()
+                .map(_ ->
+                        limit(id, effect.bounds())
+                                + (effect.component().kind() == FlowComponentKind.PROCESSOR
+                                        ? "; to see what it drops and get a range, save a sample and run \"myrctl add change --collector auto\""
+                                        : "; for a larger step, replace the effect with between: [LOW, HIGH]"));
+    }
+
+    /** What a direction allows. */
+    public static String limit(String id, Bounds direction) {
+        return (direction.equals(Bounds.FEWER)
+                        ? "with \"fewer\", the rollout accepts any fall at %s up to the policy's limit (by default half), and pauses beyond it"
+                        : "with \"more\", the rollout accepts any rise at %s up to the policy's limit (by default threefold), and pauses beyond it")
+                .formatted(id);
+    }
+}
