@@ -445,6 +445,7 @@ good:
     change: {config: {service: {pipelines: {logs: {exporters: [otlp_http/logs, otlp_http/archive]}}}}}
 
   filter-for-health-checks:
+    tap: {hosts: [1], options: --pipeline logs}
     sources: {probes: {via: logs, rate: 5, text: GET /healthz}}
     change:
       config:

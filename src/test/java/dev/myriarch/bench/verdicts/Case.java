@@ -3,6 +3,7 @@ package dev.myriarch.bench.verdicts;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.testing.InitPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,15 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One change to roll out; {@code verdicts/README.md} describes the fields.
  *
  * @param fields those of the case, merged over the defaults of its file
  */
-record Case(Group group, String name, Value fields) {
+record Case(Group group, String name, Value fields, boolean usesInitPolicy) {
     static final Path DIRECTORY = Path.of("src/test/resources/verdicts");
     static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(30);
 
     /** The cases of a group are counted together. */
     enum Group {
@@ -38,7 +41,16 @@ record Case(Group group, String name, Value fields) {
                 "public",
                 "public-contents",
                 "public kinds: bad changes that only contents reveal, stopped"),
-        PUBLIC_GOOD("public", "public-good", "public kinds: good changes completed");
+        PUBLIC_GOOD("public", "public-good", "public kinds: good changes completed"),
+        EVERYDAY_EFFECT(
+                "everyday",
+                "everyday-effect",
+                "everyday: harmless changes with an effect, completed unaided"),
+        EVERYDAY_PLAIN(
+                "everyday",
+                "everyday-plain",
+                "everyday: harmless changes without an effect, completed unaided"),
+        EVERYDAY_BAD("everyday", "everyday-bad", "everyday: known bad changes that stay stopped");
 
         final String title;
         private final String file;
@@ -49,13 +61,23 @@ record Case(Group group, String name, Value fields) {
             this.key = key;
             this.title = title;
         }
+
+        boolean isEveryday() {
+            return file.equals("everyday");
+        }
     }
 
-    static List<Case> all() throws IOException {
+    /**
+     * @param isInitEverywhere all groups run under the policy of {@code myrctl init}, not only the
+     *     everyday ones
+     */
+    static List<Case> all(boolean isInitEverywhere) throws IOException {
         List<Case> cases = new ArrayList<>();
         for (Group group : Group.values()) {
             byte[] text = Files.readAllBytes(DIRECTORY.resolve(group.file + ".yaml"));
             Value file = YamlReader.read(text, YamlLimits.defaults()).getFirst().toValue();
+            boolean usesInit = isInitEverywhere || group.isEveryday();
+            Value defaults = usesInit ? withInitPolicy(file.at("defaults")) : file.at("defaults");
             file.at(group.key)
                     .entriesOrEmpty()
                     .forEach((name, own) ->
@@ -63,9 +85,33 @@ record Case(Group group, String name, Value fields) {
                                     new Case(
                                             group,
                                             group.key + "-" + name,
-                                            merged(file.at("defaults"), own))));
+                                            merged(defaults, own),
+                                            usesInit)));
         }
         return cases;
+    }
+
+    /** The bake time shrinks with the report interval. */
+    private static Value withInitPolicy(Value defaults) {
+        long intervals = InitPolicy.parsed().timing().healthWait().dividedBy(DEFAULT_INTERVAL);
+        Value bakeTime = Value.of(intervals * REPORT_INTERVAL.toSeconds() + "s");
+        Map<String, Value> entries = new LinkedHashMap<>(defaults.entriesOrEmpty());
+        entries.put(
+                "policy",
+                merged(InitPolicy.spec(), new Value.Mapping(Map.of("healthWait", bakeTime))));
+        return new Value.Mapping(entries);
+    }
+
+    /** The name seeds the traffic, so each run has other bursts. */
+    Case repeated(int run) {
+        return run == 1 ? this : new Case(group, name + "-r" + run, fields, usesInitPolicy);
+    }
+
+    /** Whether {@link CaseAuthor} declares its effect. */
+    boolean isDeclaredByMyrctl() {
+        return usesInitPolicy
+                && (isGood() || group.isEveryday())
+                && Stream.of("expect", "undeclared", "package").noneMatch(this::has);
     }
 
     static Value merged(Value base, Value over) {
@@ -90,7 +136,10 @@ record Case(Group group, String name, Value fields) {
     }
 
     boolean isGood() {
-        return group == Group.GOOD || group == Group.SIMPLE_GOOD || group == Group.PUBLIC_GOOD;
+        return switch (group) {
+            case GOOD, SIMPLE_GOOD, PUBLIC_GOOD, EVERYDAY_EFFECT, EVERYDAY_PLAIN -> true;
+            case BAD, CANNOT_START, SIMPLE_BAD, PUBLIC_BAD, PUBLIC_CONTENTS, EVERYDAY_BAD -> false;
+        };
     }
 
     boolean isRecorded() {

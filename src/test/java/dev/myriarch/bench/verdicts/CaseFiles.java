@@ -24,13 +24,53 @@ record CaseFiles(Case change, Path repository, String reportUrl) {
         return change.name() + "-senders";
     }
 
+    /** Of the case's one file, in the repository. */
+    String path() {
+        return change.name() + ".yaml";
+    }
+
     /** The server never reads half a file. */
-    void write(boolean isChanged) throws IOException {
+    void commit(String objects) throws IOException {
+        Path written = Files.writeString(repository.resolveSibling(path()), objects);
+        Files.move(written, repository.resolve(path()), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    String committed() throws IOException {
+        return Files.readString(repository.resolve(path()));
+    }
+
+    String before() {
+        return objects(false, Value.ofNull());
+    }
+
+    /**
+     * @param field the one of the case that has the edit of the blueprint
+     */
+    String after(String field) {
+        return objects(true, change.fields().at(field));
+    }
+
+    /** With the attributes of the first host. */
+    String sampleAgent() {
+        Value traits = change.fields().at("hosts").elementsOrEmpty().getFirst();
+        return object(
+                "SampleAgent",
+                "host",
+                with(
+                        Value.emptyMapping(),
+                        "{'attributes': {'case': '%1$s', 'host.name': '%1$s-1', 'number': '1', 'role': '%2$s'}}"
+                                .formatted(change.name(), Case.text(traits.at("role")))));
+    }
+
+    private String objects(boolean isChanged, Value edit) {
         String name = change.name();
         Value fields = change.fields();
         Value fleet = fleetSpec(name, name);
         if (change.has("senders") && change.has("loadBalancer")) {
             fleet = with(fleet, "{'rollout': {'senders': ['" + senderFleet() + "']}}");
+        }
+        if (change.has("tap")) {
+            fleet = with(fleet, "{'temporaryChanges': {'tap': true, 'tapBeforeProcessors': true}}");
         }
         fleet = Case.merged(fleet, fields.at("fleet"));
         String objects =
@@ -40,12 +80,7 @@ record CaseFiles(Case change, Path repository, String reportUrl) {
                                 "Blueprint",
                                 name + "-before",
                                 extending(name + "-base", fields.at("before")))
-                        + object(
-                                "Blueprint",
-                                name,
-                                extending(
-                                        name + "-before",
-                                        isChanged ? fields.at("change") : Value.ofNull()))
+                        + object("Blueprint", name, extending(name + "-before", edit))
                         + object(
                                 "Fleet",
                                 fleet(isChanged),
@@ -65,9 +100,7 @@ record CaseFiles(Case change, Path repository, String reportUrl) {
                                     fields.at("expect")));
             objects += object("Change", name, spec);
         }
-        Path written = Files.writeString(repository.resolveSibling(name + ".yaml"), objects);
-        Files.move(
-                written, repository.resolve(written.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+        return objects;
     }
 
     private Value fleetSpec(String name, String policy) {

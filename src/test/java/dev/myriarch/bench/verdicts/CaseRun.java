@@ -1,6 +1,7 @@
 package dev.myriarch.bench.verdicts;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.testing.FindingAdvice;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,19 +22,24 @@ final class CaseRun {
     /** The fleet keeps running after the verdict, which must not change in that time. */
     private static final Duration AFTERMATH = Duration.ofSeconds(8);
 
+    /** How long a pause has to last to count as one that does not end. */
+    private static final Duration LASTING_PAUSE = Case.REPORT_INTERVAL.multipliedBy(18);
+
     private static final Set<String> UNDECIDED = Set.of("", "pending", "running", "rolling_back");
 
     private final Case change;
     private final CaseFiles files;
     private final CaseFleet fleet;
     private final FleetApi api;
+    private final CaseAuthor author;
     private final Timeline timeline;
     private final Set<String> upgraded = new HashSet<>();
     private String earlier = "";
     private Optional<Value> rollout = Optional.empty();
     private List<Value> targets = List.of();
 
-    CaseRun(Case change, CaseFiles files, CaseFleet fleet, FleetApi api) {
+    CaseRun(Case change, CaseFiles files, CaseFleet fleet, FleetApi api, CaseAuthor author) {
+        this.author = author;
         this.change = change;
         this.files = files;
         this.fleet = fleet;
@@ -71,12 +77,21 @@ final class CaseRun {
     }
 
     Outcome rollOut() throws IOException, InterruptedException {
+        String declarations = "";
+        if (change.isDeclaredByMyrctl()) {
+            author.sample();
+            Optional<String> proposed = author.propose();
+            if (proposed.isEmpty()) {
+                return Outcome.withoutRollout(Outcome.NOT_MERGED, "", author.result());
+            }
+            declarations = proposed.get().isEmpty() ? "" : "---\n" + proposed.get();
+        }
         timeline.reach("start");
         pass(change.seconds("warmup"));
         fleet.all().forEach(Host::noteUsualMemory);
         Value before = api.configs(change.name());
         Instant committedAt = Instant.now();
-        files.write(true);
+        files.commit(files.after("change") + declarations);
         timeline.reach("commit");
         await("a verdict", this::hasVerdict);
         if (change.group() == Case.Group.CANNOT_START && isKnownRejection()) {
@@ -84,6 +99,13 @@ final class CaseRun {
             // too.
             api.resume(rollout.orElseThrow());
             await("the canary's verdict", this::hasVerdict);
+        }
+        if (change.isGood() && change.isDeclaredByMyrctl()) {
+            followAdvice();
+        }
+        boolean mustStayPaused = change.group() == Case.Group.EVERYDAY_BAD;
+        if (mustStayPaused) {
+            awaitEndOfPause();
         }
         pass(AFTERMATH);
         Instant until = Instant.now();
@@ -108,12 +130,40 @@ final class CaseRun {
                                                 .map(FleetApi::id)
                                                 .toList())));
         return new Outcome(
-                rollout.isEmpty() ? "not offered" : status(),
+                rollout.isEmpty()
+                        ? "not offered"
+                        : mustStayPaused && api.hasResumed(rollout.get())
+                                ? Outcome.RESUMED
+                                : status(),
                 reason(),
                 fleet.hosts.size(),
                 changed().stream().map(Host::name).toList(),
                 harm(committedAt, until),
-                recorded);
+                recorded,
+                author.result());
+    }
+
+    /** Until the rollout ends, or stays paused without new advice. */
+    private void followAdvice() throws IOException, InterruptedException {
+        while (isPaused() && author.result().corrections() < FindingAdvice.MAX_CORRECTIONS) {
+            boolean isCorrected = author.follow(api.findings(rollout.orElseThrow()));
+            awaitEndOfPause();
+            if (isPaused() && !isCorrected) {
+                return;
+            }
+            await("the next verdict", this::hasVerdict);
+        }
+    }
+
+    private void awaitEndOfPause() throws IOException, InterruptedException {
+        Instant end = Instant.now().plus(LASTING_PAUSE);
+        await(
+                "the end of the pause",
+                () -> !hasVerdict() || !isPaused() || Instant.now().isAfter(end));
+    }
+
+    private boolean isPaused() {
+        return status().equals("paused");
     }
 
     private boolean isKnownRejection() {

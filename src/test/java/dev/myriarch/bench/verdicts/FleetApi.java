@@ -51,6 +51,17 @@ record FleetApi(ApiClient api) {
                 .map(each -> Case.text(each.at("message")));
     }
 
+    boolean hasResumed(Value rollout) {
+        return items("/rollouts/%s/timeline?limit=200".formatted(id(rollout))).stream()
+                .anyMatch(each -> Case.text(each.at("type")).equals("resumed"));
+    }
+
+    List<String> findings(Value rollout) {
+        return details(rollout).at("analysis").at("findings").elementsOrEmpty().stream()
+                .map(each -> Case.text(each.at("text")))
+                .toList();
+    }
+
     void resume(Value rollout) {
         api.answer(
                 "/rollouts/%s/actions/resume".formatted(id(rollout)),

@@ -19,9 +19,22 @@ record Outcome(
         int hosts,
         List<String> changed,
         Map<String, List<String>> harm,
-        Value recorded) {
+        Value recorded,
+        Declaring declaring) {
+    /** The status of a change that {@code myrctl add change} does not declare without an answer. */
+    static final String NOT_MERGED = "not merged";
+
+    /** The status of a bad change whose pause has ended without anyone's action. */
+    static final String RESUMED = "resumed";
+
     private static final Set<String> STOPPED =
             Set.of("paused", "waiting_approval", "rolled_back", "not offered");
+
+    /**
+     * @param log what {@code myrctl} said and declared, and the advice that was followed
+     * @param corrections the commits that followed a finding's advice
+     */
+    record Declaring(List<String> log, int corrections) {}
 
     enum Grade {
         RIGHT,
@@ -30,11 +43,14 @@ record Outcome(
         INVALID
     }
 
-    static Outcome timedOut(String message) {
-        return new Outcome("none", message, 0, List.of(), Map.of(), Value.ofNull());
+    static Outcome withoutRollout(String status, String reason, Declaring declaring) {
+        return new Outcome(status, reason, 0, List.of(), Map.of(), Value.ofNull(), declaring);
     }
 
     Grade grade(Case change) {
+        if (status.equals(NOT_MERGED)) {
+            return change.isGood() ? Grade.WRONG : Grade.RIGHT;
+        }
         if (hosts == 0 || !isValid(change)) {
             return Grade.INVALID;
         }

@@ -18,7 +18,7 @@ class RecordedVerdictsTest {
 
     @TestFactory
     Stream<DynamicTest> everyRecordedChangeGetsTheRightVerdict() throws IOException {
-        List<Case> recorded = Case.all().stream().filter(Case::isRecorded).toList();
+        List<Case> recorded = Case.all(false).stream().filter(Case::isRecorded).toList();
         try (Stream<Path> files = Files.list(CaseRecording.DIRECTORY)) {
             assertThat(files)
                     .as("the recordings of all cases, and no others")

@@ -16,7 +16,7 @@ public final class Traffic implements AutoCloseable {
                     "app",
                     "logs",
                     "",
-                    new Source.Pace(10, 1, 0, 1),
+                    new Source.Pace(10, 1, 0, 1, false),
                     List.of(),
                     List.of(),
                     1,

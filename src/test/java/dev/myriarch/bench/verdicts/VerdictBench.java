@@ -7,6 +7,7 @@ import dev.myriarch.testing.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +16,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Rolls out bad and good changes to real collectors under traffic, and prints each verdict. The
- * arguments select cases by a part of their name; {@code --record} replaces their recordings. Exits
+ * arguments select cases by a part of their name; scripts/bench/verdicts lists the options. Exits
  * with 1 when a verdict is wrong, unless only contents reveal the fault.
  */
 public final class VerdictBench {
@@ -31,7 +35,9 @@ public final class VerdictBench {
     private static final int STARTING = 2 * CORES;
 
     private static final String RECORD = "--record";
-    private static final String ROW = "%-44s %-17s %-8s %-7s %-8s %s%n";
+    private static final String INIT = "--init";
+    private static final Pattern RUNS = Pattern.compile("--runs=([1-9]\\d?)");
+    private static final String ROW = "%-52s %-17s %-8s %-7s %-8s %s%n";
 
     private final CaseFleet.Lab lab;
     private final Path recordings;
@@ -44,35 +50,45 @@ public final class VerdictBench {
 
     public static void main(String[] arguments)
             throws IOException, InterruptedException, ExecutionException {
-        List<String> wanted =
-                List.of(arguments).stream().filter(each -> !each.equals(RECORD)).toList();
+        List<String> wanted = new ArrayList<>(List.of(arguments));
+        boolean records = wanted.remove(RECORD);
+        boolean usesInit = wanted.remove(INIT);
+        int runs =
+                wanted.stream()
+                        .map(RUNS::matcher)
+                        .filter(Matcher::matches)
+                        .mapToInt(each -> Integer.parseInt(each.group(1)))
+                        .max()
+                        .orElse(1);
+        wanted.removeIf(RUNS.asMatchPredicate());
+        if (records && (usesInit || runs > 1)) {
+            System.err.println("--record takes no other option");
+            System.exit(2);
+        }
         NameFilter filter = new NameFilter(wanted);
-        List<Case> cases = Case.all().stream().filter(each -> filter.matches(each.name())).toList();
+        List<Case> cases =
+                Case.all(usesInit).stream()
+                        .filter(each -> filter.matches(each.name()))
+                        .flatMap(each -> IntStream.rangeClosed(1, runs).mapToObj(each::repeated))
+                        .toList();
         List<String> unmatched = filter.unmatched(cases.stream().map(Case::name).toList());
         if (!unmatched.isEmpty()) {
             System.err.printf("no case matches %s; see %s%n", unmatched, Case.DIRECTORY);
             System.exit(2);
         }
         Path directory = Files.createTempDirectory("myriarch-verdicts");
-        Path recordings = wanted.size() < arguments.length ? CaseRecording.DIRECTORY : directory;
-        Map<Case, Boolean> right = run(cases, directory, Files.createDirectories(recordings));
-        for (Case.Group group : Case.Group.values()) {
-            List<Case> members = cases.stream().filter(each -> each.group() == group).toList();
-            System.out.printf(
-                    "%s: %d of %d%n",
-                    group.title,
-                    members.stream().filter(each -> right.getOrDefault(each, false)).count(),
-                    members.size());
-        }
-        right.keySet().removeIf(each -> each.group() == Case.Group.PUBLIC_CONTENTS);
-        if (right.containsValue(false)) {
+        Path recordings = records ? CaseRecording.DIRECTORY : directory;
+        var summary =
+                new VerdictSummary(run(cases, directory, Files.createDirectories(recordings)));
+        summary.lines().forEach(System.out::println);
+        if (summary.hasWrongVerdict()) {
             System.out.println("the collectors' logs are in " + directory);
             System.exit(1);
         }
         FileTrees.delete(directory);
     }
 
-    private static Map<Case, Boolean> run(List<Case> cases, Path directory, Path recordings)
+    private static Map<Case, Outcome> run(List<Case> cases, Path directory, Path recordings)
             throws IOException, InterruptedException, ExecutionException {
         Path peers =
                 Supervisor.folder()
@@ -86,7 +102,7 @@ public final class VerdictBench {
                             .map(each -> new CaseFiles(each, repository, recorder.url(each)))
                             .toList();
             for (CaseFiles each : files) {
-                each.write(false);
+                each.commit(each.before());
             }
             try (DevServer server =
                     DevServer.start(repository, DevServer.emptyState(directory), 0)) {
@@ -98,26 +114,28 @@ public final class VerdictBench {
         }
     }
 
-    private Map<Case, Boolean> runAll(List<CaseFiles> cases)
+    private Map<Case, Outcome> runAll(List<CaseFiles> cases)
             throws InterruptedException, ExecutionException {
         System.out.printf(ROW, "case", "verdict", "changed", "harmed", "", "reason");
         try (ExecutorService threads = Executors.newFixedThreadPool(PARALLEL)) {
-            Map<Case, Future<Boolean>> running = new LinkedHashMap<>();
+            Map<Case, Future<Outcome>> running = new LinkedHashMap<>();
             for (CaseFiles each : cases) {
                 running.put(each.change(), threads.submit(() -> print(each.change(), run(each))));
             }
-            Map<Case, Boolean> right = new LinkedHashMap<>();
-            for (Map.Entry<Case, Future<Boolean>> each : running.entrySet()) {
-                right.put(each.getKey(), each.getValue().get());
+            Map<Case, Outcome> outcomes = new LinkedHashMap<>();
+            for (Map.Entry<Case, Future<Outcome>> each : running.entrySet()) {
+                outcomes.put(each.getKey(), each.getValue().get());
             }
-            return right;
+            return outcomes;
         }
     }
 
     private Outcome run(CaseFiles files) throws IOException, InterruptedException {
         Case change = files.change();
+        var author = new CaseAuthor(lab, files);
         try (CaseFleet fleet = new CaseFleet(lab, change)) {
-            CaseRun run = new CaseRun(change, files, fleet, new FleetApi(lab.server().api()));
+            CaseRun run =
+                    new CaseRun(change, files, fleet, new FleetApi(lab.server().api()), author);
             starts.acquire();
             try {
                 run.start();
@@ -131,13 +149,13 @@ public final class VerdictBench {
                         .write(CaseRecording.file(recordings, change));
             }
             return outcome;
-        } catch (AssertionError timeout) {
-            return Outcome.timedOut(String.valueOf(timeout.getMessage()));
+        } catch (AssertionError failure) {
+            return Outcome.withoutRollout(
+                    "none", String.valueOf(failure.getMessage()), author.result());
         }
     }
 
-    /** Returns whether the verdict is right. */
-    private synchronized boolean print(Case change, Outcome outcome) {
+    private synchronized Outcome print(Case change, Outcome outcome) {
         Outcome.Grade grade = outcome.grade(change);
         System.out.printf(
                 ROW,
@@ -150,6 +168,7 @@ public final class VerdictBench {
         outcome.harm()
                 .forEach((host, harm) ->
                         System.out.printf("    %s: %s%n", host, String.join("; ", harm)));
-        return grade == Outcome.Grade.RIGHT;
+        outcome.declaring().log().forEach(line -> System.out.println("    " + line));
+        return outcome;
     }
 }

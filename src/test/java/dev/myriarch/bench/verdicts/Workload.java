@@ -64,12 +64,18 @@ final class Workload implements AutoCloseable {
         Instant start = Instant.now();
         int phase = random.nextInt(60);
         double due = 0;
+        int burstEnd = 0;
         try {
             for (int second = 0; ; second++) {
                 Thread.sleep(Duration.between(Instant.now(), start.plusSeconds(second)));
+                if (pace.isRandom() && random.nextInt(pace.burstEvery()) == 0) {
+                    burstEnd = second + BURST_SECONDS;
+                }
                 boolean isBurst =
-                        pace.burstEvery() > 0
-                                && (second + phase) % pace.burstEvery() < BURST_SECONDS;
+                        pace.isRandom()
+                                ? second < burstEnd
+                                : pace.burstEvery() > 0
+                                        && (second + phase) % pace.burstEvery() < BURST_SECONDS;
                 due += pace.rate() * scale * noise() * (isBurst ? pace.burstFactor() : 1);
                 for (; due >= 1 && (second + phase) % pace.every() == 0; due--) {
                     unsent.add(inlet.ledger.produce(inlet.host, source));
@@ -146,12 +152,15 @@ final class Workload implements AutoCloseable {
                     case "traces" -> "{'resourceSpans':[{'scopeSpans':[{'spans':[%s]}]}]}";
                     default -> "{'resourceMetrics':[{'scopeMetrics':[{'metrics':[%s]}]}]}";
                 };
-        String host = source.sender().hostName();
+        String attributes =
+                source.sender().resource().entrySet().stream()
+                        .filter(each -> !each.getValue().isEmpty())
+                        .map(each ->
+                                "{'key':'%s','value':{'stringValue':'%s'}}"
+                                        .formatted(each.getKey(), each.getValue()))
+                        .collect(Collectors.joining(","));
         String resource =
-                host.isEmpty()
-                        ? ""
-                        : "'resource':{'attributes':[{'key':'host.name','value':{'stringValue':'%s'}}]},"
-                                .formatted(host);
+                attributes.isEmpty() ? "" : "'resource':{'attributes':[" + attributes + "]},";
         return envelope.replace("'scope", resource + "'scope")
                 .replace("%s", items.stream().map(this::item).collect(Collectors.joining(",")))
                 .replace('\'', '"');
