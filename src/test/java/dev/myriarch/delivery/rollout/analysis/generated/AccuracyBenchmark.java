@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,8 +18,8 @@ final class AccuracyBenchmark {
     private AccuracyBenchmark() {}
 
     /**
-     * @param arguments the number of rollouts, the first seed, and the minutes to go on after a
-     *     rollout has completed
+     * @param arguments the number of rollouts, the first seed, the minutes to go on after a rollout
+     *     has completed, and {@code --init} for the policy of {@code myrctl init}
      */
     public static void main(String[] arguments) {
         int rollouts = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 2_000;
@@ -27,11 +28,18 @@ final class AccuracyBenchmark {
                 arguments.length > 2
                         ? Duration.ofMinutes(Long.parseLong(arguments[2]))
                         : Analysis.WATCH;
-        Scores all = Scores.of(first, rollouts, watch);
+        boolean usesInit = List.of(arguments).contains("--init");
+        Scores all =
+                usesInit
+                        ? Scores.of(first, rollouts, watch, EffectScenarios::underInitPolicy)
+                        : Scores.of(first, rollouts, watch);
         printWrong(all);
         print(
-                "%nSeeds %d to %d, watched for %d minutes after completion",
-                first, first + rollouts - 1, watch.toMinutes());
+                "%nSeeds %d to %d, watched for %d minutes after completion, under %s",
+                first,
+                first + rollouts - 1,
+                watch.toMinutes(),
+                usesInit ? "the policy of myrctl init" : "four policies without declarations");
         printFaults(all.faults(), "Fault", each -> each.change().kind());
         printFaults(
                 all.faults(),

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.analysis.generated;
 
 import dev.myriarch.delivery.rollout.analysis.generated.Pipelines.Source;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
  * @param exporter the one that it affects, of that pipeline
  * @param size a share, a factor or seconds, by its kind
  * @param delay seconds from a collector's start with the change to its effect
+ * @param selection an effect that differs between hosts
  */
 record Change(
         ChangeKind kind,
@@ -19,7 +21,20 @@ record Change(
         Source source,
         String exporter,
         double size,
-        double delay) {
+        double delay,
+        Optional<Selection> selection) {
+
+    /** With the same effect on every host. */
+    Change(
+            ChangeKind kind,
+            Pipelines after,
+            boolean isVersion,
+            Source source,
+            String exporter,
+            double size,
+            double delay) {
+        this(kind, after, isVersion, source, exporter, size, delay, Optional.empty());
+    }
 
     static Change draw(Draws draws, ChangeKind kind, Pipelines before) {
         Source source = draws.oneOf(before.sources());

@@ -43,6 +43,7 @@ final class CollectorProcess {
     private final Map<ComponentSignal, ExportQueue> queues = new LinkedHashMap<>();
     private final List<List<ComponentSignal>> exporters = new ArrayList<>();
     private final Map<ComponentRef, ComponentError> errors = new HashMap<>();
+    private double stepOut;
     private double time;
     private double flushedAt;
     private double cpuSeconds;
@@ -132,6 +133,9 @@ final class CollectorProcess {
                         ChangeKind.SOURCE_MULTIPLIES)) {
             mean *= change.size();
         }
+        if (isHit) {
+            mean *= selected(true, source, end);
+        }
         double count =
                 source.traffic().shape() == Traffic.Shape.SCRAPE
                         ? Math.ceil(mean)
@@ -155,8 +159,23 @@ final class CollectorProcess {
                         && own.exporters().contains(change.exporter());
         double passed = draws.share(count - lost, source.kept() * (isFiltered ? change.size() : 1));
         filterOut[source.route()] += passed;
+        if (own.step().isPresent()) {
+            passed = draws.binomial(passed, selected(false, source, end));
+            stepOut += passed;
+        }
         batched[source.route()] += passed;
         lastItems += count;
+    }
+
+    /**
+     * The factor that the receiver, or else the step, has on this host's data until {@code end}.
+     */
+    private double selected(boolean isAtReceiver, Source source, double end) {
+        return scenario.change()
+                .selection()
+                .filter(each -> each.isAtReceiver() == isAtReceiver)
+                .map(each -> each.factor(isChanged, host, source, time, end))
+                .orElse(1.0);
     }
 
     private void export(double seconds) {
@@ -224,6 +243,11 @@ final class CollectorProcess {
             counts.put(
                     key(FlowComponentKind.PROCESSOR, route.processor(), route),
                     new ComponentFigures(filterIn[index], 0, filterOut[index], 0, 0, 0));
+            if (route.step().isPresent()) {
+                counts.put(
+                        key(FlowComponentKind.PROCESSOR, route.step().get(), route),
+                        new ComponentFigures(filterOut[index], 0, stepOut, 0, 0, 0));
+            }
         }
         counts.values().removeIf(ComponentFigures.ZERO::equals);
         queues.forEach((key, queue) -> {

@@ -57,6 +57,20 @@ final class Draws {
         return Math.floor(exact) + (chance(exact - Math.floor(exact)) ? 1 : 0);
     }
 
+    /** As {@link #share}, with the variance that independent items have. */
+    double binomial(double count, double probability) {
+        if (count > 100) {
+            double deviation = Math.sqrt(count * probability * Math.max(0, 1 - probability));
+            return Math.clamp(
+                    Math.rint(count * probability + deviation * random.nextGaussian()), 0, count);
+        }
+        int hits = 0;
+        for (int item = 0; item < count; item++) {
+            hits += chance(probability) ? 1 : 0;
+        }
+        return hits;
+    }
+
     /** A uniform number that depends only on the arguments, so not on when it is asked for. */
     static double fixed(long seed, long index) {
         return (mix(seed + mix(index)) >>> 11) * 0x1.0p-53;

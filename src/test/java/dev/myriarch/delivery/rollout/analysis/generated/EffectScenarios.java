@@ -8,8 +8,6 @@ import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -114,38 +112,54 @@ final class EffectScenarios {
     }
 
     /**
-     * A generated filter acts in every pipeline to its exporter, so each of their processors
-     * changes.
+     * The rollout of a seed under the policy of {@code myrctl init}. A harmless change declares
+     * what {@code add change} proposes, and a fault declares nothing.
      */
-    private static Result declaring(Scenario scenario, double factor) {
+    static GeneratedRollout underInitPolicy(long seed) {
+        Scenario drawn = Scenario.of(seed);
+        boolean isFilter = drawn.change().kind() == ChangeKind.FILTER_DROPS_SOME;
+        var scenario =
+                new Scenario(
+                        seed,
+                        drawn.agents(),
+                        drawn.skew(),
+                        Scenario.Policy.INIT,
+                        drawn.before(),
+                        isFilter ? inEveryFilter(drawn) : drawn.change(),
+                        drawn.disturbances());
+        return new GeneratedRollout(scenario)
+                .underInitPolicy(
+                        drawn.change().kind().isFault()
+                                ? ""
+                                : GeneratedAuthor.proposeForAlikeHosts(scenario));
+    }
+
+    /** A generated filter acts in every pipeline to its exporter. */
+    private static List<String> filters(Scenario scenario) {
         Change change = scenario.change();
         Pipelines before = scenario.before();
-        Set<String> filters =
-                before.routes().stream()
-                        .filter(each ->
-                                each.signal() == before.routeOf(change.source()).signal()
-                                        && each.exporters().contains(change.exporter()))
-                        .map(Pipelines.Route::processor)
-                        .collect(Collectors.toSet());
-        var after =
-                new Pipelines(
-                        before.sources(),
-                        before.routes(),
-                        filters,
-                        before.batchSeconds(),
-                        before.itemBytes());
+        return before.routes().stream()
+                .filter(each ->
+                        each.signal() == before.routeOf(change.source()).signal()
+                                && each.exporters().contains(change.exporter()))
+                .map(Pipelines.Route::processor)
+                .toList();
+    }
+
+    private static Change inEveryFilter(Scenario scenario) {
+        Change change = scenario.change();
+        Pipelines after = scenario.before();
+        for (String filter : filters(scenario)) {
+            after = after.touching(filter);
+        }
+        return new Change(
+                change.kind(), after, false, change.source(), change.exporter(), change.size(), 0);
+    }
+
+    private static Result declaring(Scenario scenario, double factor) {
         return run(
-                with(
-                        scenario,
-                        new Change(
-                                change.kind(),
-                                after,
-                                false,
-                                change.source(),
-                                change.exporter(),
-                                change.size(),
-                                0)),
-                filters.stream()
+                with(scenario, inEveryFilter(scenario)),
+                filters(scenario).stream()
                         .map(id ->
                                 DeclaredEffect.ofFactor(
                                         new ComponentRef(FlowComponentKind.PROCESSOR, id),

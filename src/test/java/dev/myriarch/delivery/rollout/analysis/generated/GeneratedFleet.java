@@ -14,7 +14,6 @@ import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
-import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.platform.domain.AgentId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -179,8 +178,12 @@ final class GeneratedFleet implements AnalysisSource {
         return List.copyOf(targets.values());
     }
 
-    void declare(List<DeclaredEffect> effects) {
-        expectations = Expectations.of(effects);
+    void declare(Expectations next) {
+        expectations = next;
+    }
+
+    double weight(int host, Pipelines.Source source) {
+        return host(GeneratedHost.id(host)).weight(source);
     }
 
     @Override

@@ -112,6 +112,11 @@ final class GeneratedHost {
         }
     }
 
+    /** Its multiple of a source's rate. */
+    double weight(Pipelines.Source source) {
+        return weights[source.origin()];
+    }
+
     AgentFlow flow() {
         return new AgentFlow(history.samples(), process.errors(), Optional.empty());
     }

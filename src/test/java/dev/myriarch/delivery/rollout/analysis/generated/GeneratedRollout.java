@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.analysis.RoundInput;
 import dev.myriarch.delivery.rollout.analysis.RoundResult;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.platform.domain.ServerAvailability;
@@ -94,8 +95,56 @@ final class GeneratedRollout {
     /** With {@code onUndeclaredEffect: pause}, and these declarations. */
     GeneratedRollout expecting(List<DeclaredEffect> effects) {
         rules = new DataFlowRules(true, 1, 1, 50, true, true, 3, true, false, true);
-        fleet.declare(effects);
+        fleet.declare(Expectations.of(effects));
         return this;
+    }
+
+    /** With the rules of {@code myrctl init}, and the {@code Change} objects of this file. */
+    GeneratedRollout underInitPolicy(String file) {
+        rules = Scenario.Policy.INIT_FILE.gates().dataFlow();
+        fleet.declare(GeneratedAuthor.expectations(file));
+        return this;
+    }
+
+    GeneratedFleet fleet() {
+        return fleet;
+    }
+
+    List<String> findings() {
+        return analysis.findings().stream().map(CheckFinding::text).toList();
+    }
+
+    boolean hasVolumeFinding() {
+        return analysis.findings().stream()
+                .map(each -> each.subject().code())
+                .anyMatch(code ->
+                        ChangeKind.SOURCE_FALLS.isFoundBy(code)
+                                || ChangeKind.SOURCE_MULTIPLIES.isFoundBy(code));
+    }
+
+    boolean hasDoubt() {
+        return !analysis.unproven().isEmpty()
+                || analysis.notChecked().stream().anyMatch(each -> each.contains("too noisy"));
+    }
+
+    /**
+     * If the findings end within the limit, the rollout goes on until it stops again or completes.
+     */
+    Optional<Result> awaitEndOfPause(Duration limit) {
+        for (double end = now + limit.toSeconds(); now < end && now < MAX_SECONDS; ) {
+            now = nextRound();
+            round(RoundInput.Mode.ONE_FIRST);
+            if (finding().isEmpty()
+                    && fleet.targets().stream()
+                            .noneMatch(each -> each.state().status() == TargetStatus.FAILED)) {
+                return Optional.of(advance() ? result(End.COMPLETED) : run(Duration.ZERO));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private double nextRound() {
+        return Duration.between(Scenario.at(0), analysis.schedule().nextAt()).toMillis() / 1000.0;
     }
 
     private static boolean isAboutFault(Change change, CheckFinding finding, double time) {
@@ -176,7 +225,7 @@ final class GeneratedRollout {
                 slowestRestart = Math.max(slowestRestart, fleet.start(each.agent()));
             }
         }
-        now = Duration.between(Scenario.at(0), analysis.schedule().nextAt()).toMillis() / 1000.0;
+        now = nextRound();
         return false;
     }
 

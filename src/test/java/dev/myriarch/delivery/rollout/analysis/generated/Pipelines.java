@@ -3,20 +3,22 @@ package dev.myriarch.delivery.rollout.analysis.generated;
 import dev.myriarch.delivery.rollout.analysis.generated.Traffic.Shape;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A collector configuration, with what its components do.
  *
- * @param revisions a setting of some components, by ID; another value makes a changed component
+ * @param revisions further settings of some components in YAML, by ID
  * @param batchSeconds how long the batch processor holds items back
  * @param itemBytes the size of an item in queues that count bytes; 0 if they count requests
  */
 record Pipelines(
         List<Source> sources,
         List<Route> routes,
-        Set<String> revisions,
+        Map<String, String> revisions,
         int batchSeconds,
         double itemBytes) {
 
@@ -36,7 +38,11 @@ record Pipelines(
         }
     }
 
-    record Route(String processor, FlowSignal signal, List<String> exporters) {}
+    /**
+     * @param step a second processor, which acts as the {@link Selection} of the change says
+     */
+    record Route(
+            String processor, Optional<String> step, FlowSignal signal, List<String> exporters) {}
 
     static Pipelines draw(Draws draws) {
         List<String> backends =
@@ -57,6 +63,7 @@ record Pipelines(
                 routes.add(
                         new Route(
                                 "filter/p" + route,
+                                Optional.empty(),
                                 signal,
                                 backends.stream()
                                         .filter(each -> each.equals(first) || draws.chance(0.4))
@@ -73,7 +80,7 @@ record Pipelines(
                     new Source(
                             type + "/s" + origin, origin, route, Traffic.draw(draws, shape), kept));
         }
-        return new Pipelines(sources, routes, Set.of(), 0, 0);
+        return new Pipelines(sources, routes, Map.of(), 0, 0);
     }
 
     Route routeOf(Source source) {
@@ -82,7 +89,13 @@ record Pipelines(
 
     /** With another setting of one component. */
     Pipelines touching(String component) {
-        return new Pipelines(sources, routes, Set.of(component), batchSeconds, itemBytes);
+        return withSettings(component, "revision: 2");
+    }
+
+    Pipelines withSettings(String component, String settings) {
+        Map<String, String> next = new HashMap<>(revisions);
+        next.put(component, settings);
+        return new Pipelines(sources, routes, next, batchSeconds, itemBytes);
     }
 
     Pipelines withSources(List<Source> next) {
@@ -98,8 +111,13 @@ record Pipelines(
     }
 
     Pipelines withExporters(Route route, List<String> exporters) {
+        return withRoute(
+                route, new Route(route.processor(), route.step(), route.signal(), exporters));
+    }
+
+    Pipelines withRoute(Route route, Route replacement) {
         List<Route> next = new ArrayList<>(routes);
-        next.set(routes.indexOf(route), new Route(route.processor(), route.signal(), exporters));
+        next.set(routes.indexOf(route), replacement);
         return new Pipelines(sources, next, revisions, batchSeconds, itemBytes);
     }
 
@@ -128,6 +146,9 @@ record Pipelines(
         text.append("processors:\n");
         text.append(settings("batch", "timeout: " + Math.max(200, batchSeconds * 1000) + "ms"));
         routes.forEach(each -> text.append(settings(each.processor(), "error_mode: ignore")));
+        routes.stream()
+                .flatMap(each -> each.step().stream())
+                .forEach(each -> text.append("  %s: {%s}\n".formatted(each, revisions.get(each))));
         text.append("exporters:\n");
         String queue =
                 itemBytes > 0
@@ -152,7 +173,8 @@ record Pipelines(
                                         route.signal().text(),
                                         routes.indexOf(route),
                                         receivers,
-                                        route.processor(),
+                                        route.processor()
+                                                + route.step().map(each -> ", " + each).orElse(""),
                                         route.exporters()));
             }
         }
@@ -160,6 +182,6 @@ record Pipelines(
     }
 
     private String settings(String id, String fixed) {
-        return "  %s: {%s, revision: %d}\n".formatted(id, fixed, revisions.contains(id) ? 2 : 1);
+        return "  %s: {%s, %s}\n".formatted(id, fixed, revisions.getOrDefault(id, "revision: 1"));
     }
 }

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis.generated;
 
+import dev.myriarch.fleet.gitops.model.RolloutPolicy;
+import dev.myriarch.testing.InitPolicy;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,11 +29,18 @@ record Scenario(
      * @param percents of the fleet that has the change after each wave; 0 for one agent
      */
     record Policy(List<Integer> percents, int bakeSeconds, int maxConcurrent) {
+        static final RolloutPolicy INIT_FILE = InitPolicy.parsed();
+        static final Policy INIT =
+                new Policy(
+                        INIT_FILE.waves().stream().map(each -> each.percent().orElse(0)).toList(),
+                        (int) INIT_FILE.timing().healthWait().toSeconds(),
+                        INIT_FILE.maxConcurrent());
+
         /** The built-in policy, that of {@code myrctl init}, and two others. */
         static final List<Policy> ALL =
                 List.of(
                         new Policy(List.of(100), 60, 50),
-                        new Policy(List.of(0, 10, 100), 120, 50),
+                        INIT,
                         new Policy(List.of(0, 100), 60, Integer.MAX_VALUE),
                         new Policy(List.of(5, 25, 100), 300, Integer.MAX_VALUE));
     }

@@ -5,16 +5,25 @@ import dev.myriarch.delivery.rollout.analysis.generated.GeneratedRollout.Result;
 import dev.myriarch.delivery.rollout.analysis.generated.GeneratedRollout.WaveTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /** What a number of generated rollouts say about the analysis. */
 record Scores(List<Result> results) {
     static Scores of(long firstSeed, int rollouts, Duration watch) {
+        return of(firstSeed, rollouts, watch, seed -> new GeneratedRollout(Scenario.of(seed)));
+    }
+
+    static Scores of(
+            long firstSeed,
+            int rollouts,
+            Duration watch,
+            LongFunction<GeneratedRollout> generator) {
         return new Scores(
                 LongStream.range(firstSeed, firstSeed + rollouts)
                         .parallel()
-                        .mapToObj(seed -> new GeneratedRollout(Scenario.of(seed)).run(watch))
+                        .mapToObj(seed -> generator.apply(seed).run(watch))
                         .toList());
     }
 

@@ -56,7 +56,7 @@ record Traffic(
 
     /** The expected items of a median host in a period of at most ten seconds. */
     double items(int host, double processStart, double from, double to) {
-        long own = seed + 7_919L * (host + 1);
+        long own = seedOf(host);
         long timing = isInStep ? seed : own;
         double seconds =
                 switch (shape) {
@@ -68,6 +68,17 @@ record Traffic(
                 };
         double cycle = 1 + daily * Math.sin(2 * Math.PI * (from / DAY + Draws.fixed(seed, -1)));
         return seconds == 0 ? 0 : rate * seconds * cycle * Math.exp(noise * drift(own, from));
+    }
+
+    /** The items of bursts in a period, as a multiple of the others. */
+    double burstExcess(int host, double from, double to) {
+        return shape == Shape.BURSTS
+                ? bursts(isInStep ? seed : seedOf(host), from, to) / (to - from)
+                : 0;
+    }
+
+    private long seedOf(int host) {
+        return seed + 7_919L * (host + 1);
     }
 
     private double scrapes(double processStart, double time) {
@@ -97,14 +108,15 @@ record Traffic(
     }
 
     /** Mean 0 and variance 1, with a new value every {@link #DRIFT} seconds. */
-    private static double drift(long own, double time) {
+    static double drift(long own, double time) {
         double position = time / DRIFT + Draws.fixed(own, -4);
         long slot = (long) Math.floor(position);
         double next = position - (double) slot;
         return Math.sqrt(1 - next) * bell(own, slot) + Math.sqrt(next) * bell(own, slot + 1);
     }
 
-    private static double bell(long own, long slot) {
+    /** Mean 0 and variance 1, between -3 and 3. */
+    static double bell(long own, long slot) {
         return 2
                 * (Draws.fixed(own + 4, slot)
                         + Draws.fixed(own + 5, slot)

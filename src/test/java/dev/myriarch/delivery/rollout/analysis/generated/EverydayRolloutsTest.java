@@ -1,0 +1,90 @@
+package dev.myriarch.delivery.rollout.analysis.generated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.analysis.generated.EverydayRollout.Verdict;
+import dev.myriarch.delivery.rollout.analysis.generated.GeneratedRollout.End;
+import dev.myriarch.testing.FindingAdvice;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Small fleets of unlike hosts. The thresholds guard against a regression; they are not the goals.
+ */
+final class EverydayRolloutsTest {
+    private static final int ROLLOUTS = 10;
+    private static final int MAX_AGENTS = 4;
+
+    @Test
+    void filtersCompleteWithTheProposedRangeWhereTheTypicalFactorPauses() {
+        List<EverydayRollout> proposed = rollouts(EverydayKind.NEW_FILTER);
+
+        assertThat(proposed).filteredOn(each -> !each.isRight()).hasSizeLessThanOrEqualTo(2);
+        assertThat(proposed)
+                .filteredOn(each -> endWithTypicalFactor(each.scenario()) == End.STOPPED)
+                .hasSizeGreaterThanOrEqualTo(ROLLOUTS / 2);
+    }
+
+    @Test
+    void aFilterThatDropsASampledSourceIsNotMerged() {
+        assertThat(rollouts(EverydayKind.FILTER_DROPS_A_SOURCE))
+                .extracting(EverydayRollout::verdict)
+                .containsOnly(Verdict.NOT_MERGED);
+    }
+
+    @Test
+    void theAdviceEndsThePauseForAMissingOrWrongDeclaration() {
+        Scenario scenario =
+                EverydayScenario.of(
+                        seeds(EverydayKind.NEW_FILTER).findFirst().orElseThrow(),
+                        EverydayKind.NEW_FILTER);
+        for (String file : List.of("", declaring(0.01))) {
+            GeneratedRollout rollout = new GeneratedRollout(scenario).underInitPolicy(file);
+            assertThat(rollout.run(Duration.ZERO).end()).isEqualTo(End.STOPPED);
+            assertThat(rollout.awaitEndOfPause(Duration.ofMinutes(2))).isEmpty();
+
+            String corrected =
+                    FindingAdvice.follow(GeneratedAuthor.FLEET, file, rollout.findings());
+
+            assertThat(corrected).isNotEqualTo(file).containsOnlyOnce("filter/step");
+            assertThat(rollout.underInitPolicy(corrected).awaitEndOfPause(Duration.ofMinutes(2)))
+                    .map(GeneratedRollout.Result::end)
+                    .contains(End.COMPLETED);
+        }
+    }
+
+    private static End endWithTypicalFactor(Scenario scenario) {
+        double factor = 1 - scenario.change().selection().orElseThrow().mix().median();
+        return new GeneratedRollout(scenario)
+                .underInitPolicy(declaring(factor))
+                .run(Duration.ZERO)
+                .end();
+    }
+
+    private static String declaring(double factor) {
+        return """
+        apiVersion: myriarch.dev/v1alpha1
+        kind: Change
+        metadata: {name: filter}
+        spec:
+          fleets: [%s]
+          expect:
+            - {processor: filter/step, factor: %s}
+        """
+                .formatted(GeneratedAuthor.FLEET, factor);
+    }
+
+    private static List<EverydayRollout> rollouts(EverydayKind kind) {
+        return seeds(kind)
+                .limit(ROLLOUTS)
+                .mapToObj(seed -> EverydayRollout.run(seed, kind))
+                .toList();
+    }
+
+    private static LongStream seeds(EverydayKind kind) {
+        return LongStream.iterate(0, seed -> seed + 1)
+                .filter(seed -> EverydayScenario.of(seed, kind).agents() <= MAX_AGENTS);
+    }
+}
