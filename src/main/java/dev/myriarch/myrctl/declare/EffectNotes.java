@@ -14,21 +14,24 @@ public final class EffectNotes {
     private EffectNotes() {}
 
     /** With the components that have no proposal. */
-    public static List<String> of(DeclarationPlanner planner) {
+    public static List<String> of(DeclarationPlanner planner, SampleEvidence evidence) {
         return Stream.concat(
-                        of(planner.effects().values().stream().flatMap(List::stream)).stream(),
+                        of(
+                                planner.effects().values().stream().flatMap(List::stream),
+                                !evidence.drops().isEmpty())
+                                .stream(),
                         MissingFactor.notes(planner).stream())
                 .toList();
     }
 
-    static List<String> of(Stream<DeclaredEffect> effects) {
-        return effects.flatMap(each -> note(each).stream())
+    static List<String> of(Stream<DeclaredEffect> effects, boolean hasRunSamples) {
+        return effects.flatMap(each -> note(each, hasRunSamples).stream())
                 .distinct()
                 .map(OutputText::plain)
                 .toList();
     }
 
-    private static Optional<String> note(DeclaredEffect effect) {
+    private static Optional<String> note(DeclaredEffect effect, boolean hasRunSamples) {
         String id = effect.component().id();
         if (DeclarationPlanner.isNewSource(effect) && !effect.mayBeIdle()) {
             return Optional.of(
@@ -40,6 +43,7 @@ public final class EffectNotes {
                 .map(_ ->
                         limit(id, effect.bounds())
                                 + (effect.component().kind() == FlowComponentKind.PROCESSOR
+                                                && !hasRunSamples
                                         ? "; to see what it drops and get a range, save a sample and run \"myrctl add change --collector auto\""
                                         : "; for a larger step, replace the effect with between: [LOW, HIGH]"));
     }

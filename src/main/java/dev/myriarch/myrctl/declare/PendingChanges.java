@@ -68,7 +68,8 @@ public record PendingChanges(List<ChangeObject> changes) {
             String next =
                     new ChangeDraft.Spec(fleets, effects, evidence.drops(), named)
                             .yaml(change.name());
-            if (fleets.stream().anyMatch(evidence.drops()::containsKey)
+            if (effects.stream().anyMatch(each -> each.type() == DeclaredEffect.Type.FACTOR)
+                    && fleets.stream().anyMatch(evidence.drops()::containsKey)
                     && !next.equals(old)
                     && files.apply(path).equals(old)) {
                 updates.add(new ChangeDraft(path, fleets, next));

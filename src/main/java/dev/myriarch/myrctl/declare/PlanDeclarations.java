@@ -86,18 +86,19 @@ public final class PlanDeclarations {
     }
 
     public static List<String> warnings(Value plan) {
+        JsonObject fields = JsonObject.ofStored(plan, "plan");
+        List<MissingFactor> missing =
+                ResponseFields.list(plan, FACTORS).stream()
+                        .map(PlanDeclarations::missingFactor)
+                        .toList();
+        Stream<DeclaredEffect> proposed =
+                ResponseFields.list(plan, DRAFTS).stream()
+                        .map(each -> ResponseFields.text(each, "yaml"))
+                        .flatMap(each -> ChangeFiles.effects(each).stream());
         return Stream.of(
-                        JsonObject.ofStored(plan, "plan").texts(WARNINGS),
-                        MissingFactor.notes(
-                                ResponseFields.list(plan, FACTORS).stream()
-                                        .map(PlanDeclarations::missingFactor)
-                                        .toList()),
-                        EffectNotes.of(
-                                ResponseFields.list(plan, DRAFTS).stream()
-                                        .flatMap(each ->
-                                                ChangeFiles.effects(
-                                                        ResponseFields.text(each, "yaml"))
-                                                        .stream())))
+                        fields.texts(WARNINGS),
+                        MissingFactor.notes(missing),
+                        EffectNotes.of(proposed, fields.has(WARNINGS)))
                 .flatMap(List::stream)
                 .map(OutputText::plain)
                 .toList();

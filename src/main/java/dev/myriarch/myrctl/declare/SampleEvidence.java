@@ -43,6 +43,12 @@ public record SampleEvidence(
                                                 : ""));
             }
         });
+        open.stream()
+                .filter(each -> drops.containsKey(each.fleet()) && !effects.containsKey(each))
+                .forEach(each ->
+                        lines.add(
+                                "%s in %s: not measured, because no sample has all of its input"
+                                        .formatted(each.key().component().id(), each.fleet())));
         drops.forEach(planner::addDrops);
         Map<List<Drop>, String> fleets = new LinkedHashMap<>();
         drops.forEach((fleet, own) -> fleets.merge(own, fleet, (one, other) -> one + ", " + other));

@@ -296,7 +296,8 @@ public final class AddCommand implements Callable<Integer> {
         effects.allowIdleSources();
         effects.drafts(next, proposal.named())
                 .forEach(draft -> ChangeFiles.write(cli, root, draft));
-        EffectNotes.of(effects).forEach(each -> cli.out().println("note: " + each));
+        EffectNotes.of(effects, proposal.evidence())
+                .forEach(each -> cli.out().println("note: " + each));
         cli.out()
                 .println(
                         helmValues.isEmpty()

@@ -160,7 +160,7 @@ public final class DeclarationOptions {
                         proposal.planner.drafts(repository, proposal.named),
                         updates,
                         dryRun);
-        List<String> notes = new ArrayList<>(EffectNotes.of(proposal.planner));
+        List<String> notes = new ArrayList<>(EffectNotes.of(proposal.planner, proposal.evidence));
         notes.addAll(pending.advice(proposal.evidence, updates));
         notes.forEach(each -> cli.err().println("note: " + each));
         if (exitCode != 0
