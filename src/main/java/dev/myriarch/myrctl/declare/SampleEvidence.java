@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.declare;
 import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner.Subject;
+import dev.myriarch.delivery.rollout.expectation.DiffFactors;
 import dev.myriarch.fleet.gitops.model.ChangeObject.Drop;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
@@ -61,6 +62,16 @@ public record SampleEvidence(
                 lines.add("  and %d more".formatted(own.size() - shown));
             }
         });
+        if (effects.entrySet().stream()
+                .anyMatch(each ->
+                        each.getValue().samples().size() == 1
+                                && each.getValue().hasEffect()
+                                && !DiffFactors.isSampler(
+                                        each.getKey().key().component().id(),
+                                        each.getValue().after()))) {
+            lines.add(
+                    "note: this is one host's sample, and a host with a far larger effect pauses the rollout; also sample the host with the most such records");
+        }
         notes.forEach(each -> lines.add("note: " + each));
         return lines.stream().map(OutputText::plain).toList();
     }
