@@ -129,10 +129,10 @@ function Drops({
   return (
     <section aria-label="Dropped records">
       <h3>Dropped records</h3>
-      {drops.map(({ name, text, losesEverything }, index) =>
+      {drops.map(({ name, text, losesEverything }) =>
         losesEverything ? (
           <Checkbox
-            key={index}
+            key={text}
             label={`Drop everything from ${name}`}
             hint={`${sentence(text)}. To save, confirm this or correct the change.`}
             checked={confirmed.includes(name)}
@@ -141,7 +141,7 @@ function Drops({
             }
           />
         ) : (
-          <p key={index} className={styles.hint}>
+          <p key={text} className={styles.hint}>
             {sentence(text)}
           </p>
         ),

@@ -202,7 +202,7 @@ final class EffectPlan {
     }
 
     Stream<Drop> drops() {
-        return SampleDrops.shown(drops).stream();
+        return SampleDrops.shown(drops).stream().distinct();
     }
 
     Stream<PageObject> dropRows() {
