@@ -122,7 +122,9 @@ function Server({ info }: { info: SystemInfo }) {
     <Panel title="Server">
       <Facts>
         <Fact name="Version">{info.version}</Fact>
-        <Fact name="Built from">{info.commit ? address(info.commit, 'the commit') : 'unknown commit'}</Fact>
+        <Fact name="Built from">
+          {info.commit ? address(info.commit, 'the commit') : 'unknown commit'}
+        </Fact>
         <Fact name="Address">{address(info.publicUrl, 'the address')}</Fact>
         <Fact name="OpAMP address">{address(info.opampEndpoint, 'the OpAMP address')}</Fact>
         <Fact name="Database">{info.database.serverVersion}</Fact>
