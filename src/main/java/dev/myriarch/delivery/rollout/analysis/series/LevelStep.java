@@ -1,7 +1,9 @@
 package dev.myriarch.delivery.rollout.analysis.series;
 
 import dev.myriarch.delivery.rollout.analysis.series.Comparison.Deviation;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The level of a series before and after a change, and how exactly their ratio is known. Unlike a
@@ -31,7 +33,7 @@ public record LevelStep(Kind kind, Series before, Series after, double noise, bo
 
     /** The first report is left out: it may have what senders held back during the restart. */
     public static LevelStep ofTraffic(Series baseline, Series changed, long interval) {
-        Series history = baseline.last(HISTORY * interval).sinceLull(Comparison.PLATEAU * interval);
+        Series history = trafficHistory(baseline, interval);
         Series latest = changed.last(Comparison.WINDOW * interval);
         boolean hasGaps =
                 latest.amount() > 0
@@ -63,7 +65,7 @@ public record LevelStep(Kind kind, Series before, Series after, double noise, bo
      */
     public static LevelStep ofFirstReports(
             Series baseline, Series changed, long interval, int reports) {
-        Series history = baseline.last(HISTORY * interval).sinceLull(Comparison.PLATEAU * interval);
+        Series history = trafficHistory(baseline, interval);
         Series before = history.last(2L * Comparison.WINDOW * interval);
         long start = changed.isEmpty() ? 0 : changed.points().getFirst().to();
         Series after = changed.over(new Series.Period(start, start + reports * interval));
@@ -107,6 +109,24 @@ public record LevelStep(Kind kind, Series before, Series after, double noise, bo
                 after,
                 history.mean() == 1 ? 0 : noise(history, after, interval),
                 hasLasted);
+    }
+
+    /**
+     * One earlier lull is left out. Repeated ones are the variation of bursty traffic, of which a
+     * few high reports would overstate the level and hide the noise.
+     */
+    private static Series trafficHistory(Series baseline, long interval) {
+        Series all = baseline.last(HISTORY * interval);
+        Series plateau = all.sinceLull(Comparison.PLATEAU * interval);
+        double half = plateau.mean() / 2;
+        List<Series.Point> points = all.points();
+        long lulls =
+                IntStream.range(1, points.size())
+                        .filter(index ->
+                                points.get(index - 1).value() < half
+                                        && points.get(index).value() >= half)
+                        .count();
+        return lulls > 1 && !plateau.covers(HISTORY / 2 * interval) ? all : plateau;
     }
 
     private static Series withoutFirst(Series series, long interval) {
