@@ -1,5 +1,14 @@
 import type { Rollout } from '../../shared/api/types';
 
+type Declaration = NonNullable<Rollout['declarations']>[number];
+
+function effectText({ effect, factor, minFactor, maxFactor, mayBeIdle }: Declaration) {
+  if (factor !== undefined) return `about ${String(factor)} times the items`;
+  if (effect === 'between') return `${String(minFactor)} to ${String(maxFactor)} times the items`;
+  if (effect === 'fewer' || effect === 'more') return `${effect} items`;
+  return mayBeIdle ? `${effect}, may be idle` : effect;
+}
+
 /** The effects that Git declares for a rollout; nothing when there are none. */
 export function Declarations({
   fleet,
@@ -13,13 +22,12 @@ export function Declarations({
     <div>
       <strong>Declared effects in {fleet}</strong>
       <ul>
-        {declarations.map(({ kind, component, signal, effect, factor, file, line }) => (
-          <li key={[file, line, kind, component, signal, effect].join()}>
-            {kind} <code>{component}</code>
-            {signal && `, ${signal}`}:{' '}
-            {factor === undefined ? effect : `about ${String(factor)} times the items`} (
+        {declarations.map((entry) => (
+          <li key={JSON.stringify(entry)}>
+            {entry.kind} <code>{entry.component}</code>
+            {entry.signal && `, ${entry.signal}`}: {effectText(entry)} (
             <code>
-              {file}:{line}
+              {entry.file}:{entry.line}
             </code>
             )
           </li>

@@ -4,10 +4,10 @@ import { fakeRollouts } from '../../../test-support/fake-api/rollouts.mjs';
 import { renderPage } from '../../../test-support/render';
 import { VolumePanel } from './VolumePanel';
 
-it('reports lost input, and neither a saving nor that nothing changed', () => {
+it.each(['inputFell', 'unconfirmed'])('claims no saving and no steady volume with %s', (flag) => {
   const volume = {
     text: 'the receivers accept less',
-    inputFell: true,
+    [flag]: true,
     agents: 1,
     beforeBytesPerDay: 512e6,
     afterBytesPerDay: 0,

@@ -19,7 +19,7 @@ export function VolumePanel({ rollout }: { rollout: Rollout }) {
         <Link to={`/volume?fleet=${encodeURIComponent(fleetName)}`}>Volume of the fleet</Link>
       }
     >
-      {volume.inputFell ? (
+      {volume.inputFell || volume.unconfirmed ? (
         <p>{sentence(volume.text)}</p>
       ) : (
         <p>
