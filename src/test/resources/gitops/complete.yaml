@@ -284,3 +284,7 @@ spec:
     - {receiver: filelog/old, effect: removed}
     - {exporter: file, effect: localSink}
     - {connector: count, effect: new}
+    - {processor: filter/health, between: [0.4, 1]}
+    - {receiver: filelog/crash, effect: new, mayBeIdle: true}
+  drops:
+    - {signal: logs, source: filelog/app, service: probe, dropped: 30, of: 30, all: true}

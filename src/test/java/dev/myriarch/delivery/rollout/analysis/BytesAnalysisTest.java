@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.flow.ByteChange;
 import dev.myriarch.delivery.rollout.flow.FlowJson;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
@@ -18,6 +19,7 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.lib.db.StoredText;
 import dev.myriarch.lib.json.JsonObject;
 import java.util.HashMap;
@@ -357,6 +359,27 @@ class BytesAnalysisTest {
             assertThat(stored.difference()).isEmpty();
             assertThat(stored.describe(1)).startsWith("Input fell").contains("30 % fewer logs");
         }
+    }
+
+    @Test
+    void aFallAtAReceiverThatDoesNotListenIsASavingOnceItIsDeclared() {
+        String reading = GATEWAY.replace("protocols: {grpc: {}}", "include: a");
+        fleet.add(
+                0,
+                TargetStatus.VERIFYING,
+                new Configs(reading, reading.replace("include: a", "include: b")),
+                report -> gateway(report < 0 ? 1000 : 700, 500));
+        fleet.round(6, 0);
+        assertThat(fleet.summary(0).bytes().describe(1)).startsWith("Input fell");
+        fleet.expectations =
+                Expectations.of(
+                        List.of(
+                                DeclaredEffect.of(
+                                        new ComponentRef(FlowComponentKind.RECEIVER, "otlp"),
+                                        Optional.empty(),
+                                        DeclaredEffect.Bounds.FEWER)));
+        fleet.round(7, 0);
+        assertThat(fleet.summary(0).bytes().describe(1)).startsWith("Saves");
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,17 @@ final class DataFlowBodiesTest {
         assertThat(states(accepted)).containsExactly("passed", "passed", "passed", "pending");
     }
 
+    @Test
+    void aFallIsASavingOnlyOnceItsFindingIsAccepted() {
+        CheckFinding open = inSecondWave(FindingCode.VANISHED);
+        var paused = DataFlowBodies.volume(rollout(open)).orElseThrow();
+        assertThat(paused.text()).startsWith("No saving is counted");
+        assertThat(paused.changeBytesPerDay()).isEmpty();
+        CheckFinding accepted = open.accepted(new CheckFinding.Acceptance("user:1", AT));
+        assertThat(DataFlowBodies.volume(rollout(accepted)).orElseThrow().text())
+                .startsWith("Saves");
+    }
+
     private static CheckFinding inSecondWave(FindingCode code) {
         return CheckFinding.of(
                 Subject.of(code, "a"),
@@ -63,22 +75,24 @@ final class DataFlowBodiesTest {
     }
 
     /** Of three waves whose agents have succeeded, and one that has not begun. */
+    private static Rollout rollout(CheckFinding finding) {
+        return new Rollout(
+                new RolloutId(new UUID(0, 1)),
+                new Rollout.Change(RolloutKind.CONFIG, "f", "a", "b"),
+                new Rollout.Request(RolloutPurpose.CHANGE, RolloutOrigin.GITOPS, "gitops", "", AT),
+                Value.emptyMapping(),
+                Value.emptyMapping(),
+                Rollout.State.created(AT),
+                List.of(
+                        succeeded("first"),
+                        succeeded("second"),
+                        succeeded("third"),
+                        Rollout.Wave.planned("last", false, WaveStatus.PENDING)),
+                Optional.of(Analysis.begin(AT, List.of(finding))));
+    }
+
     private static List<String> states(CheckFinding finding) {
-        Rollout rollout =
-                new Rollout(
-                        new RolloutId(new UUID(0, 1)),
-                        new Rollout.Change(RolloutKind.CONFIG, "f", "a", "b"),
-                        new Rollout.Request(
-                                RolloutPurpose.CHANGE, RolloutOrigin.GITOPS, "gitops", "", AT),
-                        Value.emptyMapping(),
-                        Value.emptyMapping(),
-                        Rollout.State.created(AT),
-                        List.of(
-                                succeeded("first"),
-                                succeeded("second"),
-                                succeeded("third"),
-                                Rollout.Wave.planned("last", false, WaveStatus.PENDING)),
-                        Optional.of(Analysis.begin(AT, List.of(finding))));
+        Rollout rollout = rollout(finding);
         return rollout.waves().stream()
                 .map(wave -> DataFlowBodies.of(rollout, wave, DataFlowRules.DEFAULT).state())
                 .toList();
@@ -101,7 +115,10 @@ final class DataFlowBodiesTest {
                         new WaveFlow(
                                 Optional.empty(),
                                 new FlowSummary(
-                                        List.of(flowing), List.of(), List.of(), ByteChange.NONE),
+                                        List.of(flowing),
+                                        List.of(),
+                                        List.of(),
+                                        new ByteChange(1, 1000, 400, 0, 0, Set.of(), Map.of())),
                                 0)));
     }
 }

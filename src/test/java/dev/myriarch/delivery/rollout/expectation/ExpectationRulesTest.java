@@ -9,6 +9,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.gitops.model.Declaration;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
 import dev.myriarch.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +27,7 @@ final class ExpectationRulesTest {
     private static final ComponentSignal FILTER =
             new ComponentSignal(
                     new ComponentRef(FlowComponentKind.PROCESSOR, "filter"), FlowSignal.LOGS);
+    private static final Range LIMITS = new Range(0.5, 3);
     private static final Declaration HALF = factor("half", 0.5);
 
     /** The newest first. */
@@ -43,6 +47,71 @@ final class ExpectationRulesTest {
                         8);
         assertThat(rollOut("b x", HALF, added).advice(factor("", 1.061).effect()))
                 .endsWith("half.yaml:7 to {processor: filter, factor: 1.06}");
+    }
+
+    @Test
+    void directionsStayWithinThePolicysLimitsAndRangesMultiply() {
+        assertThat(
+                        rollOut(
+                                        "b x",
+                                        range("a", Bounds.FEWER),
+                                        range("b", Bounds.FEWER),
+                                        range("c", new Bounds(0.5, 2)))
+                                .factor(FILTER, LIMITS))
+                .contains(new Range(0.25, 2));
+        assertThat(rollOut("a x").factor(FILTER, LIMITS))
+                .as("the undo")
+                .contains(new Range(0.5, 4));
+    }
+
+    @Test
+    void theAdvisedRangeCoversTheMeasuredFactorAndWhatWasAllowed() {
+        Random random = new Random(Seeds.get());
+        List<Bounds> kinds =
+                List.of(
+                        Bounds.FEWER,
+                        Bounds.MORE,
+                        Bounds.exactly(0.6),
+                        Bounds.exactly(2),
+                        new Bounds(0.3, 1),
+                        new Bounds(0.2, 0.7));
+        Pattern advice = Pattern.compile("at (\\d).yaml:7 would be .*\\[(.+), (.+)]}");
+        for (int run = 0; run < 500; run++) {
+            List<Declaration> all = new ArrayList<>();
+            for (int left = random.nextInt(1, 4); left > 0; left--) {
+                all.add(range(String.valueOf(all.size()), kinds.get(random.nextInt(kinds.size()))));
+            }
+            List<Declaration> reverted =
+                    random.nextBoolean()
+                            ? List.of()
+                            : List.of(range("old", kinds.get(random.nextInt(kinds.size()))));
+            var before = new Expectations(all, List.of(), List.of(), reverted, false);
+            double measured = Math.exp(random.nextDouble(-4, 2));
+            Matcher entry = advice.matcher(before.matchingRange(FILTER, measured, LIMITS));
+            assertThat(entry.find()).isTrue();
+            all.set(
+                    Integer.parseInt(entry.group(1)),
+                    range(
+                            "new",
+                            new Bounds(
+                                    Double.parseDouble(entry.group(2)),
+                                    Double.parseDouble(entry.group(3)))));
+            Range old = before.factor(FILTER, LIMITS).orElseThrow();
+            Range next =
+                    new Expectations(all, List.of(), List.of(), reverted, false)
+                            .factor(FILTER, LIMITS)
+                            .orElseThrow();
+            assertThat(List.of(measured, old.low(), old.high()))
+                    .allMatch(each -> each > 0.999 * next.low() && each < 1.001 * next.high());
+        }
+    }
+
+    private static Declaration range(String name, Bounds bounds) {
+        return new Declaration(
+                name,
+                DeclaredEffect.of(FILTER.component(), Optional.empty(), bounds),
+                name + ".yaml",
+                7);
     }
 
     @Test

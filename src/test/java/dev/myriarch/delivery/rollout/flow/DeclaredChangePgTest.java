@@ -41,6 +41,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Host 1 is in production and host 2 in staging. A new leader runs every round of the analysis. */
 final class DeclaredChangePgTest {
@@ -56,7 +58,7 @@ final class DeclaredChangePgTest {
                     "waves: [{name: all, percent: 100}]\nhealthWait: 1m\ndataFlow: {onUndeclaredEffect: pause}",
                     ReportingFleet.ON,
                     Rates.HEALTHY);
-    private final Map<String, Double> factors = new TreeMap<>();
+    private final Map<String, String> factors = new TreeMap<>();
     private final Map<String, RolloutId> latest = new HashMap<>();
     private String inventory = "[]";
 
@@ -79,12 +81,12 @@ final class DeclaredChangePgTest {
                                     "staging",
                                     "priority: 1\nselector: {matchAttributes: {env: staging}}\nblueprint: b\n"
                                             + ReportingFleet.ON);
-                    for (Map.Entry<String, Double> each : factors.entrySet()) {
+                    for (Map.Entry<String, String> each : factors.entrySet()) {
                         all =
                                 all.object(
                                         "Change",
                                         each.getKey(),
-                                        "fleets: [staging, f]\nexpect: [{exporter: otlp_http/gateway, factor: %s}]"
+                                        "fleets: [staging, f]\nexpect: [{exporter: otlp_http/gateway, %s}]"
                                                 .formatted(each.getValue()));
                     }
                     return all.object("Inventory", "hosts", "entries: " + inventory);
@@ -106,15 +108,15 @@ final class DeclaredChangePgTest {
         Rollout paused = await("staging", RolloutStatus.PAUSED);
         assertThat(finding())
                 .contains(
-                        "the matching declaration is {exporter: otlp_http/gateway, signal: logs, factor: 0.6}");
+                        "the matching declaration is {exporter: otlp_http/gateway, signal: logs, between: [0.3, 1]}");
 
-        factors.put("first", 0.2);
+        factors.put("first", "factor: 0.2");
         assertThat(plan("less").warnings()).isEmpty();
         fleet.commit("less", AFTER);
         steps(3);
         assertThat(finding()).contains("at Change-first.yaml:7 would be");
 
-        factors.put("first", 0.6);
+        factors.put("first", "between: [0.3, 1]");
         fleet.commit("less", AFTER);
         assertThat(await("staging", RolloutStatus.COMPLETED).id()).isEqualTo(paused.id());
         Rollout production = await("f", RolloutStatus.COMPLETED);
@@ -132,8 +134,40 @@ final class DeclaredChangePgTest {
     }
 
     @Test
-    void aTooWideChangeStopsAndItsFixCompletesUnderTheSameDeclaration() {
-        factors.put("first", 0.6);
+    void aSourceThatMayBeIdleIsPromotedWithANote() {
+        var declared = fleet.objects;
+        fleet.objects =
+                empty ->
+                        declared.apply(empty)
+                                .object(
+                                        "Change",
+                                        "quiet",
+                                        "fleets: [staging, f]\nexpect: [{receiver: journald, effect: new, mayBeIdle: true}]");
+        fleet.edit =
+                config ->
+                        config.replace("receivers: {", "receivers: {journald: {}, ")
+                                .replace("[otlp],", "[otlp, journald],");
+        fleet.commit("good", AFTER);
+        await("staging", RolloutStatus.COMPLETED);
+        await("f", RolloutStatus.COMPLETED);
+        assertThat(
+                        fleet.database
+                                .promotionStore()
+                                .find("f")
+                                .orElseThrow()
+                                .steps()
+                                .getLast()
+                                .soaks()
+                                .values())
+                .flatMap(each -> each.proof().unproven())
+                .containsExactly(
+                        "logs from journald: no traffic yet; its source is declared as possibly idle");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"factor: 0.6", "effect: fewer"})
+    void aTooWideChangeStopsAndItsFixCompletesUnderTheSameDeclaration(String entry) {
+        factors.put("first", entry);
         assertThat(plan("good").warnings())
                 .singleElement()
                 .extracting(Issue::message)
@@ -159,7 +193,7 @@ final class DeclaredChangePgTest {
         fleet.commit("wide", AFTER);
         await("staging", RolloutStatus.PAUSED);
 
-        factors.put("first", 0.36);
+        factors.put("first", "factor: 0.36");
         fleet.commit("least", AFTER);
         await("f", RolloutStatus.COMPLETED);
         assertThat(fleet.runs(1)).isEqualTo("least");
@@ -168,11 +202,11 @@ final class DeclaredChangePgTest {
     @Test
     void onePromotionMultipliesTwoFactorsAndAFleetRevertNeedsNone() {
         String slow = AFTER.replace("3m", "1h");
-        factors.put("first", 0.6);
+        factors.put("first", "factor: 0.6");
         fleet.commit("less", slow);
         await("staging", RolloutStatus.COMPLETED);
         steps(4);
-        factors.put("second", 0.6);
+        factors.put("second", "factor: 0.6");
         fleet.commit("least", slow);
         assertThat(holding(await("staging", RolloutStatus.COMPLETED))).containsExactly("second");
 
@@ -197,10 +231,10 @@ final class DeclaredChangePgTest {
     void aHotfixCarriesItsOwnDeclarationAndNotThatOfTheChangeItOvertakes() {
         fleet.stuck.add(2);
         inventory = "[{selector: {}, parameters: {slow: true}}]";
-        factors.put("overtaken", 0.1);
+        factors.put("overtaken", "factor: 0.1");
         fleet.commit("good", AFTER);
         steps(1);
-        factors.put("fix", 0.6);
+        factors.put("fix", "factor: 0.6");
         fleet.commit("less", AFTER);
         steps(1);
         promote(true);
@@ -242,7 +276,7 @@ final class DeclaredChangePgTest {
                 config ->
                         "processors: {redaction: {allow_all_keys: true}}\n"
                                 + config.replace("[otlp],", "[otlp], processors: [redaction],");
-        factors.put("first", 0.1);
+        factors.put("first", "factor: 0.1");
         fleet.commit("wide", slow);
         await("staging", RolloutStatus.COMPLETED);
         steps(4);

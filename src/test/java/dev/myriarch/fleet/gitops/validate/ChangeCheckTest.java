@@ -36,6 +36,12 @@ final class ChangeCheckTest {
                     processor: filter/debug | ERROR | exactly one of factor
                     processor: filter/debug, factor: 2, effect: new | ERROR | exactly one of factor
                     processor: filter/debug, effect: localSink | ERROR | only for exporters
+                    processor: filter/debug, between: [1, 0.4] | ERROR | a lower and a higher
+                    processor: filter/debug, between: [0, 1] | ERROR | a lower and a higher
+                    processor: filter/debug, between: [0.4] | ERROR | a lower and a higher
+                    processor: filter/debug, between: [0.4, a, 1] | ERROR | a number
+                    processor: filter/debug, between: [0.4, 1], effect: fewer | ERROR | exactly one of factor
+                    processor: filter/debug, effect: new, mayBeIdle: true | ERROR | only for a receiver
                     processor: a b, factor: 2 | ERROR | one component
                     receiver: nop, exporter: nop, factor: 2 | ERROR | exactly one
                     receiver: gone, effect: new | ERROR | contradicts
@@ -56,6 +62,22 @@ final class ChangeCheckTest {
                     assertThat(issue.severity()).isEqualTo(severity);
                     assertThat(issue.file() + ":" + issue.line()).isEqualTo("Change-c.yaml:9");
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "dropped: 29 | true",
+                "dropped: 30 | false",
+                "dropped: 30, all: true | true",
+                "dropped: 31, all: true | false"
+            })
+    void theAuthorMustConfirmAServiceThatLosesEverything(String row, boolean isValid) {
+        String spec =
+                "fleets: [web]\nexpect: [{processor: filter/debug, effect: fewer}]\ndrops: [{service: cart, of: 30, %s}]"
+                        .formatted(row);
+        assertThat(BASE.object("Change", "c", spec).issues()).hasSize(isValid ? 0 : 1);
     }
 
     @Test
