@@ -123,7 +123,9 @@ final class EffectRule {
         boolean isRequired = expected.factors().isRequired();
         boolean needsProof = expected.factors().mustShow() && !parts.stream().allMatch(isProven);
         Optional<Subject> finding =
-                isRequired || isStrict() ? ownFinding(expected) : Optional.empty();
+                isRequired || isStrict()
+                        ? fallBelowRange(expected).or(() -> ownFinding(expected))
+                        : Optional.empty();
         if (!needsProof && finding.isEmpty() && !(holdsForEveryHost(expected) && isRecent())) {
             return;
         }
@@ -160,6 +162,26 @@ final class EffectRule {
                         .filter(each -> each.isExporter() && each.fate() != ChangeScope.Fate.ADDED)
                         .filter(each -> seen.before().hasTraffic(each.related()))
                         .isPresent();
+    }
+
+    /**
+     * Such a finding stays open until the range is corrected, because another mix of data can hide
+     * the same fault.
+     */
+    private Optional<Subject> fallBelowRange(ExpectedStep expected) {
+        if (round.isWatch()
+                || !seen.expectations().declaresRange(expected.name())
+                || expected.step().kind() == LevelStep.Kind.OUTPUT) {
+            return Optional.empty();
+        }
+        return open().filter(each -> each.extent().affected().contains(seen.target().agent()))
+                .filter(each -> each.subject().code() == expected.subject(true).code())
+                .filter(each ->
+                        expected.step().kind() == LevelStep.Kind.SHARE
+                                || isWithin(ATTRIBUTED, each.extent().since()))
+                .filter(each -> symptoms().hasSameExpectation(each, expected))
+                .map(CheckFinding::subject)
+                .findFirst();
     }
 
     /** An open finding that the other rules would end too early. */
@@ -207,10 +229,13 @@ final class EffectRule {
         if (match == Match.DEVIATES) {
             return Optional.of(deviation(expected, traffic, Grade.PAUSE));
         }
-        if (match == Match.SUSPECTED && (seen.isFirstJudgement() || !expected.step().hasLasted())) {
+        boolean isHeld = fallBelowRange(expected).isPresent();
+        if (match == Match.SUSPECTED
+                && !isHeld
+                && (seen.isFirstJudgement() || !expected.step().hasLasted())) {
             return Optional.of(deviation(expected, traffic, Grade.SUSPECTED));
         }
-        return finding.filter(each -> !hasEnded(each, expected, match, traffic))
+        return finding.filter(each -> isHeld || !hasEnded(each, expected, match, traffic))
                 .map(each ->
                         new Symptom(
                                 each,

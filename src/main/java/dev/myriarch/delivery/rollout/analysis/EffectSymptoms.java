@@ -7,9 +7,12 @@ import dev.myriarch.delivery.rollout.analysis.series.Figures;
 import dev.myriarch.delivery.rollout.analysis.series.LevelStep;
 import dev.myriarch.delivery.rollout.analysis.series.Series.Range;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
+import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.graph.ChangedPaths;
+import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import java.util.ArrayList;
@@ -183,9 +186,11 @@ record EffectSymptoms(
         });
         // A series that is too noisy for this rule can still be beyond the policy's limits.
         for (ExpectedStep expected : steps) {
-            if ((seen.isFirstJudgement() || checked.contains(expected))
-                    && (expected.factors().isRequired()
-                            || round.rules().pausesOnUndeclaredEffect())) {
+            boolean isJudged =
+                    (seen.isFirstJudgement() || checked.contains(expected))
+                            && (expected.factors().isRequired()
+                                    || round.rules().pausesOnUndeclaredEffect());
+            if (isJudged || (expected.factors().isRange() && !round.isWatch())) {
                 all.replaceAll(each ->
                         others.contains(each)
                                         && each.isCertain()
@@ -222,15 +227,8 @@ record EffectSymptoms(
         if (!expected.step().isMeasured()) {
             return symptom;
         }
-        ComponentSignal name = expected.name();
         double measured = expected.asDeclared(expected.step().factor());
-        String due = expected.factors().isDeclared() ? due(expected) : "no change";
-        String text =
-                "expected %s%s, measured a factor of %s"
-                        .formatted(
-                                due,
-                                symptom.isAbout(Set.of(name)) ? "" : " at " + name.component().id(),
-                                Figures.number(measured));
+        String text = expectation(expected, symptom.subject()) + Figures.number(measured);
         // No factor declares a stop, a version or restart has no declarations, and none counts
         // after completion.
         if (!round.isWatch()
@@ -239,6 +237,23 @@ record EffectSymptoms(
             text += "; " + declaration(expected, measured, symptom);
         }
         return symptom.graded(symptom.grade(), text);
+    }
+
+    /** Whether a finding is about this step, and the declaration has not been corrected since. */
+    boolean hasSameExpectation(CheckFinding finding, ExpectedStep expected) {
+        Subject subject = finding.subject();
+        return subject.signal().equals(Optional.of(expected.name().signal()))
+                && finding.text().contains(expectation(expected, subject));
+    }
+
+    private String expectation(ExpectedStep expected, Subject subject) {
+        ComponentRef component = expected.name().component();
+        return "expected %s%s, measured a factor of "
+                .formatted(
+                        expected.factors().isDeclared() ? due(expected) : "no change",
+                        subject.component().equals(Optional.of(component))
+                                ? ""
+                                : " at " + component.id());
     }
 
     /** As the files have it, if the component has an entry of its own. */

@@ -162,13 +162,13 @@ final class Tally {
     }
 
     /** The declaration that a finding proposes must also cover its worst agent. */
-    private static CheckFinding merged(CheckFinding one, CheckFinding other) {
-        return needsWiderDeclaration(other, one) ? other.plus(one) : one.plus(other);
+    private static CheckFinding merged(CheckFinding known, CheckFinding next) {
+        return needsWiderDeclaration(next, known) ? next.plus(known) : known.plus(next);
     }
 
-    private static boolean needsWiderDeclaration(CheckFinding one, CheckFinding other) {
-        return !Expectations.withoutDeclaration(one.text()).equals(one.text())
-                && size(one) > size(other);
+    private static boolean needsWiderDeclaration(CheckFinding next, CheckFinding known) {
+        return !Expectations.withoutDeclaration(next.text()).equals(next.text())
+                && size(next) > size(known);
     }
 
     private static double size(CheckFinding finding) {

@@ -73,6 +73,19 @@ final class DeclaredRangesTest {
         assertThat(lab.run(20, 0)).startsWith(verdict);
     }
 
+    @ParameterizedTest
+    @CsvSource({"60", "20"})
+    void aFallBelowTheRangeEndsWithACorrectionAndNotWithAnotherMix(int passed) {
+        lab.declare(FILTER, new Bounds(0.8, 1));
+        lab.canary(
+                NEW_FILTER,
+                report -> report < 0 ? flow(100, 0) : filtered(report < 5 ? passed : 90, 0),
+                _ -> flow(100, 0));
+        assertThat(lab.run(30, 0)).startsWith("output_fell:");
+        lab.followAdvice();
+        assertThat(lab.run(2, 0)).isEqualTo("passed");
+    }
+
     @Test
     void aRangeWithoutOneRequiresAnEffect() {
         lab.declare(FILTER, new Bounds(0.3, 0.7));

@@ -16,9 +16,13 @@ public record StepSum(
         int balance,
         double before,
         double after,
+        Ends ends,
         Range expected,
         double control,
         double squaredMargin) {
+    /** The items in the first and in the last report after the change. */
+    public record Ends(double first, double last) {}
+
     /**
      * @param step must be measured
      * @param traffic the control group's factor
@@ -33,6 +37,9 @@ public record StepSum(
                 Double.compare(step.factor(), closest),
                 before,
                 step.after().mean(),
+                new Ends(
+                        step.after().points().getFirst().value(),
+                        step.after().points().getLast().value()),
                 factors.times(Range.of(before)),
                 before * traffic,
                 margin * margin);
@@ -44,6 +51,7 @@ public record StepSum(
                 balance + other.balance,
                 before + other.before,
                 after + other.after,
+                new Ends(ends.first + other.ends.first, ends.last + other.ends.last),
                 new Range(
                         expected.low() + other.expected.low(),
                         expected.high() + other.expected.high()),
@@ -56,7 +64,13 @@ public record StepSum(
      */
     public boolean deviates(double tolerance) {
         double due = due();
+        // A burst on all hosts at once rarely lasts from the first report to the last.
+        boolean isThroughout =
+                after < due
+                        ? Math.max(ends.first, ends.last) < due - (due - after) / 3
+                        : Math.min(ends.first, ends.last) > due + (after - due) / 3;
         return hosts > 1
+                && isThroughout
                 && 2 * (after < due ? -balance : balance) >= hosts
                 && LevelStep.distance(after, due) > tolerance
                 && Math.abs(after - due) > Math.sqrt(squaredMargin);
