@@ -162,13 +162,17 @@ public record Listeners(
             } catch (IOException e) {
                 Throwable reason = e.getCause() == null ? e : e.getCause();
                 throw new StartupException(
-                        "cannot listen on %s:%d (%s): set %s to another address, or stop what is using it"
+                        "cannot listen on %s:%d (%s): set %s to another address, or %s"
                                 .formatted(
                                         address.getHostString(),
                                         address.getPort(),
                                         TextLogFormatter.oneLine(
                                                 String.valueOf(reason.getMessage())),
-                                        setting),
+                                        setting,
+                                        String.valueOf(reason.getMessage())
+                                                        .contains("Permission denied")
+                                                ? "give the server CAP_NET_BIND_SERVICE, as the packaged systemd unit does"
+                                                : "stop what is using it"),
                         e);
             }
         }
