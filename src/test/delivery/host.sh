@@ -1,4 +1,8 @@
 # A server and a host, each a new Debian with systemd, by the commands of docs/operate/own-server.md.
+# Both come from archives; PackageTasks installs the package and pastes the line of "Add a host".
+
+# The sandbox's Git server has port 443.
+other_port='s/myriarch.example.com/&:8443/'
 
 declare -A inits
 on() { nsenter -t "${inits[$1]}" -a env -i -C /root HOME=/root PATH=/usr/local/bin:/usr/sbin:/usr/bin "${@:2}"; }
@@ -51,17 +55,22 @@ make_mirror() {
 }
 
 install_server() {
-  boot server "$packages/myriarch_${version}_linux_$machine.tar.gz" tls.crt tls.key ca.crt
-  follow own-server.md 1 on_server
-  # PostgreSQL and Git are the sandbox's, so these two blocks run outside of the machine.
-  printf 'PASSWORD\nPASSWORD\n' | PATH=$postgres_bin:$PATH follow own-server.md 2 setsid -w
-  follow own-server.md 3 env "PATH=$work/server/opt/myriarch/bin:$PATH" "GIT_SSL_CAINFO=$work/ca.crt" \
-    GIT_{AUTHOR,COMMITTER}_NAME=check GIT_{AUTHOR,COMMITTER}_EMAIL=check@example.com
-  echo password-of-the-check | follow own-server.md 4 on_server
-  block own-server.md yaml 1 >server/etc/myriarch/myriarch.yaml
+  create_database
+  echo 'postgres://myriarch:PASSWORD@postgres.example.com/myriarch?sslmode=verify-full&sslrootcert=/root/ca.crt' >dsn
+  echo GIT_TOKEN >git-token
+  echo backend-7f3a91c2e8 >gateway-token
+  boot server "$packages/myriarch_$(build_version)_linux_$machine.tar.gz" tls.crt tls.key ca.crt dsn git-token gateway-token
   follow own-server.md 5 on_server
-  sign_in https://myriarch.example.com:8443 '{"username": "admin", "password": "password-of-the-check"}'
-  mentions "Linux hosts" api /fleets .
+  # Git is the sandbox's, so this block runs outside of the machine.
+  follow own-server.md 2 env "PATH=$work/server/opt/myriarch/bin:$PATH" "GIT_SSL_CAINFO=$work/ca.crt" \
+    GIT_{AUTHOR,COMMITTER}_NAME=check GIT_{AUTHOR,COMMITTER}_EMAIL=check@example.com
+  edit=$other_port follow own-server.md 4 on_server
+  edit='/^apt /d' follow own-server.md 1 on_server >first-start.log
+  await_ready
+  sign_in https://myriarch.example.com:8443 "{\"username\": \"admin\", \"password\": \"$(tail -1 first-start.log)\"}"
+  await "the server has the fleet" mentions "Linux hosts" api /fleets .
+  edit="$other_port; /login/!d" follow own-server.md 3 on_server
+  follow install-a-host.md 3 on_server
   mentions "Apache License" curl -fsS "$server/licenses"
   ok "the service reads Git and serves people"
 }
@@ -69,14 +78,14 @@ install_server() {
 install_host() {
   # The mirror stands in for GitHub. It holds locally built programs, which have no upstream signature.
   local mirror='--release-base-url file:///root/mirror --supervisor-version 0.164.1 --verify-signatures skip'
-  boot web-1 "$packages/myriarch-updater_${version}_linux_$machine.tar.gz" ca.crt server/root/enrollment-token
+  boot web-1 "$packages/myriarch-updater_$(build_version)_linux_$machine.tar.gz" ca.crt server/root/enrollment-token
   cat ca.crt >>web-1/etc/ssl/certs/ca-certificates.crt
   make_mirror web-1/root/mirror
-  edit="s|--allow all|& $mirror|" follow own-server.md 6 on web-1
+  edit="s|--allow all|& $mirror|" follow install-a-host.md 4 on web-1
   await "the backend has the host's metrics" grep 'host.name=web-1' backend.log
   await "the host has its configuration" prints 1 api '/agents?configSync=in_sync' .total
   pause=10 await "the server shows the host's data flow" mentions otlp_grpc on_server myrctl top fleet linux-hosts
-  follow own-server.md 7 on_server
+  edit=$other_port follow own-server.md 3 on_server
   ok "an installed host delivers data"
 }
 
@@ -104,16 +113,16 @@ check_host() {
 
   status=/proc/$(of_service MainPID)/status
   mentions '^Uid:.6[0-9]\{4\}' on_server cat "$status"
-  mentions '^CapBnd:.0*$' on_server cat "$status"
+  mentions '^CapBnd:.0*400$' on_server cat "$status"
   refused "Permission denied" on_server setpriv --reuid "$(of_service UID)" cat /etc/myriarch/secrets/dsn
   prints '' on_server sh -c 'systemd-analyze verify myriarchd.service 2>&1'
   on_server systemd-analyze security --threshold=20 myriarchd | tail -1
-  ok "it has an account of its own, no capability, and its secrets from systemd alone"
+  ok "it has an account of its own, only the capability for port 443, and its secrets from systemd alone"
 
   on_server systemctl kill --signal=KILL myriarchd
   await "systemd starts it again" prints 1 of_service NRestarts
   await_ready
-  follow own-server.md 8 on_server
+  follow own-server.md 6 on_server
   await_ready
   await "the agents are back" prints 5 api '/agents?kind=collector&status=online' .total
   on_server systemctl stop myriarchd

@@ -32,7 +32,9 @@ final class Layers {
                             "senders outage backlog graph expectation flow check . policy analysis decision engine plan marks controller io pg api"),
                     parts("promotion", "hotfix . upstream controller pg api"),
                     parts("opamp", "throttle wire decision spi session ."),
-                    parts("app", "alias serverconfig observe settings module server cli dev ."),
+                    parts(
+                            "app",
+                            "alias serverconfig observe settings module server setup cli dev ."),
                     parts(
                             "myrctl",
                             "report remote adopt inventory mcp cli view collector distribution syslog pipeline fix declare repo recovery server edit verify ."),

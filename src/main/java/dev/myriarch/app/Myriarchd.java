@@ -18,6 +18,8 @@ import dev.myriarch.app.observe.TextLogFormatter;
 import dev.myriarch.app.settings.ConfigFiles;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.app.settings.Version;
+import dev.myriarch.app.setup.RenewCertificateCommand;
+import dev.myriarch.app.setup.ServerInitCommand;
 import dev.myriarch.lib.settings.ConfigException;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,7 @@ import picocli.CommandLine.Command;
 public final class Myriarchd {
     private static final List<Class<?>> SUBCOMMANDS =
             List.of(
+                    ServerInitCommand.class,
                     ServeCommand.class,
                     DevCommand.class,
                     MigrateCommand.class,
@@ -44,7 +47,8 @@ public final class Myriarchd {
                     ServerConfigCommand.class,
                     AuthCommand.class,
                     ServerAuditCommand.class,
-                    SigningKeyCommand.class);
+                    SigningKeyCommand.class,
+                    RenewCertificateCommand.class);
 
     private Myriarchd() {}
 

@@ -28,7 +28,7 @@ import java.util.zip.GZIPInputStream;
  * fault in front of it.
  */
 public final class GitHttpServer implements AutoCloseable {
-    private static final String TOKEN = "token";
+    private final String token;
 
     private final HttpsServer server;
     private final Path folder;
@@ -45,6 +45,12 @@ public final class GitHttpServer implements AutoCloseable {
      * @param folder with repositories
      */
     public GitHttpServer(Path folder, TestCertificate certificate) {
+        this(folder, certificate, "token");
+    }
+
+    /** With a token that a test can search for. */
+    public GitHttpServer(Path folder, TestCertificate certificate, String token) {
+        this.token = token;
         this.folder = folder;
         try {
             server =
@@ -65,7 +71,7 @@ public final class GitHttpServer implements AutoCloseable {
     }
 
     public String token() {
-        return TOKEN;
+        return token;
     }
 
     /** Method, path and query of each request since the last call. */
@@ -104,7 +110,7 @@ public final class GitHttpServer implements AutoCloseable {
             String authorization = exchange.getRequestHeaders().getFirst("Authorization");
             String expected =
                     Base64.getEncoder()
-                            .encodeToString(("myriarch:" + TOKEN).getBytes(StandardCharsets.UTF_8));
+                            .encodeToString(("myriarch:" + token).getBytes(StandardCharsets.UTF_8));
             if (!("Basic " + expected).equals(authorization)) {
                 exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"Git\"");
                 exchange.sendResponseHeaders(401, -1);

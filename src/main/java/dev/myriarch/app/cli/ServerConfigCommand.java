@@ -11,6 +11,7 @@ import dev.myriarch.app.settings.SettingWarnings;
 import dev.myriarch.lib.settings.ConfigException;
 import dev.myriarch.lib.settings.FileChecks;
 import dev.myriarch.lib.settings.Problem;
+import dev.myriarch.lib.settings.SettingsYaml;
 import dev.myriarch.lib.yaml.CanonicalYaml;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -107,7 +108,7 @@ public final class ServerConfigCommand {
             Config settings = settings(file);
             FileChecks checks = new FileChecks();
             if (!skipFiles) {
-                checks.read(loader().files(file), loader().secrets(file));
+                loader().readFiles(file.map(SettingsYaml::read).orElse(""), checks);
                 ServerFileChecks.load(settings, checks);
             } else if (settings.database().dsnFile().isEmpty()) {
                 checks.load("database.dsn", () -> BootstrapSecrets.database(settings.database()));

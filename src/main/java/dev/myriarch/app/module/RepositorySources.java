@@ -42,27 +42,34 @@ public final class RepositorySources {
             return new DirectorySource(ConfigFiles.repository(gitops), limits, clock);
         }
         try {
-            return lifecycle.add("repository", new GitSource(settings(gitops, limits), outbound));
+            return lifecycle.add(
+                    "repository",
+                    new GitSource(settings(gitops, limits, access(gitops.auth())), outbound));
         } catch (TlsFileException e) {
             throw new StartupException("gitops.auth.caFile: " + e.getMessage(), e);
         }
     }
 
-    private static GitSettings settings(GitopsConfig gitops, RepositoryLimits limits) {
+    private static GitSettings.Access access(GitopsConfig.Auth auth) {
+        return new GitSettings.Access(
+                auth.username(),
+                auth.tokenFile().map(BootstrapSecrets::eachTime),
+                auth.sshKeyFile().map(SecretFile::file),
+                auth.knownHostsFile(),
+                auth.caFile());
+    }
+
+    /** How the server reads a remote repository with these credentials. */
+    public static GitSettings settings(
+            GitopsConfig gitops, RepositoryLimits limits, GitSettings.Access access) {
         GitopsConfig.Repository repository = gitops.repository();
-        GitopsConfig.Auth auth = gitops.auth();
         Duration budget = gitops.timing().timeBudget();
         return new GitSettings(
                 repository.url(),
                 repository.branch(),
                 repository.path(),
                 repository.cloneDir(),
-                new GitSettings.Access(
-                        auth.username(),
-                        auth.tokenFile().map(BootstrapSecrets::eachTime),
-                        auth.sshKeyFile().map(SecretFile::file),
-                        auth.knownHostsFile(),
-                        auth.caFile()),
+                access,
                 new GitSettings.Limits(
                         limits,
                         gitops.limits().maxRepoBytes(),

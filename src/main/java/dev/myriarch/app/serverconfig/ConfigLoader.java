@@ -5,8 +5,8 @@ import dev.myriarch.app.alias.settings.SettingsUpgrade;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.settings.Decoding;
 import dev.myriarch.lib.settings.Environment;
+import dev.myriarch.lib.settings.FileChecks;
 import dev.myriarch.lib.settings.Problem;
-import dev.myriarch.lib.settings.SecretFile;
 import dev.myriarch.lib.settings.SecretLocations;
 import dev.myriarch.lib.settings.Section;
 import dev.myriarch.lib.settings.Setting;
@@ -60,9 +60,11 @@ public final class ConfigLoader {
         return decode(file.map(SettingsYaml::read).orElse("")).decoding().secrets();
     }
 
-    /** Every file that the settings name, secrets among them. */
-    public List<SecretFile> files(Optional<Path> file) {
-        return List.copyOf(decode(file.map(SettingsYaml::read).orElse("")).decoding().files());
+    /** Reads every file that the text names, and returns where its secrets are. */
+    public SecretLocations readFiles(String yaml, FileChecks checks) {
+        Decoding decoding = decode(yaml).decoding();
+        checks.read(List.copyOf(decoding.files()), decoding.secrets());
+        return decoding.secrets();
     }
 
     /**

@@ -218,7 +218,7 @@ public final class SettingsResolver {
                 releases.fixtureDir());
     }
 
-    private Outbound.Settings outbound() {
+    public Outbound.Settings outbound() {
         OutboundConfig outbound = config.outbound();
         return new Outbound.Settings(
                 outbound.allowedCidrs().stream().map(Cidr::parse).toList(),

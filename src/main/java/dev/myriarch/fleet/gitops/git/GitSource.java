@@ -83,6 +83,22 @@ public final class GitSource implements RepositorySource, AutoCloseable {
         return fetch(known, since);
     }
 
+    /** Why the Git server does not offer the branch; empty if it does, or has no branch yet. */
+    public Optional<String> accessProblem() {
+        try (GitAccess access = access()) {
+            try {
+                BoundedRepository repository = clone.open();
+                try (Transport transport = Transport.open(repository, uri)) {
+                    prepare(transport, access, repository);
+                    Optional<ObjectId> _ = newest(transport);
+                    return Optional.empty();
+                }
+            } catch (IOException e) {
+                return Optional.of(GitErrorMessages.of(e, settings, access.refusal()));
+            }
+        }
+    }
+
     @Override
     public Fetch fetchBranch(String branch) {
         if (!Repository.isValidRefName(Constants.R_HEADS + branch)) {
@@ -169,7 +185,11 @@ public final class GitSource implements RepositorySource, AutoCloseable {
         BoundedRepository repository = clone.open();
         try (Transport transport = Transport.open(repository, uri)) {
             prepare(transport, access, repository);
-            String newest = newest(transport).name();
+            String newest =
+                    newest(transport)
+                            .orElseThrow(() ->
+                                    new GitFailure("the repository is empty: it has no branch yet"))
+                            .name();
             if (known.equals(Optional.of(newest))) {
                 return new Fetch.Unchanged(newest);
             }
@@ -242,12 +262,13 @@ public final class GitSource implements RepositorySource, AutoCloseable {
         return fetched.getObjectId();
     }
 
-    private ObjectId newest(Transport transport) throws IOException {
+    /** Empty if the repository has no branch at all. */
+    private Optional<ObjectId> newest(Transport transport) throws IOException {
         String name = Constants.R_HEADS + settings.branch();
         try (FetchConnection connection = transport.openFetch(List.of(new RefSpec(name)))) {
             Ref branch = connection.getRef(name);
             if (branch != null) {
-                return branch.getObjectId();
+                return Optional.of(branch.getObjectId());
             }
         }
         try (FetchConnection connection = transport.openFetch()) {
@@ -257,11 +278,12 @@ public final class GitSource implements RepositorySource, AutoCloseable {
                             .filter(each -> each.startsWith(Constants.R_HEADS))
                             .map(each -> each.substring(Constants.R_HEADS.length()))
                             .toList();
+            if (branches.isEmpty()) {
+                return Optional.empty();
+            }
             throw new GitFailure(
-                    branches.isEmpty()
-                            ? "the repository is empty: it has no branch yet"
-                            : "there is no branch %s; there %s. See gitops.branch"
-                                    .formatted(settings.branch(), words(branches)));
+                    "there is no branch %s; there %s. See gitops.branch"
+                            .formatted(settings.branch(), words(branches)));
         }
     }
 

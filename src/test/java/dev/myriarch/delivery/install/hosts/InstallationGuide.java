@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 
 /**
- * The fleet, host settings, tokens and hosts of docs/operate/own-server.md, on the lab's server. A
+ * The fleet of docs/operate/own-server.md, with manually installed hosts, on the lab's server. A
  * mirror stands in for GitHub; hosts have its CA only in the system's bundle file.
  */
 final class InstallationGuide implements AutoCloseable {
@@ -19,6 +19,7 @@ final class InstallationGuide implements AutoCloseable {
     static final String SECOND_FLEET = "payments";
 
     private static final String PAGE = "docs/operate/own-server.md";
+    private static final String HOST_PAGE = "docs/operate/install-a-host.md";
 
     /** The lab's backend and application use OTLP over HTTP, and its rollouts are shorter. */
     private static final String ADAPTATIONS =
@@ -49,20 +50,19 @@ final class InstallationGuide implements AutoCloseable {
 
     /** The second fleet has the same blueprint with another secret. */
     void setUpFleets(String key, String secondKey) throws IOException {
-        ManualSection settings =
-                ManualSection.read(PAGE, "4. Configure the server").replacing("BACKEND_TOKEN", key);
-        server.machine()
-                .run(
-                        String.join(
-                                "\n",
-                                settings.line("cd /etc"),
-                                settings.line("gateway-token"),
-                                settings.line("host-secrets-key")));
-        String yaml = settings.blocks("yaml").getFirst();
         server.configure(
-                yaml.substring(yaml.indexOf("hosts:"), yaml.indexOf("outbound:"))
-                        + "    - {name: payments-token, file: %s, fleets: [payments]}"
-                                .formatted(server.putSecret("payments-token", secondKey)));
+                """
+                hosts:
+                  credentialIdleExpiry: 720h
+                  secretsKeyFile: %s
+                  secrets:
+                    - {name: gateway-token, file: %s, fleets: [linux-hosts]}
+                    - {name: payments-token, file: %s, fleets: [payments]}
+                """
+                        .formatted(
+                                server.putSecret("host-secrets-key", "0123456789abcdef".repeat(4)),
+                                server.putSecret("gateway-token", key),
+                                server.putSecret("payments-token", secondKey)));
         server.restart();
         // The guide's token has the name of the lab's.
         server.myrctl("token revoke first --enrollment");
@@ -118,7 +118,7 @@ final class InstallationGuide implements AutoCloseable {
     /** Creates a token, copies it to the host and to {@code /check/NAME.token}, and returns it. */
     String giveToken(Machine host, String name, String fleet) throws IOException {
         String command =
-                ManualSection.read(PAGE, "5. Start the server")
+                ManualSection.read(HOST_PAGE, "Create a token")
                         .replacing("create first", "create " + name)
                         .replacing(FLEET, fleet)
                         .line("token create");
@@ -139,7 +139,7 @@ final class InstallationGuide implements AutoCloseable {
     }
 
     static ManualSection hostStep() throws IOException {
-        return ManualSection.read(PAGE, "6. Install the host");
+        return ManualSection.read(HOST_PAGE, "On a Linux host");
     }
 
     /** Runs commands that end with the installer, and returns what they printed. */

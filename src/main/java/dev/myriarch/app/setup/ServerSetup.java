@@ -1,0 +1,137 @@
+package dev.myriarch.app.setup;
+
+import dev.myriarch.app.serverconfig.Config;
+import dev.myriarch.app.serverconfig.ConfigLoader;
+import dev.myriarch.app.serverconfig.Mode;
+import dev.myriarch.app.settings.ServerFileChecks;
+import dev.myriarch.app.settings.SettingWarnings;
+import dev.myriarch.app.settings.StartupException;
+import dev.myriarch.delivery.hostsecret.SecretReading;
+import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.base.SecretText;
+import dev.myriarch.lib.settings.FileChecks;
+import dev.myriarch.lib.settings.SecretLocations;
+import dev.myriarch.lib.settings.SettingsYaml;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * Sets up a server. The steps keep their files in memory until all have passed. The database is the
+ * last step, because only it can change the machine; the settings are the last file, so their
+ * existence means that the setup is complete.
+ */
+final class ServerSetup {
+    private static final Path PACKAGED_INSTALLERS = Path.of("/opt/myriarch/share/installers");
+
+    @Mixin private AddressSetup address = new AddressSetup();
+    @Mixin private CertificateSetup certificate = new CertificateSetup();
+    @Mixin private RepositorySetup repository = new RepositorySetup();
+    @Mixin private DatabaseSetup database = new DatabaseSetup();
+
+    @Option(
+            names = "--gateway-token-file",
+            paramLabel = "FILE",
+            description =
+                    "Bearer token of your telemetry backend. Hosts of the fleet linux-hosts get it as the secret gateway-token.")
+    private @Nullable Path gatewayTokenFile;
+
+    boolean hasRequiredOptions() {
+        return address.isGiven()
+                && certificate.isGiven()
+                && repository.isGiven()
+                && database.isGiven();
+    }
+
+    Optional<String> optionConflict() {
+        if (certificate.hasConflict()) {
+            return Optional.of("use either --private-ca or your own certificate, not both");
+        }
+        return database.hasConflict()
+                ? Optional.of("use either --create-database or --dsn-file, not both")
+                : Optional.empty();
+    }
+
+    void run(SettingsDirectory directory, SetupDialog dialog, Instant now) {
+        directory.requireUsable();
+        Path file = directory.path(SetupFile.SETTINGS);
+        if (directory.has(SetupFile.SETTINGS)) {
+            dialog.print(file + " exists, so init applies no option and changes nothing.");
+            directory.requireReadableByService(SetupFile.SETTINGS);
+            check(SettingsYaml.read(file), directory, dialog);
+            dialog.passed("the settings, secrets and certificates can be loaded");
+            return;
+        }
+        AddressSetup.Addresses addresses = dialog.step("URL", () -> address.run(dialog));
+        Map<SetupFile, Secret> files = new EnumMap<>(SetupFile.class);
+        files.putAll(
+                dialog.step(
+                        "certificate",
+                        () -> certificate.run(dialog, directory, addresses.host(), now)));
+        RepositorySetup.Remote remote =
+                dialog.step("repository", () -> repository.run(dialog, directory));
+        files.putAll(remote.files());
+        files.putAll(dialog.step("backend", () -> gatewayToken(dialog, directory)));
+        files.putAll(dialog.step("database", () -> database.run(dialog, directory)));
+        files.putAll(GeneratedSecrets.missingIn(directory));
+
+        String settings =
+                new InitialSettings(directory, files.keySet())
+                        .all(addresses, remote, installers(dialog));
+        directory.create(files);
+        check(settings, directory, dialog);
+        directory.create(Map.of(SetupFile.SETTINGS, new Secret(settings)));
+        dialog.passed("wrote %s and its secrets".formatted(file));
+        dialog.print(
+                SignInInstructions.of(directory, addresses.url(), files.containsKey(SetupFile.CA)));
+    }
+
+    private Map<SetupFile, Secret> gatewayToken(SetupDialog dialog, SettingsDirectory directory) {
+        Map<SetupFile, Secret> files =
+                dialog.secret(
+                                "Bearer token of your telemetry backend, if the fleet %s needs one"
+                                        .formatted(InitialSettings.FIRST_FLEET),
+                                "--gateway-token-file",
+                                gatewayTokenFile)
+                        .map(token -> Map.of(SetupFile.GATEWAY_TOKEN, usableByHosts(token)))
+                        .orElse(Map.of());
+        directory.requireNoConflict(files);
+        return files;
+    }
+
+    private static Secret usableByHosts(Secret token) {
+        if (SecretReading.of(token) instanceof SecretReading.Unusable(String problem)) {
+            throw new StartupException("the token " + problem);
+        }
+        return SecretText.requireToken(token);
+    }
+
+    private static String installers(SetupDialog dialog) {
+        if (Files.isDirectory(PACKAGED_INSTALLERS)) {
+            return PACKAGED_INSTALLERS.toString();
+        }
+        dialog.warn(
+                "%s does not exist, so \"Add a host\" may have no installer; see docs/operate/new-hosts.md"
+                        .formatted(PACKAGED_INSTALLERS));
+        return "";
+    }
+
+    /** Ignores this shell's variables, which the service does not have. */
+    private static void check(String settings, SettingsDirectory directory, SetupDialog dialog) {
+        ConfigLoader loader = new ConfigLoader(Mode.PRODUCTION, Map.of());
+        String stored = directory.withStoredPaths(settings);
+        Config config = loader.load(stored);
+        FileChecks checks = new FileChecks();
+        SecretLocations secrets = loader.readFiles(stored, checks);
+        ServerFileChecks.load(config, checks);
+        checks.throwIfAny();
+        SettingWarnings.of(config, secrets, true)
+                .forEach(warning -> dialog.warn(warning.toString()));
+    }
+}
