@@ -29,20 +29,6 @@ final class InstallCommandText {
     /** A person puts the enrollment token here; the server does not know it. */
     static final String TOKEN_PLACEHOLDER = "@@MYRIARCH_ENROLLMENT_TOKEN@@";
 
-    /**
-     * Downloads the bootstrap script into a variable, and runs that variable only if it has the
-     * expected SHA-256. The limit leaves room for the largest CA bundle.
-     */
-    private static final String LINUX_LINE =
-            """
-            f() { echo "ERROR $2" >&2; exit $1; }; \
-            command -v curl >/dev/null || f 11 "[tool_missing] install curl"; \
-            s=$(curl -fsSg --retry 3 -m 60 --proto "$4"%s "$1/api/v1/install/bundles/bootstrap.sh" | head -c 99999); \
-            [ -n "$s" ] || f 30 "[download_failed] no script from $1"; \
-            [ "$(printf %%s "$s" | sha256sum)" = "%s  -" ] || f 31 "[checksum_mismatch] copy the command again"; \
-            eval "$s"\
-            """;
-
     private static final String LINUX = script("linux-command.sh");
     private static final String WINDOWS = script("windows-command.ps1");
 
@@ -99,7 +85,7 @@ final class InstallCommandText {
         String command =
                 "sudo sh -c '%s' sh %s"
                         .formatted(
-                                LINUX_LINE.formatted(
+                                linuxLine(
                                         curlOptions(facts, request.linux(), values),
                                         Sha256.hex(linuxBootstrap(facts.privateCas()))),
                                 values.stream()
@@ -109,6 +95,22 @@ final class InstallCommandText {
         return request.variant().hasTokenInCommand()
                 ? "echo '%s' | %s\n".formatted(TOKEN_PLACEHOLDER, command)
                 : command + "\n";
+    }
+
+    /**
+     * Downloads the bootstrap script into a variable, and runs that variable only if it has the
+     * expected SHA-256. The limit leaves room for the largest CA bundle.
+     */
+    private static String linuxLine(String curlOptions, String sha256) {
+        return """
+        f() { echo "ERROR $2" >&2; exit $1; }; \
+        command -v curl >/dev/null || f 11 "[tool_missing] install curl"; \
+        s=$(curl -fsSg --retry 3 -m 60 --proto "$4"%s "$1/api/v1/install/bundles/bootstrap.sh" | head -c 99999); \
+        [ -n "$s" ] || f 30 "[download_failed] no script from $1"; \
+        [ "$(printf %%s "$s" | sha256sum)" = "%s  -" ] || f 31 "[checksum_mismatch] copy the command again"; \
+        eval "$s"\
+        """
+                .formatted(curlOptions, sha256);
     }
 
     /** Without a final line break, which the shell would drop before it computes the hash. */
