@@ -579,6 +579,8 @@ final class PackageTable {
                 api("auth.api", "auth"),
                 core("live"),
                 api("live.api", "live"),
+                rule("hold"),
+                adapter("hold.pg", "hold", "db: its SQL"),
                 rule("system"),
                 adapter(
                         "system.pg",

@@ -1,0 +1,8 @@
+/**
+ * Detects that the database was restored from a backup, and keeps the hold that lasts until an
+ * administrator has reviewed it; see ADR 0035. Start with {@link RestoreState}.
+ */
+@NullMarked
+package dev.myriarch.platform.hold;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,2 @@
+DROP TABLE restore_state;
+DROP FUNCTION restore_state_identify;
