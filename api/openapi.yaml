@@ -1761,12 +1761,51 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/CreatedApiToken"}
         default: {$ref: "#/components/responses/Problem"}
+  /tokens/{id}/revocation:
+    get:
+      operationId: previewTokenRevocation
+      x-permission: tokens:manage
+      tags: [auth]
+      summary: Show what revoking a token would do, also for a revoked one
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+        - {name: keepEnrollmentTokens, in: query, description: As in the revocation, schema: {type: boolean, default: false}}
+      responses:
+        "200":
+          description: What ends and what stays
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TokenRevocation"}
+        default: {$ref: "#/components/responses/Problem"}
+  /tokens/{id}/actions/revoke:
+    post:
+      operationId: applyTokenRevocation
+      x-permission: tokens:manage
+      tags: [auth]
+      summary: Revoke a token and the tokens created with it, and list what stays valid
+      description: It disconnects no agent. For a token that is already revoked, it ends what that revocation left.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TokenRevocationRequest"}
+      responses:
+        "200":
+          description: What ends and what stays
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TokenRevocation"}
+        default: {$ref: "#/components/responses/Problem"}
   /tokens/{id}:
     delete:
       operationId: revokeApiToken
       x-permission: tokens:manage
       tags: [auth]
-      summary: Revoke a token and all tokens created with it, effective immediately
+      summary: Revoke a token and the tokens created with it, effective immediately
+      description: The same as `POST /tokens/{id}/actions/revoke`, whose response says what stays valid.
       parameters:
         - name: id
           in: path
@@ -8133,6 +8172,45 @@ components:
         revision:
           {type: string,
            deprecated: true, x-deprecated-since: "2026-12-26", x-alias-of: commit.sha}
+    TokenRevocationRequest:
+      type: object
+      properties:
+        keepEnrollmentTokens: {type: boolean, description: "For a planned rotation: leaves its enrollment tokens unchanged"}
+    TokenRevocation:
+      type: object
+      required: [apiTokens, enrollmentTokens, changes, truncated]
+      properties:
+        apiTokens:
+          type: array
+          description: The names of the API tokens that are revoked with it
+          items: {type: string}
+        enrollmentTokens:
+          type: array
+          description: Those that it or its API tokens created, unless revoked before. Kept ones first
+          items: {$ref: "#/components/schemas/DependentEnrollmentToken"}
+        changes:
+          type: array
+          description: Their other changes in the audit log, newest first. None is undone
+          items: {$ref: "#/components/schemas/TokenChanges"}
+        truncated: {type: boolean, description: A list was cut after 1000 items. The revocation covers all}
+    DependentEnrollmentToken:
+      type: object
+      required: [id, name, effect, hostCredentials, sharingAgents]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        fleet: {type: string, description: Whose host secrets it can download}
+        effect: {type: string, enum: [keep, expire, revoke], description: "Whether it is valid, expired or revoked afterwards"}
+        hostCredentials: {type: integer, format: int64, description: Hosts whose credential stays valid}
+        sharingAgents: {type: integer, format: int64, description: "Collectors, updaters and relays that connect with the token itself"}
+    TokenChanges:
+      type: object
+      required: [actor, action, count, lastAt]
+      properties:
+        actor: {type: string, description: Principal reference}
+        action: {type: string, description: Audit action}
+        count: {type: integer, format: int64}
+        lastAt: {type: string, format: date-time}
     ApiTokenList:
       type: object
       required: [items]
@@ -8215,6 +8293,8 @@ components:
           description: Hosts with a valid credential that was issued for this token, connected or not
         fleet: {type: string, description: The only fleet whose host secrets its hosts may get}
         successor: {type: string, description: ID of the token to which its agents may move without a re-enroll}
+        awaitsAdmission: {type: boolean, description: "Refused since a restore, until an administrator admits it"}
+        creatorRevoked: {type: boolean, description: Created with an API token that is now revoked}
     EnrollmentTokenChange:
       type: object
       description: A field that is absent stays as it is

@@ -575,7 +575,11 @@ final class PackageTable {
                 api("audit.api", "audit", "evidence: the key that signs exports"),
                 core("auth", "audit: logins are recorded", "outbound: calls the identity provider")
                         .with("org.bouncycastle"),
-                adapter("auth.pg", "auth", "db: its SQL"),
+                adapter(
+                        "auth.pg",
+                        "auth",
+                        "audit: a revocation is recorded in its transaction",
+                        "db: its SQL"),
                 api("auth.api", "auth"),
                 core("live"),
                 api("live.api", "live"),

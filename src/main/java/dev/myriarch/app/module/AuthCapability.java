@@ -1,5 +1,6 @@
 package dev.myriarch.app.module;
 
+import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
 import dev.myriarch.app.observe.CountedAuthenticator;
 import dev.myriarch.app.observe.CountedLogins;
 import dev.myriarch.app.settings.ServerSettings;
@@ -197,6 +198,8 @@ public final class AuthCapability implements Capability {
                         .transactions(transaction ->
                                 new ApiTokenAdministration.Stores(
                                         new ApiTokenStorePg(transaction),
+                                        ApiTokenRevocationPg.in(
+                                                transaction, new AuditLogPg(transaction)),
                                         new AuditLogPg(transaction))),
                 settings.auth().longestTokenLife(),
                 core.bus()::publish,

@@ -45,6 +45,7 @@ final class AuditedOperations {
                     entry(Operation.CLEAR_FLEET_VERSION_SELECTION, AuditAction.CLEAR_VERSION),
                     entry(Operation.CREATE_API_TOKEN, AuditAction.CREATE_API_TOKEN),
                     entry(Operation.REVOKE_API_TOKEN, AuditAction.REVOKE_API_TOKEN),
+                    entry(Operation.APPLY_TOKEN_REVOCATION, AuditAction.REVOKE_API_TOKEN),
                     entry(Operation.CREATE_ENROLLMENT_TOKEN, AuditAction.CREATE_ENROLLMENT_TOKEN),
                     entry(Operation.REVOKE_ENROLLMENT_TOKEN, AuditAction.REVOKE_ENROLLMENT_TOKEN),
                     entry(Operation.PREFETCH_ARTIFACTS, AuditAction.PREFETCH_ARTIFACTS),

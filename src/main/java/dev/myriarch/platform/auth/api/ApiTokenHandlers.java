@@ -1,5 +1,16 @@
 package dev.myriarch.platform.auth.api;
 
+import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.List;
+import dev.myriarch.platform.gen.TokenRevocationRequestDto;
+import dev.myriarch.platform.gen.TokenRevocationDto;
+import dev.myriarch.platform.gen.DependentEnrollmentTokenDto;
+import dev.myriarch.platform.gen.TokenChangesDto;
+import dev.myriarch.platform.auth.token.TokenDependents;
+import dev.myriarch.platform.gen.Query;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.http.rest.ApiHandler;
@@ -23,6 +34,8 @@ import java.util.Optional;
 
 /** The tokens with which programs call the API. Thread-safe. */
 public final class ApiTokenHandlers {
+    private static final int MAX_LISTED = 1000;
+
     private final ApiTokenAdministration tokens;
 
     public ApiTokenHandlers(ApiTokenAdministration tokens) {
@@ -31,9 +44,16 @@ public final class ApiTokenHandlers {
 
     public Map<Operation, ApiHandler> handlers() {
         return Map.of(
-                Operation.LIST_API_TOKENS, _ -> list(),
-                Operation.CREATE_API_TOKEN, this::create,
-                Operation.REVOKE_API_TOKEN, this::revoke);
+                Operation.LIST_API_TOKENS,
+                _ -> list(),
+                Operation.CREATE_API_TOKEN,
+                this::create,
+                Operation.PREVIEW_TOKEN_REVOCATION,
+                this::preview,
+                Operation.APPLY_TOKEN_REVOCATION,
+                this::revoke,
+                Operation.REVOKE_API_TOKEN,
+                this::delete);
     }
 
     private ApiResponse list() {
@@ -65,14 +85,69 @@ public final class ApiTokenHandlers {
         }
     }
 
-    private ApiResponse revoke(ApiRequest request) {
-        String id = request.path("id");
-        if (!request.uuid("id")
-                .map(token -> tokens.revoke(token, request.required(Principal.class)))
-                .orElse(false)) {
-            throw new MyriarchException(ErrorCode.NOT_FOUND, "there is no API token " + id);
-        }
-        return ApiResponse.noContent();
+    private ApiResponse preview(ApiRequest request) {
+        boolean keep = request.required(Query.class).texts("keepEnrollmentTokens").contains("true");
+        return revocation(request, id -> tokens.preview(id, keep));
+    }
+
+    private ApiResponse revoke(ApiRequest request) throws IOException {
+        boolean keep =
+                TokenRevocationRequestDto.read(request.json()).keepEnrollmentTokens().orElse(false);
+        return revocation(
+                request, id -> tokens.revoke(id, keep, request.required(Principal.class)));
+    }
+
+    private ApiResponse delete(ApiRequest request) {
+        return request.uuid("id")
+                .flatMap(id -> tokens.revoke(id, false, request.required(Principal.class)))
+                .map(_ -> ApiResponse.noContent())
+                .orElseThrow(() -> notFound(request));
+    }
+
+    private static ApiResponse revocation(
+            ApiRequest request, Function<UUID, Optional<TokenDependents>> action) {
+        UUID id = request.uuid("id").orElseThrow(() -> notFound(request));
+        TokenDependents found = action.apply(id).orElseThrow(() -> notFound(request));
+        List<String> names =
+                found.apiTokens().stream()
+                        .filter(each -> !each.id().equals(id))
+                        .map(ApiToken::name)
+                        .toList();
+        return ApiResponse.json(
+                new TokenRevocationDto(
+                                names.stream().limit(MAX_LISTED).toList(),
+                                found.enrollmentTokens().stream()
+                                        .limit(MAX_LISTED)
+                                        .map(ApiTokenHandlers::dependent)
+                                        .toList(),
+                                found.changes().stream()
+                                        .limit(MAX_LISTED)
+                                        .map(ApiTokenHandlers::changes)
+                                        .toList(),
+                                Stream.of(names, found.enrollmentTokens(), found.changes())
+                                        .anyMatch(list -> list.size() > MAX_LISTED))
+                        .toValue());
+    }
+
+    private static DependentEnrollmentTokenDto dependent(TokenDependents.Enrollment enrollment) {
+        TokenDependents.Use use = enrollment.use();
+        return new DependentEnrollmentTokenDto(
+                use.token().id().toString(),
+                use.token().name(),
+                use.token().settings().fleet(),
+                enrollment.effect().name().toLowerCase(Locale.ROOT),
+                use.hostCredentials(),
+                use.sharingAgents());
+    }
+
+    private static TokenChangesDto changes(TokenDependents.Change change) {
+        return new TokenChangesDto(
+                change.actor(), change.action(), change.count(), change.lastAt());
+    }
+
+    private static MyriarchException notFound(ApiRequest request) {
+        return new MyriarchException(
+                ErrorCode.NOT_FOUND, "there is no API token " + request.path("id"));
     }
 
     private static ApiTokenDto body(ApiTokenUse use) {

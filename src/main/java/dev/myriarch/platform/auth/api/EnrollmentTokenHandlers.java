@@ -64,7 +64,7 @@ public final class EnrollmentTokenHandlers {
                     ErrorCode.VALIDATION_FAILED, String.valueOf(refused.getMessage()), refused);
         }
         EnrollmentTokenUse unused =
-                new EnrollmentTokenUse(created.token(), 0, 0, 0, Optional.empty());
+                new EnrollmentTokenUse(created.token(), 0, 0, 0, Optional.empty(), false, false);
         return ApiResponse.json(
                 201, new CreatedEnrollmentTokenDto(body(unused), created.text()).toValue());
     }
@@ -136,6 +136,8 @@ public final class EnrollmentTokenHandlers {
                 use.agents(),
                 Optional.of(use.hostCredentials()),
                 token.settings().fleet(),
-                token.settings().successor().map(UUID::toString));
+                token.settings().successor().map(UUID::toString),
+                Optional.of(use.awaitsAdmission()),
+                Optional.of(use.creatorRevoked()));
     }
 }

@@ -14,7 +14,7 @@ import java.util.UUID;
 
 /** Table {@code api_tokens}. */
 public final class ApiTokenStorePg implements ApiTokenStore {
-    private static final String SELECT =
+    static final String SELECT =
             """
             SELECT id, prefix, name, role, fleets,
               created_by, created_at, expires_at, revoked_at
@@ -61,17 +61,6 @@ public final class ApiTokenStorePg implements ApiTokenStore {
             FROM api_tokens
             ORDER BY revoked_at IS NOT NULL, created_at DESC, id
             LIMIT 1000
-            """;
-
-    private static final String REVOKE =
-            """
-            WITH RECURSIVE family AS (
-              SELECT id FROM api_tokens WHERE id = ? AND revoked_at IS NULL
-              UNION
-              SELECT t.id FROM family f JOIN api_tokens t ON t.created_by = 'token:' || f.id
-            )
-            UPDATE api_tokens SET revoked_at = ?
-            WHERE id IN (SELECT id FROM family) AND revoked_at IS NULL
             """;
 
     private static final String INSERT =
@@ -128,11 +117,6 @@ public final class ApiTokenStorePg implements ApiTokenStore {
     }
 
     @Override
-    public boolean revoke(UUID id, Instant now) {
-        return jdbc.update(REVOKE, parameters -> parameters.uuid(id).instant(now)) > 0;
-    }
-
-    @Override
     public boolean insertIfAbsent(ApiToken token, String tokenHash) {
         return jdbc.update(
                         INSERT,
@@ -168,7 +152,7 @@ public final class ApiTokenStorePg implements ApiTokenStore {
                 (parameters, token, use) -> parameters.instant(use.lastUsedAt()).uuid(token));
     }
 
-    private static ApiToken token(Row row) {
+    static ApiToken token(Row row) {
         return new ApiToken(
                 row.uuid("id"),
                 row.text("prefix"),

@@ -37,10 +37,22 @@ public final class EnrollmentTokenStorePg implements EnrollmentTokenStore {
 
     private static final String FIND_ALL = SELECT + " WHERE id = ANY (?)";
 
+    /** The references of the revoked API tokens and of their descendants. */
+    private static final String REVOKED_CREATORS =
+            """
+            WITH RECURSIVE ended (reference) AS (
+              SELECT 'token:' || id FROM api_tokens WHERE revoked_at IS NOT NULL
+              UNION SELECT 'token:' || t.id FROM ended JOIN api_tokens t ON t.created_by = reference)
+            SELECT reference FROM ended
+            """;
+
+    private static final String IS_REVOKED_CREATOR = REVOKED_CREATORS + "WHERE reference = ?";
+
     /** The tallies count the agents of a host credential under its token. */
     private static final String USES =
             """
             SELECT %s, use_count, last_used_at, coalesce(bound.agents, 0) AS agents,
+              held_at IS NOT NULL AND revoked_at IS NULL AS held, created_by IN (%s) AS creator_revoked,
               (SELECT count(DISTINCT issued.host_id) FROM enrollment_tokens issued
                WHERE issued.parent_id = enrollment_tokens.id AND issued.revoked_at IS NULL) AS hosts
             FROM enrollment_tokens
@@ -49,7 +61,7 @@ public final class EnrollmentTokenStorePg implements EnrollmentTokenStore {
               ON bound.credential = 'token:' || id
             WHERE parent_id IS NULL
             """
-                    .formatted(COLUMNS);
+                    .formatted(COLUMNS, REVOKED_CREATORS);
 
     private static final String LIST =
             USES + "ORDER BY revoked_at IS NOT NULL, created_at DESC, id LIMIT 1000";
@@ -131,7 +143,15 @@ public final class EnrollmentTokenStorePg implements EnrollmentTokenStore {
                 row.bigint("agents"),
                 row.bigint("hosts"),
                 row.bigint("use_count"),
-                row.optionalInstant("last_used_at"));
+                row.optionalInstant("last_used_at"),
+                row.bool("held"),
+                row.bool("creator_revoked"));
+    }
+
+    @Override
+    public boolean isRevokedCreator(String actor) {
+        return jdbc.one(IS_REVOKED_CREATOR, parameters -> parameters.text(actor), _ -> true)
+                .isPresent();
     }
 
     @Override

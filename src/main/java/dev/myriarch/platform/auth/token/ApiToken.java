@@ -1,5 +1,6 @@
 package dev.myriarch.platform.auth.token;
 
+import java.util.Map;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.domain.Role;
@@ -34,6 +35,18 @@ public record ApiToken(
 
     boolean isLive(Instant now) {
         return revokedAt.isEmpty() && expiresAt.map(now::isBefore).orElse(true);
+    }
+
+    Map<String, String> auditDetails() {
+        return Map.of(
+                "name",
+                name,
+                "prefix",
+                prefix,
+                "role",
+                role().text(),
+                "fleets",
+                rights.fleets().names());
     }
 
     public Role role() {

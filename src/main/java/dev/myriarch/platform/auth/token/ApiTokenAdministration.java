@@ -6,7 +6,6 @@ import dev.myriarch.lib.base.Transactions;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.audit.AuditAction;
-import dev.myriarch.platform.audit.AuditEvent;
 import dev.myriarch.platform.audit.AuditLog;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.domain.Principal;
@@ -16,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -36,7 +34,7 @@ public final class ApiTokenAdministration {
     private final RandomGenerator random;
 
     /** The stores of one transaction. */
-    public record Stores(ApiTokenStore tokens, AuditLog audit) {}
+    public record Stores(ApiTokenStore tokens, ApiTokenRevocation revocation, AuditLog audit) {}
 
     /**
      * @param longestLife zero: no limit
@@ -100,7 +98,14 @@ public final class ApiTokenAdministration {
                     if (!stores.tokens().insertIfAbsent(token, Tokens.hash(text))) {
                         throw new IllegalStateException("a random token was there already");
                     }
-                    record(stores, AuditAction.CREATE_API_TOKEN, token, maker, now);
+                    stores.audit()
+                            .record(
+                                    AuditAction.CREATE_API_TOKEN.event(
+                                            now,
+                                            maker.reference(),
+                                            token.id().toString(),
+                                            true,
+                                            Value.ofTexts(token.auditDetails())));
                     return token;
                 });
         return new Created(created, new Secret(text));
@@ -121,42 +126,27 @@ public final class ApiTokenAdministration {
                 .min(Instant::compareTo);
     }
 
-    /**
-     * From now on no replica takes the token, nor those that were made with it. Revoking it again
-     * changes nothing.
-     *
-     * @return false when there is none of this id
-     */
-    public boolean revoke(UUID id, Principal actor) {
-        Instant now = clock.instant();
-        boolean known =
-                transactions.run(stores -> {
-                    Optional<ApiToken> token = stores.tokens().find(id);
-                    if (token.isPresent() && stores.tokens().revoke(id, now)) {
-                        record(stores, AuditAction.REVOKE_API_TOKEN, token.get(), actor, now);
-                    }
-                    return token.isPresent();
-                });
-        if (known) {
-            events.accept(new BusEvent.CredentialsChanged());
-        }
-        return known;
+    /** See {@link ApiTokenRevocation#preview}. */
+    public Optional<TokenDependents> preview(UUID id, boolean keepEnrollmentTokens) {
+        return transactions.run(
+                stores -> stores.revocation().preview(id, keepEnrollmentTokens, clock.instant()));
     }
 
-    private static void record(
-            Stores stores, AuditAction action, ApiToken token, Principal actor, Instant now) {
-        AuditEvent event =
-                action.event(
-                        now,
-                        actor.reference(),
-                        token.id().toString(),
-                        true,
-                        Value.ofTexts(
-                                Map.of(
-                                        "name", token.name(),
-                                        "prefix", token.prefix(),
-                                        "role", token.role().text(),
-                                        "fleets", token.rights().fleets().names())));
-        stores.audit().record(event);
+    /** Runs {@link ApiTokenRevocation#revoke}, and tells every replica. */
+    public Optional<TokenDependents> revoke(
+            UUID id, boolean keepEnrollmentTokens, Principal actor) {
+        Optional<TokenDependents> found =
+                transactions.run(stores ->
+                        stores.revocation()
+                                .revoke(
+                                        id,
+                                        keepEnrollmentTokens,
+                                        actor.reference(),
+                                        clock.instant()));
+        if (found.isPresent()) {
+            events.accept(new BusEvent.CredentialsChanged());
+            events.accept(new BusEvent.EnrollmentTokensChanged());
+        }
+        return found;
     }
 }

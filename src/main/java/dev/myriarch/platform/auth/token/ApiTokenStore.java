@@ -22,9 +22,6 @@ public interface ApiTokenStore extends TokenUsage.Store {
     /** At most 1000 tokens, newest first, with revoked tokens at the end. */
     List<ApiTokenUse> list();
 
-    /** Ends the token and those made with it; false when it is gone or was revoked before. */
-    boolean revoke(UUID id, Instant now);
-
     /** Stores the token unless one with this hash is there; true when it is new. */
     boolean insertIfAbsent(ApiToken token, String tokenHash);
 

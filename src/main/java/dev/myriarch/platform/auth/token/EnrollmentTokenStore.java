@@ -21,6 +21,9 @@ public interface EnrollmentTokenStore extends TokenUsage.Store {
     /** Empty for a host credential too. */
     Optional<EnrollmentTokenUse> use(UUID id);
 
+    /** Whether the actor is an API token that is revoked, or was created with a revoked one. */
+    boolean isRevokedCreator(String actor);
+
     /** Grows whenever a token or host credential is created, revoked or limited to a fleet. */
     long version();
 

@@ -78,6 +78,10 @@ public final class EnrollmentTokens {
         String text = Tokens.create(Brand.ENROLLMENT_TOKEN_PREFIX, random);
         return transactions.run(stores -> {
             stores.credentials().lock();
+            // The request may have been authenticated before a revocation that has now finished.
+            if (stores.tokens().isRevokedCreator(actor)) {
+                throw new MyriarchException(ErrorCode.UNAUTHORIZED, "the API token was revoked");
+            }
             Optional<EnrollmentToken> old = replaces.map(id -> require(stores, id).token());
             EnrollmentToken token =
                     new EnrollmentToken(

@@ -1,5 +1,6 @@
 package dev.myriarch.platform.auth.api;
 
+import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.UuidV7;
@@ -91,7 +92,9 @@ final class ApiTokenServerTest {
                         DATABASE.database()
                                 .transactions(transaction ->
                                         new ApiTokenAdministration.Stores(
-                                                new ApiTokenStorePg(transaction), audit::add)),
+                                                new ApiTokenStorePg(transaction),
+                                                ApiTokenRevocationPg.in(transaction, audit::add),
+                                                audit::add)),
                         Samples.settings().longestTokenLife(),
                         bus::publish,
                         clock,
@@ -176,7 +179,11 @@ final class ApiTokenServerTest {
                 .doesNotContain(secret);
         assertThat(audit)
                 .extracting(AuditEvent::action)
-                .containsExactly("api_token.create", "api_token.create", "api_token.revoke");
+                .containsExactly(
+                        "api_token.create",
+                        "api_token.create",
+                        "api_token.revoke",
+                        "api_token.revoke");
         assertThat(audit.toString()).doesNotContain(secret);
     }
 
