@@ -55,13 +55,14 @@ commit_date() {
   date -u -d "@$(commit_time)" +%Y-%m-%dT%H:%M:%SZ 2>/dev/null || date -u -r "$(commit_time)" +%Y-%m-%dT%H:%M:%SZ
 }
 
-# The version of archives and packages. A snapshot gets the time of its commit, because apt, dnf and the updater upgrade
+# The version of archives. With "dated", a snapshot gets the time of its commit, because apt, dnf and the updater upgrade
 # only to a higher version.
+# shellcheck disable=SC2120
 build_version() {
   local version=${MYRIARCH_VERSION:-} pattern='^[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z]+(\.[0-9A-Za-z]+)*)?$'
   if [ -z "$version" ]; then
     version=$(project_version)
-    [[ $version != *-SNAPSHOT ]] || version+=.$(commit_date | tr -cd 0-9)
+    [[ ${1:-} != dated || $version != *-SNAPSHOT ]] || version+=.$(commit_date | tr -cd 0-9)
   fi
   [[ $version =~ $pattern ]] || fail "$version is not a version such as 1.2.0 or 1.2.0-rc.1; check MYRIARCH_VERSION"
   echo "$version"

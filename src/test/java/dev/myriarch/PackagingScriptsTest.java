@@ -206,10 +206,12 @@ final class PackagingScriptsTest {
     }
 
     @Test
-    void onlyASnapshotGetsTheTimeOfItsCommit() {
+    void onlyThePackageOfASnapshotGetsTheTimeOfItsCommit() {
         String script =
-                ". scripts/lib.sh; echo '  <version>%s</version>' >pom.xml; SOURCE_DATE_EPOCH=1767225601 %s build_version";
+                ". scripts/lib.sh; echo '  <version>%s</version>' >pom.xml; SOURCE_DATE_EPOCH=1767225601 %s build_version dated";
 
+        assertThat(run(0, script.formatted("1.2.0-SNAPSHOT", "").replace(" dated", "")))
+                .isEqualTo("1.2.0-SNAPSHOT");
         assertThat(run(0, script.formatted("1.2.0-SNAPSHOT", "")))
                 .isEqualTo("1.2.0-SNAPSHOT.20260101000001");
         assertThat(run(0, script.formatted("1.2.0", ""))).isEqualTo("1.2.0");
