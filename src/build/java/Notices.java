@@ -194,7 +194,22 @@ public final class Notices {
             components.add(new Component(name, version, licence, licenceOf(entry.getKey())));
         }
         open.keySet().forEach(row -> problems.add("listed but not resolved: " + row));
+        for (String name : List.of("rolldown", "vite")) {
+            components.add(bundler(name, all.getAsJsonObject("node_modules/" + name)));
+        }
         return components;
+    }
+
+    /** A bundler's helper code ships, but the libraries that it runs on do not. */
+    private Component bundler(String name, JsonObject details) throws IOException {
+        String folder = "node_modules/" + name;
+        String text = licenceOf(folder).split("# Licenses of bundled dependencies")[0];
+        Path derivedFrom = root.resolve("web").resolve(folder).resolve("THIRD-PARTY-LICENSE");
+        return new Component(
+                name,
+                details.get("version").getAsString(),
+                details.get("license").getAsString(),
+                Files.exists(derivedFrom) ? text + "\n" + Files.readString(derivedFrom) : text);
     }
 
     private String licenceOf(String folder) throws IOException {
