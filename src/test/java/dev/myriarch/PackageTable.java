@@ -48,6 +48,7 @@ final class PackageTable {
                                 "yaml: the settings file is YAML")
                         .with("com.google.re2j"),
                 rule("files", "base: digests"),
+                rule("cli", "base: the commit of the build").with("picocli"),
                 rule(
                                 "db",
                                 "files: PostgreSQL for development comes packed",
@@ -595,6 +596,7 @@ final class PackageTable {
                 rule("gen", "base: values and errors", "json: bodies"),
                 rule(
                                 "myrctl",
+                                "cli: --build-info",
                                 "audit: follows the chain through an export",
                                 "evidence: opens signed statements",
                                 "blueprint.entry, catalogue: the entries that add writes",
@@ -686,6 +688,7 @@ final class PackageTable {
                         .with("org.bouncycastle"),
                 rule(
                                 "updater",
+                                "cli: --build-info",
                                 "updater.agent: what there is to do",
                                 "updater.storage: damaged queue files",
                                 "updater.connection: a host package",
@@ -715,6 +718,7 @@ final class PackageTable {
                         .with("com.google.protobuf"),
                 rule(
                                 "sim",
+                                "cli: --build-info",
                                 "sim.agent: how agents behave",
                                 "base: secrets and durations",
                                 "settings: profiles are read like settings",

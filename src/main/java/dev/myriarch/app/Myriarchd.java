@@ -20,6 +20,7 @@ import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.app.settings.Version;
 import dev.myriarch.app.setup.RenewCertificateCommand;
 import dev.myriarch.app.setup.ServerInitCommand;
+import dev.myriarch.lib.cli.BuildInfoOption;
 import dev.myriarch.lib.settings.ConfigException;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,7 @@ public final class Myriarchd {
     }
 
     public static CommandLine commandLine(String... args) {
-        CommandLine commandLine = new CommandLine(new Myriarchd());
+        CommandLine commandLine = BuildInfoOption.commandLine(new Myriarchd());
         wanted(args).forEach(commandLine::addSubcommand);
         commandLine.setExecutionExceptionHandler((problem, command, _) -> {
             if (problem instanceof StartupException startup) {

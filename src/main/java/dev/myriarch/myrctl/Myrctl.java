@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl;
 
+import dev.myriarch.lib.cli.BuildInfoOption;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
@@ -74,9 +75,10 @@ public final class Myrctl {
                 .setParameterExceptionHandler((problem, _) -> usage(cli, problem))
                 .setExecutionExceptionHandler(
                         (problem, command, _) -> failed(cli, command, problem));
+        CommandLine.IExecutionStrategy run = commandLine.getExecutionStrategy();
         commandLine.setExecutionStrategy(parsed -> {
             ReleasedSyntax.warnOfUnusedOptions(cli, parsed);
-            return new CommandLine.RunLast().execute(parsed);
+            return run.execute(parsed);
         });
         CommandLine named = args.length == 0 ? null : commandLine.getSubcommands().get(args[0]);
         if (named != null && args[0].equals(Subcommand.IMPORT.text())) {
@@ -99,7 +101,7 @@ public final class Myrctl {
     }
 
     private static CommandLine with(List<Subcommand> subcommands, CliContext cli) {
-        CommandLine commandLine = new CommandLine(new Myrctl());
+        CommandLine commandLine = BuildInfoOption.commandLine(new Myrctl());
         for (Subcommand subcommand : subcommands) {
             CommandLine command = new CommandLine(subcommand.create(cli));
             ReleasedSyntax.of(subcommand).addTo(command);

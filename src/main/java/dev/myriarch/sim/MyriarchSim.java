@@ -1,8 +1,8 @@
 package dev.myriarch.sim;
 
 import dev.myriarch.lib.base.GracefulShutdown;
-import dev.myriarch.lib.base.names.BuildCommit;
 import dev.myriarch.lib.base.output.EscapingLogFormatter;
+import dev.myriarch.lib.cli.BuildInfoOption;
 import dev.myriarch.lib.settings.ConfigException;
 import java.time.Duration;
 import java.util.Objects;
@@ -31,7 +31,7 @@ public final class MyriarchSim {
     }
 
     static CommandLine commandLine(GracefulShutdown shutdown) {
-        return new CommandLine(new MyriarchSim())
+        return BuildInfoOption.commandLine(new MyriarchSim())
                 .addSubcommand(new RunCommand(shutdown))
                 .addSubcommand(new TortureCommand())
                 .setUsageHelpWidth(WIDTH)
@@ -51,7 +51,7 @@ public final class MyriarchSim {
             String version =
                     Objects.requireNonNullElse(
                             MyriarchSim.class.getPackage().getImplementationVersion(), "dev");
-            return new String[] {"myriarch-sim " + version + BuildCommit.versionSuffix()};
+            return new String[] {"myriarch-sim " + version};
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.myriarch.updater;
 
 import dev.myriarch.lib.base.GracefulShutdown;
-import dev.myriarch.lib.base.names.BuildCommit;
 import dev.myriarch.lib.base.output.EscapingLogFormatter;
+import dev.myriarch.lib.cli.BuildInfoOption;
 import dev.myriarch.lib.settings.ConfigException;
 import dev.myriarch.updater.install.IoErrors;
 import java.io.IOException;
@@ -87,7 +87,7 @@ public final class MyriarchUpdater {
     }
 
     static CommandLine commandLine(GracefulShutdown shutdown) {
-        return new CommandLine(new MyriarchUpdater())
+        return BuildInfoOption.commandLine(new MyriarchUpdater())
                 .addSubcommand(new UpdaterRunCommand(shutdown))
                 .addSubcommand(new ContainerCommand(shutdown))
                 .addSubcommand(new RelayCommand(shutdown))
@@ -120,13 +120,13 @@ public final class MyriarchUpdater {
 
         @Override
         public String[] getVersion() {
-            return new String[] {"myriarch-updater " + current() + BuildCommit.versionSuffix()};
+            return new String[] {"myriarch-updater " + current()};
         }
     }
 
     @Command(
             name = "version",
-            description = "Prints the version. --version adds the commit.",
+            description = "Prints the version, as --version does.",
             mixinStandardHelpOptions = true)
     static final class VersionCommand implements Runnable {
         @Spec private @Nullable CommandSpec spec;
@@ -135,7 +135,7 @@ public final class MyriarchUpdater {
         public void run() {
             PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
             // Installers take the rest of this line as the version.
-            out.println("myriarch-updater " + Version.current());
+            out.println(new Version().getVersion()[0]);
         }
     }
 }

@@ -445,6 +445,8 @@ final class CommandsTest {
         assertThat(run.exitCode()).isEqualTo(0);
         GoldenFiles.check("myrctl/help/myrctl.text", run.out());
         assertThat(CommandRun.in(folder, "--help", "plan").out()).isEqualTo(run.out());
-        assertThat(CommandRun.in(folder, "--version").out()).startsWith("myrctl ");
+        assertThat(CommandRun.in(folder, "--version").out()).matches("myrctl \\S+\n");
+        assertThat(CommandRun.in(folder, "--build-info").out())
+                .matches("myrctl \\S+ \\(commit \\S+\\)\n");
     }
 }

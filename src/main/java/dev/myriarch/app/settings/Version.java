@@ -1,6 +1,5 @@
 package dev.myriarch.app.settings;
 
-import dev.myriarch.lib.base.names.BuildCommit;
 import java.util.Optional;
 import picocli.CommandLine.IVersionProvider;
 
@@ -19,6 +18,6 @@ public final class Version implements IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        return new String[] {"myriarchd " + current() + BuildCommit.versionSuffix()};
+        return new String[] {"myriarchd " + current()};
     }
 }

@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.cli;
 
-import dev.myriarch.lib.base.names.BuildCommit;
 import java.util.Optional;
 import picocli.CommandLine.IVersionProvider;
 
@@ -14,6 +13,6 @@ public final class MyrctlVersion implements IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        return new String[] {"myrctl " + current() + BuildCommit.versionSuffix()};
+        return new String[] {"myrctl " + current()};
     }
 }

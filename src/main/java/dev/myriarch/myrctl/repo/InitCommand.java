@@ -237,7 +237,7 @@ public final class InitCommand implements Callable<Integer> {
             cli.out()
                     .println(
                             note
-                                    + "MYRCTL_COMMIT to the commit that \"myriarchd --version\" prints");
+                                    + "MYRCTL_COMMIT to the commit that \"myriarchd --build-info\" prints");
         }
         cli.out()
                 .println(

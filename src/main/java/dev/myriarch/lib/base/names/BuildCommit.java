@@ -14,9 +14,4 @@ public final class BuildCommit {
         return Optional.ofNullable(BuildCommit.class.getPackage().getSpecificationVersion())
                 .filter(commit -> !commit.equals("unknown"));
     }
-
-    /** What {@code --version} prints after the version. */
-    public static String versionSuffix() {
-        return current().map(commit -> " (commit " + commit + ")").orElse("");
-    }
 }
