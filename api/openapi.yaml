@@ -3866,7 +3866,7 @@ paths:
       x-permission: public
       x-for-hosts: true
       tags: [install]
-      summary: Download the script that the install command for Linux runs
+      summary: Download the script that a one-line install command runs
       description: |
         The script contains the certificates of install.caFile, and no secret. The command runs it only if it has
         the SHA-256 that the command names.
@@ -9442,6 +9442,7 @@ components:
         collectorVersion: {type: string}
         tokenFiles: {$ref: "#/components/schemas/InstallTokenFiles"}
         deleteTokenFile: {type: boolean, description: "The installer deletes the token's file, and fails if it cannot exchange the token for a host credential"}
+        oneLine: {type: boolean, description: "The command for Linux is one line that downloads its script, for pasting. It fails after that script or install.caFile changes, so do not store it"}
         caFile: {type: string, description: Path of the server's CA file (PEM) on a Linux host}
         clientCertFile: {type: string, description: Path of a Linux host's client certificate (PEM)}
         clientKeyFile: {type: string, description: Path of that certificate's key (PEM)}

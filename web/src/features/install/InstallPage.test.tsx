@@ -58,6 +58,7 @@ describe('adding a host', () => {
     expect(api.bodies).toContainEqual({
       variant: 'token_inline',
       deleteTokenFile: true,
+      oneLine: true,
       allow: ['connection', 'secrets', 'supervisor', 'updater'],
       platforms: ['linux/amd64'],
       attributes: { 'site.type': 'store', 'site.id': '0042' },

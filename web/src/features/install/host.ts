@@ -101,6 +101,8 @@ export function requestOf(host: Host, plain: boolean): InstallCommandsRequest {
     platforms: [host.platform],
     attributes: filled(host.site),
     ...(!isWindows(host.platform) && {
+      // A command with a token file is for automation, which stores it.
+      oneLine: !fromFile,
       ...filled(host.network),
       ...(host.allow.length > 0 && { allow: host.allow }),
     }),

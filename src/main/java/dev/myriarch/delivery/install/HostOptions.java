@@ -10,13 +10,15 @@ import java.util.regex.Pattern;
  * The values of a request that only the command for Linux has, as they were sent.
  *
  * @param allow names of the host packages that the host accepts
+ * @param oneLine whether the command downloads its script instead of containing it
  */
 public record HostOptions(
         List<String> allow,
         Optional<String> caFile,
         Optional<String> clientCertFile,
         Optional<String> clientKeyFile,
-        Optional<String> proxyUrl) {
+        Optional<String> proxyUrl,
+        boolean oneLine) {
     private static final Pattern PROXY =
             Pattern.compile("http://([A-Za-z0-9.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):[0-9]{1,5}");
 

@@ -5,7 +5,6 @@ import static dev.myriarch.delivery.install.CommandValues.quoteForPowerShell;
 import dev.myriarch.distribution.artifact.Distribution;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.names.HostPackage;
-import dev.myriarch.lib.base.output.ShellWords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,6 +28,7 @@ final class InstallCommandText {
     /** A person puts the enrollment token here; the server does not know it. */
     static final String TOKEN_PLACEHOLDER = "@@MYRIARCH_ENROLLMENT_TOKEN@@";
 
+    private static final String TOKEN_END = "MYRIARCH_TOKEN_END";
     private static final String LINUX = script("linux-command.sh");
     private static final String WINDOWS = script("windows-command.ps1");
 
@@ -82,19 +82,26 @@ final class InstallCommandText {
         facts.updaterKeys()
                 .filter(_ -> request.linux().allows(HostPackage.UPDATER))
                 .ifPresent(keys -> values.addAll(List.of("--updater-key", inline(keys))));
+        boolean oneLine = request.linux().oneLine();
+        String script = linuxBootstrap(facts.privateCas());
         String command =
                 "sudo sh -c '%s' sh %s"
                         .formatted(
-                                linuxLine(
-                                        curlOptions(facts, request.linux(), values),
-                                        Sha256.hex(linuxBootstrap(facts.privateCas()))),
+                                oneLine
+                                        ? linuxLine(
+                                                curlOptions(facts, request.linux(), values),
+                                                Sha256.hex(script))
+                                        : script,
                                 values.stream()
                                         .map(CommandValues::quote)
                                         .collect(Collectors.joining(" ")));
+        if (!request.variant().hasTokenInCommand()) {
+            return command + "\n";
+        }
         // Shells have echo built in, so the token is in no process's arguments.
-        return request.variant().hasTokenInCommand()
+        return oneLine
                 ? "echo '%s' | %s\n".formatted(TOKEN_PLACEHOLDER, command)
-                : command + "\n";
+                : "%s <<'%s'\n%s\n%s\n".formatted(command, TOKEN_END, TOKEN_PLACEHOLDER, TOKEN_END);
     }
 
     /**
@@ -113,9 +120,14 @@ final class InstallCommandText {
                 .formatted(curlOptions, sha256);
     }
 
-    /** Without a final line break, which the shell would drop before it computes the hash. */
+    /**
+     * Without a final line break, which the shell would drop before it computes the hash.
+     *
+     * @param privateCas PEM that the server has encoded, so it has no quotes or other text of the
+     *     file
+     */
     static String linuxBootstrap(Optional<String> privateCas) {
-        return "server_ca=%s\n%s".formatted(ShellWords.singleQuoted(privateCas.orElse("")), LINUX);
+        return "server_ca=\"%s\"\n%s".formatted(privateCas.orElse(""), LINUX);
     }
 
     /**

@@ -1,5 +1,6 @@
 #!/bin/sh
-# The bootstrap script, which the command for a Linux host downloads, verifies and runs. The server leaves these
+# The bootstrap script, which the command for a Linux host contains, or downloads and verifies.
+# It can stand between single quotes, so it has none. The server leaves these
 # comments out, and sets server_ca to the certificates of install.caFile. The arguments are:
 #   $1 address of the server     $2 name of the bundle       $3 its SHA-256
 #   $4 protocols for curl        $5 file with the token; empty: it comes from the standard input

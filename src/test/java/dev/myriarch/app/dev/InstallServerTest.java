@@ -285,7 +285,19 @@ final class InstallServerTest {
         String bootstrap =
                 get(server.url().resolve("/api/v1/install/bundles/bootstrap.sh"), "none").body();
         assertThat(bootstrap).contains(AUTHORITY.pem()).doesNotContain("PRIVATE KEY");
-        assertThat(ApiClient.text(body, "commands.0.command")).contains(Sha256.hex(bootstrap));
+        assertThat(ApiClient.text(body, "commands.0.command"))
+                .startsWith("sudo ")
+                .contains(bootstrap, " <<'MYRIARCH_TOKEN_END'\n");
+        String oneLine =
+                send(
+                                post(
+                                        "/install/commands",
+                                        "{\"oneLine\":true," + wanted.substring(1)),
+                                apiToken)
+                        .body();
+        assertThat(ApiClient.text(Json.read(oneLine), "commands.0.command"))
+                .hasLineCount(1)
+                .contains(Sha256.hex(bootstrap));
         assertThat(ApiClient.text(body, "version")).isEqualTo("0.1.0");
 
         URI bundle = server.url().resolve("/api/v1/install/bundles/" + NAME);

@@ -87,7 +87,8 @@ final class InstallCommandsTest {
                         Optional.of("/etc/ssl/ca.pem"),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
     }
 
     private static CommandRequest.Raw linux(List<String> allow, String key, String proxy) {
@@ -104,7 +105,8 @@ final class InstallCommandsTest {
                         Optional.empty(),
                         Optional.of("/root/host.crt"),
                         Optional.of(key).filter(text -> !text.isEmpty()),
-                        Optional.of(proxy)));
+                        Optional.of(proxy),
+                        true));
     }
 
     @Test
@@ -213,7 +215,8 @@ final class InstallCommandsTest {
                 "@@MYRIARCH_ENROLLMENT_TOKEN@@",
                 "x@@y",
                 "myre_abcdefghijklmnopqrstuvwxyzabcdef",
-                "a myra_b"
+                "a myra_b",
+                "MYRIARCH_TOKEN_END\nid"
             })
     void noHostileValueGetsIntoACommand(String value) {
         InstallCommands commands = commands(URL, false, Stock.ready());

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The command for Linux in real shells, with a real curl and archive. Stand-ins only for what needs
@@ -59,6 +59,7 @@ final class LinuxCommandServerTest {
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private final List<String> seen = Collections.synchronizedList(new ArrayList<>());
     private HttpServer server;
+    private boolean oneLine = true;
     private Optional<String> privateCas = Optional.empty();
     private volatile String bootstrap = InstallCommandText.linuxBootstrap(Optional.empty());
 
@@ -164,7 +165,8 @@ final class LinuxCommandServerTest {
                                         Optional.empty(),
                                         Optional.empty(),
                                         Optional.empty(),
-                                        Optional.empty())),
+                                        Optional.empty(),
+                                        oneLine)),
                         Set.of(LINUX),
                         true);
         return InstallCommandText.of(
@@ -193,8 +195,9 @@ final class LinuxCommandServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sh", "bash"})
-    void theInstallerGetsEveryValueAsItIs(String shell) throws Exception {
+    @CsvSource({"sh, true", "bash, true", "sh, false", "bash, false"})
+    void theInstallerGetsEveryValueAsItIs(String shell, boolean isOneLine) throws Exception {
+        oneLine = isOneLine;
         String command =
                 command("lab", "0.1.0", Sha256.hex(archive))
                         .replace(InstallCommandText.TOKEN_PLACEHOLDER, TOKEN);
@@ -302,6 +305,18 @@ final class LinuxCommandServerTest {
 
         Files.delete(folder.resolve("my token"));
         assertThat(run("sh", command).code()).as("there is no file").isEqualTo(15);
+    }
+
+    @Test
+    void storedCommandBringsThePrivateCaAndOutlastsAChangeOfTheScript() throws Exception {
+        oneLine = false;
+        TestCertificate authority = TestCertificate.authority("private");
+        String command = overTls(authority, Optional.of(authority.pem()));
+        bootstrap = "echo of a later release";
+
+        assertThat(run("sh", command).lines())
+                .contains("token=" + TOKEN)
+                .containsSequence(authority.pem().lines().toList());
     }
 
     @Test

@@ -59,7 +59,8 @@ public final class CommandHandler {
                                         body.caFile(),
                                         body.clientCertFile(),
                                         body.clientKeyFile(),
-                                        body.proxyUrl())));
+                                        body.proxyUrl(),
+                                        body.oneLine().orElse(false))));
         return ApiResponse.json(body(rendered).toValue());
     }
 
