@@ -439,6 +439,24 @@ final class CommandsTest {
     }
 
     @Test
+    void initGivesTheFleetAndTheSampleAgentTheCollectorVersion() {
+        assertThat(CommandRun.in(folder, "init", "--collector-version", "latest").exitCode())
+                .isEqualTo(2);
+        assertThat(folder.resolve("gitops")).doesNotExist();
+
+        CommandRun.in(folder, "init", "--collector-version", "v0.163.0");
+
+        assertThat(folder.resolve("gitops/fleets/linux-hosts.yaml"))
+                .content()
+                .endsWith("  collector: {version: 0.163.0}\n  update: {executor: updater}\n");
+        assertThat(folder.resolve("gitops/samples/agents/linux.yaml"))
+                .content()
+                .contains("0.163.0");
+        assertThat(CommandRun.in(folder, "validate", "gitops", "--strict").transcript())
+                .contains("exit code 0");
+    }
+
+    @Test
     void helpListsTheCommands() {
         CommandRun run = CommandRun.in(folder, "--help");
 

@@ -26,15 +26,6 @@ final class StarterRepositoryScenarioTest {
     @Test
     void eachGuideWorksOnWhatThePreviousOneLeaves() throws IOException {
         runInitAndAdd(page("own-server"), folder);
-        String setVersion =
-                page("own-server")
-                        .lines()
-                        .filter(line -> line.startsWith("printf "))
-                        .findFirst()
-                        .orElseThrow();
-        Process shell =
-                new ProcessBuilder("sh", "-c", setVersion).directory(folder.toFile()).start();
-        assertThat(shell.onExit().join().exitValue()).isZero();
         GitRepository repository = GitRepository.in(checkout(), getClass());
         repository.commit("Add the first fleet");
         runInitAndAdd(page("edit-a-pipeline"), checkout());

@@ -1,6 +1,7 @@
 package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.names.BuildCommit;
 import dev.myriarch.lib.base.names.DefaultCollector;
 import dev.myriarch.lib.base.names.HostSecretNames;
@@ -24,6 +25,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -96,6 +98,15 @@ public final class InitCommand implements Callable<Integer> {
                     "References the gateway's token as the host secret gateway-token, which the server rotates, instead of a variable.")
     private boolean usesHostSecrets;
 
+    @Option(
+            names = "--collector-version",
+            paramLabel = "VERSION",
+            description =
+                    "The collector that the server installs on the fleet's hosts, such as "
+                            + DefaultCollector.VERSION
+                            + ". \"Add a host\" needs it (default: the server manages no version).")
+    private @Nullable String collectorVersion;
+
     @Mixin private final KubernetesOptions kubernetes = new KubernetesOptions();
 
     /** Lower case, because picocli shows and reads the names. */
@@ -130,6 +141,10 @@ public final class InitCommand implements Callable<Integer> {
         }
         if (kubernetes.isEnabled() && usesHostSecrets) {
             throw CommandException.trouble("pods get no host secrets; omit --host-secrets");
+        }
+        if (kubernetes.isEnabled() && collectorVersion != null) {
+            throw CommandException.trouble(
+                    "the chart sets the version of pods; omit --collector-version");
         }
         if (kubernetes.isEnabled()) {
             return writeKubernetes();
@@ -276,20 +291,46 @@ public final class InitCommand implements Callable<Integer> {
             String value = gateway.startsWith("[") ? '"' + gateway + '"' : gateway;
             return new String(resource(file), StandardCharsets.UTF_8)
                     .replace(EXAMPLE_GATEWAY, value)
+                    .concat(version().map(InitCommand::versionFields).orElse(""))
                     .getBytes(StandardCharsets.UTF_8);
         }
-        return resource(file);
+        return resource(file, version().orElse(DefaultCollector.VERSION));
+    }
+
+    private Optional<String> version() {
+        return Optional.ofNullable(collectorVersion)
+                .map(text ->
+                        SemanticVersion.parse(text)
+                                .orElseThrow(() ->
+                                        CommandException.trouble(
+                                                "--collector-version must be a version such as "
+                                                        + DefaultCollector.VERSION))
+                                .toString());
+    }
+
+    private static String versionFields(String version) {
+        return """
+        # New hosts install this version, and a commit that changes it upgrades the others.
+        collector: {version: %s}
+        update: {executor: updater}
+        """
+                .formatted(version)
+                .indent(2);
+    }
+
+    static byte[] resource(String file) {
+        return resource(file, DefaultCollector.VERSION);
     }
 
     /** Without dots in front of names: they would be hidden among the sources. */
-    static byte[] resource(String file) {
+    private static byte[] resource(String file, String version) {
         String name = TEMPLATES + file.replace("/.", "/").replaceFirst("^\\.", "");
         try (InputStream in = InitCommand.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IllegalStateException("the resource %s is missing".formatted(name));
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .replace(VERSION, DefaultCollector.VERSION)
+                    .replace(VERSION, version)
                     .getBytes(StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw CommandException.trouble(

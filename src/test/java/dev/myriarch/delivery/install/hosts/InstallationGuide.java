@@ -72,7 +72,8 @@ final class InstallationGuide implements AutoCloseable {
                 .run(
                         String.join(
                                 "\n",
-                                fleet.line("myrctl init"),
+                                fleet.line("myrctl init")
+                                        .replaceFirst(" --collector-version \\S+", ""),
                                 fleet.line("myrctl add"),
                                 "cd fleet/gitops",
                                 ADAPTATIONS));

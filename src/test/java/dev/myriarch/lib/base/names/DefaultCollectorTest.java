@@ -32,6 +32,7 @@ class DefaultCollectorTest {
                     docs/operate/connect-a-collector.md          | version=
                     docs/operate/install-a-host.md               | "--collector-version "
                     docs/operate/migrate.md                      | "--collector-version "
+                    docs/operate/own-server.md                   | "--collector-version "
                     docs/reference/installer.md                  | "Default version: "
                     """)
     void copyHasTheDefaultVersion(Path file, String prefix) throws IOException {
