@@ -27,6 +27,9 @@ public final class HostPackages {
     /** Hosts whose agents are in memory at the same time. */
     private static final int PAGE = 500;
 
+    /** Limits the hosts that each request for a fleet's status reads. */
+    private static final int MAX_CANDIDATES = 100;
+
     private final Map<HostPackage, HostPackageSource> sources = new ConcurrentHashMap<>();
     private final AgentStore agents;
     private final PackageOfferStore offers;
@@ -124,7 +127,7 @@ public final class HostPackages {
         if (!(target(fleet, program) instanceof HostTarget.Wanted wanted)) {
             return Optional.empty();
         }
-        AgentPage page = firstLacking(fleet, program, wanted.version(), List.of());
+        AgentPage page = firstLacking(fleet, program, wanted.version(), List.of(), 1);
         if (page.items().isEmpty()) {
             return Optional.empty();
         }
@@ -144,29 +147,44 @@ public final class HostPackages {
                                                         first.description().hostName(), refusal)));
     }
 
-    /** The fleet's version, if the first host that allows the program and lacks it can take it. */
+    /**
+     * The fleet's version, if one of the first hosts that allow the program and lack it can take
+     * it.
+     */
     public Optional<String> installable(Fleet fleet, HostPackage program) {
         if (!(target(fleet, program) instanceof HostTarget.Wanted wanted)) {
             return Optional.empty();
         }
         String version = wanted.version();
-        return firstLacking(fleet, program, version, List.of(new AgentCondition.Allows(program)))
-                .items()
-                .stream()
-                .filter(first -> refusals(fleet, program, version, List.of(first.id())).isEmpty())
-                .findFirst()
-                .map(_ -> version);
+        List<AgentId> lacking =
+                firstLacking(
+                                fleet,
+                                program,
+                                version,
+                                List.of(new AgentCondition.Allows(program)),
+                                MAX_CANDIDATES)
+                        .items()
+                        .stream()
+                        .map(Agent::id)
+                        .toList();
+        return refusals(fleet, program, version, lacking).keySet().containsAll(lacking)
+                ? Optional.empty()
+                : Optional.of(version);
     }
 
     private AgentPage firstLacking(
-            Fleet fleet, HostPackage program, String version, List<AgentCondition> further) {
+            Fleet fleet,
+            HostPackage program,
+            String version,
+            List<AgentCondition> further,
+            int limit) {
         List<AgentCondition> conditions = new ArrayList<>(further);
         conditions.add(new AgentCondition.Outdated(program, Map.of(fleet.name(), version)));
         return agents.list(
                 AgentQuery.all()
                         .where(conditions)
                         .with("fleet", List.of(fleet.name()))
-                        .page("hostname", 1, 0));
+                        .page("hostname", limit, 0));
     }
 
     public static String withoutUpdater(HostPackage hostPackage) {

@@ -81,6 +81,31 @@ class ProgramSourcePgTest {
     }
 
     @Test
+    void updaterIsInstallableAlthoughTheFirstHostHasNoKey() {
+        lab.want(HostPackage.UPDATER, "1.2.0");
+        lab.host(
+                1,
+                Map.of(
+                        HostPackage.ACCEPTED_ATTRIBUTE,
+                        "updater",
+                        HostPackage.NO_SIGNER_ATTRIBUTE,
+                        "true"));
+        Fleet fleet =
+                TestRepository.empty()
+                        .blueprint("b", TestRepository.MINIMAL_CONFIG)
+                        .object("Fleet", "f", "{blueprint: b}")
+                        .snapshot()
+                        .fleet("f")
+                        .orElseThrow();
+        assertThat(lab.versions.hostPackages().installable(fleet, HostPackage.UPDATER)).isEmpty();
+
+        lab.hosts(2);
+
+        assertThat(lab.versions.hostPackages().installable(fleet, HostPackage.UPDATER))
+                .contains("1.2.0");
+    }
+
+    @Test
     void hostWithoutASignerRefusesOnlyUpdaters() {
         lab.host(
                 1,
