@@ -4410,6 +4410,7 @@ components:
         by: {type: string, description: Principal who last changed the switch}
         byName: {type: string, description: Name of a person or token that still exists}
         reason: {type: string}
+        restoreHold: {type: boolean, description: True from a detected restore until `myriarchd review-restore` has run; otherwise absent}
     User:
       type: object
       required: [id, subject, provider, role, roleSource, disabled, refused, createdAt, sessions]

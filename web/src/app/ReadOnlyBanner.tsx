@@ -20,7 +20,7 @@ export function ReadOnlyBanner() {
         {state.byName ?? state.by}: {state.reason}
         {allow.isError && ' (the request failed, try again)'}
       </span>
-      {permitted && (
+      {permitted && !state.restoreHold && (
         <Button pending={allow.isPending} onClick={() => allow.mutate({ enabled: false })}>
           Allow changes again
         </Button>

@@ -104,6 +104,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its open file limit in use."
           runbook: docs/operate/alerts.md#myriarchfilesrunout
+      - alert: MyriarchRestoreHold
+        expr: max(myriarch_restore_hold) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The database was restored, and the server serves no host. Run myriarchd review-restore.
+          runbook: docs/operate/alerts.md#myriarchrestorehold
       - alert: MyriarchChangesStopped
         expr: max(myriarch_read_only) == 1
         for: 4h

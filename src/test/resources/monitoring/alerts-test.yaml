@@ -166,6 +166,18 @@ tests:
               runbook: docs/operate/alerts.md#myriarchchangesstopped
   - interval: 1m
     input_series:
+      - {series: 'myriarch_restore_hold{instance="a"}', values: "0x10 1x10"}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: MyriarchRestoreHold}
+      - eval_time: 15m
+        alertname: MyriarchRestoreHold
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: The database was restored, and the server serves no host. Run myriarchd review-restore.
+              runbook: docs/operate/alerts.md#myriarchrestorehold
+  - interval: 1m
+    input_series:
       # Seven days and 100 minutes; b is behind a proxy.
       - {series: 'myriarch_tls_certificate_expiry_timestamp_seconds{instance="a"}', values: "610800x1600"}
       - {series: 'myriarch_tls_certificate_expiry_timestamp_seconds{instance="b"}', values: "0x1600"}

@@ -64,6 +64,25 @@ final class DatabaseDump {
         }
     }
 
+    /**
+     * Makes a loaded dump look like the database that the release itself wrote, as in an upgrade.
+     */
+    static void hideRestore(TestDatabase database) {
+        database.database()
+                .update(
+                        """
+                        DO $$ BEGIN
+                          IF to_regclass('audit_chain') IS NOT NULL THEN
+                            UPDATE audit_chain SET timeline = timeline;
+                          END IF;
+                          IF to_regclass('restore_state') IS NOT NULL THEN
+                            UPDATE restore_state SET ticks = ticks, server_hosts = '', timeline = 0;
+                          END IF;
+                        END $$
+                        """,
+                        Jdbc.Binder.NONE);
+    }
+
     /** Every row of every table, by the name of the table. */
     static Map<String, List<Value>> rows(TestDatabase database) {
         Map<String, List<Value>> rows = new TreeMap<>();

@@ -127,6 +127,7 @@ record ServerRecording(Path directory) {
     /** Also sets the database's clock, and so the server's, to a time after the dump. */
     void restore(TestDatabase database, Duration afterDump) throws IOException, SQLException {
         DatabaseDump.restore(Files.readString(dump()), database);
+        DatabaseDump.hideRestore(database);
         Instant now = new DatabaseClock(database.database()).instant();
         long seconds = Duration.between(now, dumpedAt().plus(afterDump)).toSeconds() + 1;
         database.moveClock(seconds + " seconds");

@@ -1,5 +1,6 @@
 package dev.myriarch.released;
 
+import dev.myriarch.platform.hold.pg.RestoreStatePg;
 import static dev.myriarch.released.ServerRecording.GATEWAYS;
 import static dev.myriarch.released.ServerRecording.STORES;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,6 +67,9 @@ class StoredDatabasePgTest {
 
         new Migrations(database.url(), InstantSource.system()).prepare(true);
 
+        assertThat(new RestoreStatePg(database.database()).read().hold())
+                .as("an upgrade is no restore")
+                .isEmpty();
         return DatabaseDump.losses(before, DatabaseDump.rows(database));
     }
 

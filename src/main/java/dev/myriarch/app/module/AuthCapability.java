@@ -118,6 +118,10 @@ public final class AuthCapability implements Capability {
         addHandlers(settings, core, people);
     }
 
+    public void reloadCredentials() {
+        services.reload();
+    }
+
     /** The OIDC login, and the provider that a job checks. */
     private record Login(OidcLogin login, Provider provider) {}
 

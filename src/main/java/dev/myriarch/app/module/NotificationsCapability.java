@@ -1,5 +1,6 @@
 package dev.myriarch.app.module;
 
+import dev.myriarch.platform.hold.RestoreHold;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.notify.Notices;
@@ -173,6 +174,10 @@ public final class NotificationsCapability implements Capability {
     /** A revision was promoted to a fleet, or is held. */
     public void notifyOfPromotion() {
         promotionNotices.sendPending();
+    }
+
+    public void notifyOfRestore(RestoreHold hold) {
+        notifier.send(Notices.restoreHold(hold.evidence().text(), hold.since()));
     }
 
     private void look() {

@@ -1,5 +1,7 @@
 package dev.myriarch.app.module;
 
+import dev.myriarch.platform.system.ReadOnly;
+import dev.myriarch.platform.hold.pg.RestoreMonitor;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.auth.pg.PrincipalNamesPg;
@@ -28,10 +30,20 @@ public final class ReadOnlyCapability implements Capability {
     private final ReadOnlySwitch readOnly;
     private final ReadOnlyHandlers handlers;
 
-    public ReadOnlyCapability(Core core, Lifecycle lifecycle) {
+    public ReadOnlyCapability(Core core, RestoreMonitor restore, Lifecycle lifecycle) {
         this.core = core;
         this.lifecycle = lifecycle;
-        readOnly = new ReadOnlySwitch(new ReadOnlyStorePg(core.database(), core.clock()));
+        readOnly =
+                new ReadOnlySwitch(
+                        new ReadOnlyStorePg(core.database(), core.clock()),
+                        () ->
+                                restore.current()
+                                        .map(hold ->
+                                                new ReadOnly(
+                                                        true,
+                                                        hold.since(),
+                                                        "system",
+                                                        hold.message())));
         handlers =
                 new ReadOnlyHandlers(
                         core.database()
@@ -47,10 +59,14 @@ public final class ReadOnlyCapability implements Capability {
                 .gauge(
                         "myriarch_read_only",
                         "1 while an administrator has stopped all agent changes, otherwise 0.",
-                        () -> readOnly.isOn() ? 1 : 0);
-        if (readOnly.isOn()) {
+                        () -> isStoppedByAdministrator() ? 1 : 0);
+        if (isStoppedByAdministrator()) {
             LOG.log(Level.WARNING, "no agent is changed: an administrator has stopped all changes");
         }
+    }
+
+    private boolean isStoppedByAdministrator() {
+        return readOnly.isOn() && !readOnly.isRestoreHold();
     }
 
     public ReadOnlySwitch readOnly() {

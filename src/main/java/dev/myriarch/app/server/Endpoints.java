@@ -1,5 +1,8 @@
 package dev.myriarch.app.server;
 
+import dev.myriarch.app.hold.HoldApiFilter;
+import dev.myriarch.platform.auth.token.HostRoute;
+import dev.myriarch.platform.hold.pg.RestoreMonitor;
 import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -57,6 +60,7 @@ final class Endpoints {
     private final Core core;
     private final PlatformThreadFilter pages = new PlatformThreadFilter();
     private final ClientAddress clients;
+    private final RestoreMonitor restore;
 
     /** Paths that are asked for so often that their log is at level debug. */
     private final Set<String> quiet;
@@ -73,10 +77,11 @@ final class Endpoints {
      */
     private record Listener(String name, ThreadHttpServer server, Set<Audience> audiences) {}
 
-    Endpoints(ServerSettings settings, Core core, ClientAddress clients) {
+    Endpoints(ServerSettings settings, Core core, ClientAddress clients, RestoreMonitor restore) {
         this.settings = settings;
         this.core = core;
         this.clients = clients;
+        this.restore = restore;
         quiet =
                 Stream.concat(
                                 Stream.of(
@@ -141,11 +146,31 @@ final class Endpoints {
                 settings.web().opampPath(),
                 new HostRoutes(
                         settings.web().opampPath(),
-                        capabilities.stream().flatMap(each -> each.hostRoutes().stream()).toList(),
+                        capabilities.stream()
+                                .flatMap(each -> each.hostRoutes().stream())
+                                .map(this::checkingForRestore)
+                                .toList(),
                         agents.authenticator(),
                         agents.opamp(),
                         core.clock()));
+        paths.replaceAll((_, handler) -> unlessHeld(handler));
         return paths;
+    }
+
+    private HttpHandler unlessHeld(HttpHandler handler) {
+        HttpHandler refusal = PlainHandlers.unavailable(HoldApiFilter.UNAVAILABLE);
+        return exchange -> (restore.current().isPresent() ? refusal : handler).handle(exchange);
+    }
+
+    /** Host routes hand out secrets and credentials, so they do not rely on the last poll. */
+    private HostRoute checkingForRestore(HostRoute route) {
+        return new HostRoute(
+                route.method(),
+                route.path(),
+                request ->
+                        restore.check().isPresent()
+                                ? HostRoute.Response.text(503, HoldApiFilter.UNAVAILABLE + "\n")
+                                : route.handler().apply(request));
     }
 
     /** A host at the wrong listener gets an error, where the UI would respond with 200. */
@@ -174,8 +199,11 @@ final class Endpoints {
         mountExactly(
                 listener,
                 "/.well-known/myriarch-signing-key.pem",
-                PlainHandlers.signingKeys(
-                        new Coalesced<>(EvidenceCapability.keys(core, settings.signingKey())::pem)),
+                unlessHeld(
+                        PlainHandlers.signingKeys(
+                                new Coalesced<>(
+                                        EvidenceCapability.keys(core, settings.signingKey())
+                                                ::pem))),
                 ui);
         return ui;
     }
@@ -269,7 +297,7 @@ final class Endpoints {
                 new AuditFilter(
                         new AuditLogPg(core.database()), core.clock(), IdempotencyFilter.REPLAYED),
                 new DeprecationFilter(),
-                auth,
+                new HoldApiFilter(auth, restore),
                 new KnownSecretsFilter(core::knownSecrets),
                 new QueryCheck(),
                 new IdempotencyFilter(

@@ -40,6 +40,14 @@ final class PlainHandlers {
         return exchange -> answer(exchange, 404, TEXT, "not found\n");
     }
 
+    /** Asks the client to try again later. */
+    static HttpHandler unavailable(String reason) {
+        return exchange -> {
+            exchange.getResponseHeaders().set("Retry-After", "15");
+            answer(exchange, 503, TEXT, reason + "\n");
+        };
+    }
+
     /** A path for hosts on a listener that serves none. */
     static HttpHandler misdirected() {
         return exchange ->

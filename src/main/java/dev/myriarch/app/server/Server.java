@@ -1,5 +1,6 @@
 package dev.myriarch.app.server;
 
+import dev.myriarch.app.hold.HoldCapability;
 import dev.myriarch.app.module.AgentCertificates;
 import dev.myriarch.app.module.AgentCleanupCapability;
 import dev.myriarch.app.module.AgentsCapability;
@@ -74,11 +75,14 @@ public final class Server {
         ClientAddress clients = clients(listeners);
         // Removed after the jobs ended, so that no heartbeat brings it back.
         lifecycle.add("registration", () -> core.stores().replicas().remove(settings.replica()));
-        JobRunner jobs = lifecycle.add("jobs", scheduling.jobs());
+        HoldCapability hold =
+                new HoldCapability(
+                        core, settings.artifacts().dir(), lifecycle.add("jobs", scheduling.jobs()));
+        JobRunner jobs = hold.jobs();
         SecretsCapability secrets = new SecretsCapability(core, lifecycle);
         AuthCapability auth = new AuthCapability(settings, core, lifecycle);
         lifecycle.add("listeners", () -> listeners.stop(settings.timings().stopLimit()));
-        ReadOnlyCapability readOnly = new ReadOnlyCapability(core, lifecycle);
+        ReadOnlyCapability readOnly = new ReadOnlyCapability(core, hold.monitor(), lifecycle);
         GitopsCapability gitops = new GitopsCapability(settings, core, lifecycle);
         LiveCapability live = new LiveCapability(core, lifecycle);
         AgentCertificates certificates =
@@ -208,7 +212,7 @@ public final class Server {
                                         gitops,
                                         releases,
                                         notifications)));
-        new Endpoints(settings, core, clients)
+        new Endpoints(settings, core, clients, hold.monitor())
                 .mount(
                         listeners,
                         auth.filter(),
@@ -220,6 +224,14 @@ public final class Server {
                                 opamp::authenticate,
                                 opamp.server()::isDraining));
         replicas.register();
+        hold.start(
+                new HoldCapability.Effects(
+                        opamp.server()::disconnectAll,
+                        () -> {
+                            auth.reloadCredentials();
+                            readOnly.readOnly().refresh();
+                        },
+                        notifications::notifyOfRestore));
         capabilities.forEach(capability -> capability.start(jobs));
         listeners.start();
         LOG.log(

@@ -126,6 +126,7 @@ public final class Notices {
                     AGENT_OFFLINE_MANY,
                     AGENT_DROPPING_DATA,
                     AGENT_OUTAGE_ENDED,
+                    SYSTEM_RESTORE_HOLD,
                     AUDIT_END,
                     TEST ->
                     throw new IllegalArgumentException(event + " is about no rollout");
@@ -423,6 +424,17 @@ public final class Notices {
                 Map.of("End", end),
                 "audit",
                 now);
+    }
+
+    public static Notification restoreHold(String evidence, Instant since) {
+        return new Notification(
+                NotificationEvent.SYSTEM_RESTORE_HOLD,
+                since.toString(),
+                "The database was restored and needs a review",
+                "Collectors keep running, but hosts get no change and no secret. Run myriarchd review-restore on the server.",
+                Map.of("Evidence", evidence),
+                "",
+                since);
     }
 
     /**

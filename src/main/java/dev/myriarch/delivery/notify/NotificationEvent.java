@@ -26,6 +26,8 @@ public enum NotificationEvent {
     /** An earlier fleet has failed with a revision, or cannot prove it. */
     PROMOTION_HELD("promotion.held", Severity.WARNING),
     GITOPS_SYNC_FAILED("gitops.sync_failed", Severity.CRITICAL),
+    /** The database was restored, and the server waits for a review. */
+    SYSTEM_RESTORE_HOLD("system.restore_hold", Severity.CRITICAL),
     /** Many agents of a fleet are gone for a while. */
     AGENT_OFFLINE_MANY("agent.offline_many", Severity.CRITICAL),
     /** Collectors of a fleet drop data. */

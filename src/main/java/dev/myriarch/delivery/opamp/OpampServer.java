@@ -154,6 +154,11 @@ public final class OpampServer implements AutoCloseable {
         manager.onlyReplica(isOnly);
     }
 
+    /** Closes all WebSocket connections, as a stop of the server does. */
+    public void disconnectAll() {
+        connections.all().forEach(connection -> manager.pushes().later(connection::goAway));
+    }
+
     /** Sends every agent what was held back while changes were stopped. */
     public void resume() {
         // Pushes queue up, and a heartbeat that comes first must not be answered with a dropped

@@ -1,5 +1,6 @@
 package dev.myriarch.lib.db;
 
+import java.util.function.Consumer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -51,6 +52,7 @@ final class ConnectionPool implements AutoCloseable {
     /** Whether a connection was lost, or could not be opened, since one was opened last. */
     private final AtomicBoolean away = new AtomicBoolean();
 
+    private volatile Consumer<Jdbc> connectionCheck = _ -> {};
     private volatile boolean closed;
 
     ConnectionPool(Connections connections, PoolOptions options) {
@@ -204,14 +206,28 @@ final class ConnectionPool implements AutoCloseable {
         boolean opened = false;
         try {
             Lease lease = new Lease(connections.open(), seen);
-            opened = true;
             open.incrementAndGet();
+            check(lease);
+            opened = true;
             return lease;
         } finally {
             if (away.getAndSet(!opened) && opened) {
                 onReturn.forEach(Runnable::run);
             }
         }
+    }
+
+    private void check(Lease lease) {
+        try {
+            connectionCheck.accept(new JdbcRunner(lease.connection));
+        } catch (RuntimeException | Error e) {
+            discard(lease);
+            throw e;
+        }
+    }
+
+    void checkNewConnections(Consumer<Jdbc> check) {
+        connectionCheck = check;
     }
 
     void onReturn(Runnable returned) {

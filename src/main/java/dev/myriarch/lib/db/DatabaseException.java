@@ -82,6 +82,10 @@ public final class DatabaseException extends RuntimeException implements Classif
         return state().equals("42501");
     }
 
+    public boolean isMissingTable() {
+        return state().equals("42P01");
+    }
+
     /** Whether the database is a standby, or was made read-only. */
     public boolean isReadOnly() {
         return state().equals("25006");

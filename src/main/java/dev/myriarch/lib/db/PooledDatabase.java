@@ -1,5 +1,6 @@
 package dev.myriarch.lib.db;
 
+import java.util.function.Consumer;
 import dev.myriarch.lib.metrics.MetricRegistry;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -67,6 +68,14 @@ public final class PooledDatabase extends ForwardingDatabase implements AutoClos
      */
     public void onReturn(Runnable returned) {
         pool.onReturn(returned);
+    }
+
+    /**
+     * Runs {@code check} on each new connection before its first use, in place of an earlier check.
+     * If it throws, the connection is closed and the statement that needed it fails.
+     */
+    public void checkNewConnections(Consumer<Jdbc> check) {
+        pool.checkNewConnections(check);
     }
 
     /** Connections to the server, idle ones included. */

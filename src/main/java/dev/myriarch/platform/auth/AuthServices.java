@@ -59,10 +59,7 @@ public final class AuthServices implements AutoCloseable {
         switch (event) {
             case BusEvent.CredentialsChanged _ -> expireCallers();
             case BusEvent.EnrollmentTokensChanged _ -> enrollment.expireCache();
-            case BusEvent.BusReconnected _ -> {
-                expireCallers();
-                enrollment.reload();
-            }
+            case BusEvent.BusReconnected _ -> reload();
             case BusEvent.AgentStateChanged _,
                     BusEvent.AgentRemoved _,
                     BusEvent.DesiredStateChanged _,
@@ -82,6 +79,12 @@ public final class AuthServices implements AutoCloseable {
                 // No credential changed.
             }
         }
+    }
+
+    /** Drops every cached credential. */
+    public void reload() {
+        expireCallers();
+        enrollment.reload();
     }
 
     private void expireCallers() {

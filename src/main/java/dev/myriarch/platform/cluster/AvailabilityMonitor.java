@@ -101,6 +101,11 @@ public final class AvailabilityMonitor {
         }
     }
 
+    /** The server refuses agents now, so their silence until the next poll is not their failure. */
+    public void recordOutage() {
+        assumeOutageFrom(Instant.MIN);
+    }
+
     private synchronized void assumeOutageFrom(Instant at) {
         outageFrom = at.isBefore(outageFrom) ? at : outageFrom;
     }

@@ -1,5 +1,6 @@
 package dev.myriarch.platform.hold;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -11,4 +12,27 @@ import java.util.UUID;
  * @param installation empty until the first replica has run
  * @param reviewedAt of the last review, from which the ticks of a restored backup count again
  */
-public record DatabasePosition(Optional<UUID> installation, Instant reviewedAt, long ticks) {}
+public record DatabasePosition(Optional<UUID> installation, Instant reviewedAt, long ticks) {
+    /** The shortest time between two ticks. */
+    public static final Duration TICK = Duration.ofSeconds(10);
+
+    /** What a failover to an asynchronous standby may lose: a minute. */
+    static final long MAX_LOST_TICKS = 6;
+
+    /** Whether the database has lost a review, or more ticks than a failover may lose. */
+    boolean isBehind(DatabasePosition seen) {
+        return isOfSameInstallation(seen)
+                && (reviewedAt.equals(seen.reviewedAt)
+                        ? seen.ticks - ticks > MAX_LOST_TICKS
+                        : reviewedAt.isBefore(seen.reviewedAt));
+    }
+
+    /** Whether the database continues where a replica saw it last. */
+    boolean continues(DatabasePosition seen) {
+        return isOfSameInstallation(seen) && !isBehind(seen) && !seen.isBehind(this);
+    }
+
+    private boolean isOfSameInstallation(DatabasePosition other) {
+        return installation.isPresent() && installation.equals(other.installation);
+    }
+}

@@ -6,4 +6,10 @@ package dev.myriarch.platform.hold;
  * @param hosts of the connection string, without ports; empty if unknown
  * @param timeline of the write-ahead log; 0 if unknown
  */
-public record DatabaseServer(String hosts, long timeline) {}
+public record DatabaseServer(String hosts, long timeline) {
+    /** A recovery raises the timeline, whereas {@code pg_upgrade} resets it to 1. */
+    boolean replaces(DatabaseServer earlier) {
+        return (earlier.timeline > 0 && timeline > earlier.timeline)
+                || (!earlier.hosts.isEmpty() && !hosts.equals(earlier.hosts));
+    }
+}

@@ -1,5 +1,7 @@
 package dev.myriarch.platform.system;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,25 +14,35 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class ReadOnlySwitch {
     private final ReadOnlyStore store;
+    private final Supplier<Optional<ReadOnly>> restoreHold;
     private final AtomicLong reads = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock();
     private final List<Runnable> releases = new CopyOnWriteArrayList<>();
     private long latest;
     private volatile ReadOnly current;
 
-    /** Reads the state at once: a replica that starts must not change an agent before it knows. */
-    public ReadOnlySwitch(ReadOnlyStore store) {
+    /**
+     * Reads the state at once: a replica that starts must not change an agent before it knows.
+     *
+     * @param restoreHold takes the place of the stored state while present; must not block
+     */
+    public ReadOnlySwitch(ReadOnlyStore store, Supplier<Optional<ReadOnly>> restoreHold) {
         this.store = store;
-        this.current = store.read();
+        this.restoreHold = restoreHold;
+        this.current = restoreHold.get().orElseGet(store::read);
     }
 
     /** As it was read last. */
     public ReadOnly current() {
-        return current;
+        return restoreHold.get().orElse(current);
     }
 
     public boolean isOn() {
-        return current.enabled();
+        return current().enabled();
+    }
+
+    public boolean isRestoreHold() {
+        return restoreHold.get().isPresent();
     }
 
     /** Runs {@code effect} whenever changes are allowed again, on the thread that finds out. */
@@ -41,7 +53,7 @@ public final class ReadOnlySwitch {
     /** Reads the state again and returns it. */
     public ReadOnly refresh() {
         long number = reads.incrementAndGet();
-        ReadOnly read = store.read();
+        ReadOnly read = restoreHold.get().orElseGet(store::read);
         if (accept(number, read)) {
             releases.forEach(Runnable::run);
         }

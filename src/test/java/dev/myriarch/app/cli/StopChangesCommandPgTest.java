@@ -1,5 +1,6 @@
 package dev.myriarch.app.cli;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.platform.system.ReadOnlySwitch;
@@ -29,7 +30,8 @@ final class StopChangesCommandPgTest {
             assertThat(run.code()).as(run.err()).isZero();
             ReadOnlySwitch started =
                     new ReadOnlySwitch(
-                            new ReadOnlyStorePg(database.database(), InstantSource.system()));
+                            new ReadOnlyStorePg(database.database(), InstantSource.system()),
+                            Optional::empty);
             assertThat(started.isOn()).isTrue();
             assertThat(started.current().reason()).isEqualTo("restore");
         }

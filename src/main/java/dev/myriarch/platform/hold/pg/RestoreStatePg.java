@@ -1,5 +1,7 @@
 package dev.myriarch.platform.hold.pg;
 
+import dev.myriarch.lib.db.DatabaseException;
+import java.util.Optional;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.db.Jdbc;
@@ -15,8 +17,12 @@ import java.time.Duration;
  * identity, after which the row no longer shows that it came from a dump. Thread-safe.
  */
 public final class RestoreStatePg {
+    /** {@code pg_restore --clean} of a dump that is older than this table leaves the row alone. */
     private static final String IS_FROM_DUMP =
-            "coalesce(row_identity <> tableoid::text || '/' || xmin::text, false)";
+            """
+            (coalesce(row_identity <> tableoid::text || '/' || xmin::text, false)
+              OR NOT EXISTS (SELECT FROM schema_migrations WHERE version = 74))
+            """;
 
     /** A replica that shuts down removes its row from {@code replicas}. */
     private static final String READ =
@@ -35,6 +41,20 @@ public final class RestoreStatePg {
             WHERE reviewed_at = ?
             """;
 
+    private static final String HOLD =
+            "UPDATE restore_state SET held_at = ?, evidence = ? WHERE reviewed_at = ? AND ticks = ? AND held_at IS NULL";
+
+    private static final String TICK =
+            """
+            UPDATE restore_state SET ticks = ticks + 1, ticked_at = clock_timestamp(), server_hosts = ?, timeline = ?,
+              installation = coalesce(installation, gen_random_uuid())
+            WHERE reviewed_at = ? AND ticks = ? AND held_at IS NULL AND NOT %s
+            """
+                    .formatted(IS_FROM_DUMP);
+
+    private static final String TIMELINE =
+            "SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) AS timeline WHERE NOT pg_is_in_recovery()";
+
     private final Jdbc jdbc;
 
     public RestoreStatePg(Jdbc jdbc) {
@@ -43,11 +63,10 @@ public final class RestoreStatePg {
 
     /** Changes nothing. */
     public RestoreState read() {
-        return jdbc.one(READ, Jdbc.Binder.NONE, RestoreStatePg::state)
-                .orElseThrow(() ->
-                        new MyriarchException(
-                                ErrorCode.UNAVAILABLE,
-                                "the table restore_state is empty; wait until the database is completely restored"));
+        return find().orElseThrow(() ->
+                new MyriarchException(
+                        ErrorCode.UNAVAILABLE,
+                        "the table restore_state is empty; wait until the database is completely restored"));
     }
 
     /**
@@ -59,6 +78,55 @@ public final class RestoreStatePg {
     public boolean endHold(RestoreState expected) {
         return jdbc.update(END, parameters -> parameters.instant(expected.position().reviewedAt()))
                 == 1;
+    }
+
+    /** Empty while a dump is being loaded. */
+    Optional<RestoreState> find() {
+        return jdbc.one(READ, Jdbc.Binder.NONE, RestoreStatePg::state);
+    }
+
+    /** False if the row has changed since {@code expected} was read. */
+    boolean startHold(DatabasePosition expected, RestoreHold hold) {
+        return jdbc.update(
+                        HOLD,
+                        parameters ->
+                                parameters
+                                        .instant(hold.since())
+                                        .text(hold.evidence().name())
+                                        .instant(expected.reviewedAt())
+                                        .bigint(expected.ticks()))
+                == 1;
+    }
+
+    /** False if the row has changed since {@code expected} was read. */
+    boolean tick(DatabasePosition expected, DatabaseServer server) {
+        return jdbc.update(
+                        TICK,
+                        parameters ->
+                                parameters
+                                        .text(server.hosts())
+                                        .bigint(server.timeline())
+                                        .instant(expected.reviewedAt())
+                                        .bigint(expected.ticks()))
+                == 1;
+    }
+
+    /**
+     * 0 on a standby, and where the database does not provide the functions. Not in a transaction.
+     */
+    long timeline() {
+        try {
+            return jdbc.one(
+                            TIMELINE,
+                            Jdbc.Binder.NONE,
+                            row -> Long.parseLong(row.text("timeline"), 16))
+                    .orElse(0L);
+        } catch (DatabaseException e) {
+            if (e.kind() != DatabaseException.Kind.OTHER) {
+                throw e;
+            }
+            return 0;
+        }
     }
 
     private static RestoreState state(Row row) {

@@ -1,4 +1,4 @@
-/** The hold after a restore, in PostgreSQL. Start with {@link RestoreStatePg}. */
+/** The hold after a restore, in PostgreSQL. Start with {@link RestoreMonitor}. */
 @NullMarked
 package dev.myriarch.platform.hold.pg;
 

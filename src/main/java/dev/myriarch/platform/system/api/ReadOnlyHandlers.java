@@ -91,7 +91,8 @@ public final class ReadOnlyHandlers {
                 Optional.of(state.since()).filter(_ -> isKnown),
                 Optional.of(state.by()).filter(_ -> isKnown),
                 Optional.ofNullable(names.apply(Set.of(state.by())).get(state.by())),
-                Optional.of(state.reason()).filter(text -> !text.isEmpty()));
+                Optional.of(state.reason()).filter(text -> !text.isEmpty()),
+                Optional.of(true).filter(_ -> readOnly.isRestoreHold()));
     }
 
     private static Value.Mapping details(ReadOnly state) {

@@ -156,6 +156,7 @@ final class SystemHandlersTest {
                                         Optional.empty(),
                                         Optional.empty(),
                                         Optional.empty(),
+                                        Optional.empty(),
                                         Optional.empty()),
                         Optional::empty,
                         new SystemHandlers.Overview(

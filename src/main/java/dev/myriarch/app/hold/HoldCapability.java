@@ -1,0 +1,106 @@
+package dev.myriarch.app.hold;
+
+import java.util.function.Consumer;
+import dev.myriarch.app.module.Core;
+import java.time.Duration;
+import java.time.Instant;
+import dev.myriarch.platform.cluster.Job;
+import dev.myriarch.platform.cluster.JobRunner;
+import java.lang.System.Logger.Level;
+import java.lang.System.Logger;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.myriarch.platform.hold.RestoreHold;
+import dev.myriarch.platform.hold.pg.RestoreMonitor;
+import dev.myriarch.platform.hold.pg.RestoreStatePg;
+
+/**
+ * Detects a restore before the replica serves or plans anything, and follows the hold until it
+ * ends.
+ */
+public final class HoldCapability {
+    private static final Logger LOG = System.getLogger("dev.myriarch.app");
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration REMINDER_INTERVAL = Duration.ofMinutes(1);
+
+    private final Core core;
+    private final Optional<PositionFile> file;
+    private final RestoreMonitor monitor;
+    private final HeldJobs jobs;
+
+    /** Empty without a hold. Confined to the polling job. */
+    private Optional<Instant> reportedAt = Optional.empty();
+
+    /**
+     * What the rest of the replica does about a hold.
+     *
+     * @param reload drops the caches that a review makes stale
+     * @param notification sends each hold once, however often it is called
+     */
+    public record Effects(
+            Runnable disconnectAgents, Runnable reload, Consumer<RestoreHold> notification) {}
+
+    /**
+     * Stores a hold at once, because the replica's first heartbeat closes the gap that shows one.
+     *
+     * @param directory that outlasts the process
+     */
+    public HoldCapability(Core core, Optional<Path> directory, JobRunner runner) {
+        this.core = core;
+        file = directory.map(PositionFile::new);
+        monitor =
+                new RestoreMonitor(core.database(), file.flatMap(PositionFile::read), core.clock());
+        core.database().checkNewConnections(monitor::checkConnection);
+        monitor.checkConnection(core.database());
+        monitor.poll(() -> {});
+        jobs = new HeldJobs(runner, () -> monitor.current().isPresent());
+        core.metrics()
+                .gauge(
+                        "myriarch_restore_hold",
+                        "1 from a detected restore of the database until myriarchd review-restore has run, otherwise 0.",
+                        () -> monitor.current().isPresent() ? 1 : 0);
+    }
+
+    public RestoreMonitor monitor() {
+        return monitor;
+    }
+
+    /** The runner for all jobs of the replica. */
+    public JobRunner jobs() {
+        return jobs;
+    }
+
+    public void start(Effects effects) {
+        jobs.start(Job.everywhere("restore-hold", POLL_INTERVAL, () -> poll(effects)));
+    }
+
+    private void poll(Effects effects) {
+        try {
+            monitor.poll(effects.reload());
+        } finally {
+            // Also if the database is read-only, and the hold cannot be stored.
+            monitor.current().ifPresentOrElse(hold -> enforce(hold, effects), this::proceed);
+        }
+    }
+
+    private void enforce(RestoreHold hold, Effects effects) {
+        effects.disconnectAgents().run();
+        core.availability().recordOutage();
+        Instant now = core.clock().instant();
+        if (reportedAt.filter(last -> now.isBefore(last.plus(REMINDER_INTERVAL))).isEmpty()) {
+            reportedAt = Optional.of(now);
+            LOG.log(Level.WARNING, hold.message());
+            // Only the stored hold has the same time on all replicas.
+            new RestoreStatePg(core.database()).read().stored().ifPresent(effects.notification());
+        }
+    }
+
+    private void proceed() {
+        if (reportedAt.isPresent()) {
+            reportedAt = Optional.empty();
+            LOG.log(Level.INFO, "the hold after a restore has ended");
+        }
+        jobs.runSkipped();
+        file.ifPresent(each -> monitor.seen().ifPresent(each::write));
+    }
+}
