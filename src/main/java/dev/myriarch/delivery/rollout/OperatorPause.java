@@ -18,8 +18,11 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
     public static final String CARRIED_FROM = "pauseCarriedFrom";
 
     /** Earlier releases mark an operator's pause only by its text. */
-    private static final Pattern REASON =
-            Pattern.compile("(?:^|, which an operator )paused(?:$|[:;] )");
+    private static final Pattern REASON = Pattern.compile("paused(?:$|[:;] )");
+
+    private static final Pattern CARRIED_REASON =
+            Pattern.compile(
+                    "(?:^|; )it still has the change of rollout [0-9a-f-]{36}, which an operator paused(?:$|[:;] )");
 
     public Value.Mapping annotate(Value.Mapping annotations) {
         Map<String, Value> entries = new LinkedHashMap<>(annotations.entries());
@@ -29,8 +32,14 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
 
     /** Whether an operator's pause, its own or an earlier rollout's, holds the rollout now. */
     public static boolean holds(Rollout rollout) {
+        String reason = rollout.state().reason();
+        // The reason of an automatic pause can quote a collector's log, so the words are not
+        // enough.
+        boolean isCarried =
+                rollout.annotations().entries().containsKey(CARRIED_FROM)
+                        && CARRIED_REASON.matcher(reason).find();
         return rollout.state().status() == RolloutStatus.PAUSED
-                && REASON.matcher(rollout.state().reason()).find();
+                && (isCarried || REASON.matcher(reason).lookingAt());
     }
 
     /** The status reason of the rollout that takes the pause over. */

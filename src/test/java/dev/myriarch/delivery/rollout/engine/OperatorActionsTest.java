@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.rollout.engine;
 
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import static dev.myriarch.delivery.rollout.OperatorAction.ABORT;
 import static dev.myriarch.delivery.rollout.OperatorAction.APPROVE;
 import static dev.myriarch.delivery.rollout.OperatorAction.PAUSE;
@@ -73,6 +75,37 @@ class OperatorActionsTest {
                 each.refusal().ifPresent(text -> assertThat(text).isNotBlank());
             }
         }
+    }
+
+    @Test
+    void aLogMessageInAFindingDoesNotPassForAnOperatorsPause() {
+        Rollout paused = failedCanary().view(_ -> true).rollout();
+        String reason =
+                "logs a new error: x; "
+                        + new OperatorPause(paused.id(), "a", paused.id(), "paused")
+                                .carriedReason();
+        Rollout.State state =
+                new Rollout.State(
+                        RolloutStatus.PAUSED,
+                        reason,
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        RolloutLab.START);
+
+        assertThat(
+                        OperatorPause.holds(
+                                new Rollout(
+                                        paused.id(),
+                                        paused.change(),
+                                        paused.request(),
+                                        paused.policy(),
+                                        paused.annotations(),
+                                        state,
+                                        paused.waves(),
+                                        paused.analysis())))
+                .isFalse();
     }
 
     @Test
