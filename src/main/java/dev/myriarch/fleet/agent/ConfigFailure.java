@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.agent;
 
+import java.util.stream.Stream;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
 
@@ -18,7 +19,11 @@ public record ConfigFailure(ConfigHash hash, String error, Instant at) {
      * nothing about the configuration.
      */
     public static boolean isValidationTimeout(String error) {
-        return error.contains(VALIDATION_KILLED);
+        // The collector's output follows the supervisor's words, and can quote the configuration.
+        int killed = error.indexOf(VALIDATION_KILLED);
+        return killed >= 0
+                && Stream.of("config validation failed: ", CrashLog.SEPARATOR)
+                        .noneMatch(error.substring(0, killed)::contains);
     }
 
     /** The collector's own last error; empty when the agent gave none. */

@@ -344,7 +344,11 @@ class OperatorRequestPgTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"signal: killed, 1 3 7, more CPU", "exit status 1, '', does not show"})
+    @CsvSource({
+        "signal: killed, 1 3 7, more CPU",
+        "exit status 1, '', does not show",
+        "'exit status 1, output: config validation failed: signal: killed', '', ''"
+    })
     void onlyAValidationThatTimedOutIsOfferedAgain(String exit, String minutes, String advice) {
         OpampConversation conversation = connect();
         ConfigHash wanted = harness.render("a: 1\n");
