@@ -90,6 +90,7 @@ export const WORDS: Record<string, Words> = {
   'saved_filter.create': ['saved a filter', 'save a filter'],
   'saved_filter.delete': ['deleted a saved filter', 'delete a saved filter'],
   'system.require_admission': ['required admission after a restore', 'require admission'],
+  'system.review_restore': ['reviewed a restored backup', 'review a restored backup'],
   'system.drop_old_offers': ['dropped the offers of a backup', 'drop the offers of a backup'],
   'system.read_only': ['stopped or allowed all changes', 'stop or allow all changes'],
   'audit.continue': ['resumed the audit log; earlier entries may be missing', 'continue', ''],

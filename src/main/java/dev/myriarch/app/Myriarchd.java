@@ -1,5 +1,6 @@
 package dev.myriarch.app;
 
+import dev.myriarch.app.cli.ReviewRestoreCommand;
 import dev.myriarch.app.cli.AuthCommand;
 import dev.myriarch.app.cli.DropOldOffersCommand;
 import dev.myriarch.app.cli.HealthcheckCommand;
@@ -41,6 +42,7 @@ public final class Myriarchd {
                     ServeCommand.class,
                     DevCommand.class,
                     MigrateCommand.class,
+                    ReviewRestoreCommand.class,
                     StopChangesCommand.class,
                     RequireAdmissionCommand.class,
                     DropOldOffersCommand.class,

@@ -1,5 +1,6 @@
 package dev.myriarch.released;
 
+import dev.myriarch.platform.auth.token.Tokens;
 import static dev.myriarch.testing.ApiClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,14 +80,23 @@ final class RestoreServerTest {
                 "--no-privileges",
                 "--dbname=" + Build.dsn(restored),
                 "backup");
-        myriarchd("stop-changes", "--reason", "restore");
-        assertThat(myriarchd("require-admission", "--revocations", work.resolve("log").toString()))
-                .contains(
-                        "collector of stolen: revoked",
-                        "updater of retired: decommissioned",
-                        "payments: cleared the connection request");
+        assertUnsignedTextNeedsTheBackupsConfirmation();
 
         try (ServerProcess server = start(restored)) {
+            assertThat(
+                            myriarchd(
+                                    "review-restore",
+                                    "--log",
+                                    work.resolve("log").toString(),
+                                    "--complete",
+                                    "yes"))
+                    .contains(
+                            "collector of stolen: revoked",
+                            "updater of retired: decommissioned",
+                            "payments: cleared the connection request");
+            server.await(
+                    "the replica has left the hold",
+                    () -> host("unchanged").secretsStatus(server) == 401);
             assertListed(server);
             admitInBulk(server);
             admitById(server);
@@ -137,6 +147,25 @@ final class RestoreServerTest {
                 .contains("warning: no revocation", end + " the secrets rollout");
 
         assertThat(rollouts.findLive("payments", RolloutKind.SECRETS)).isEmpty();
+    }
+
+    private void assertUnsignedTextNeedsTheBackupsConfirmation() throws IOException {
+        String line =
+                "12:00:00.000 INFO app: revocation of credential %.16s: revoked, collector %s";
+        Path log =
+                Files.write(
+                        work.resolve("text-log"),
+                        List.of(
+                                line.formatted(
+                                        Tokens.hash(host("stolen").credential()),
+                                        host("stolen").collector().id()),
+                                line.formatted(
+                                        "0".repeat(16), host("unchanged").collector().id())));
+        assertThat(myriarchd("review-restore", "--dry-run", "--log", log.toString()))
+                .contains(
+                        "collector of stolen: revoked",
+                        "myrctl agent revoke " + host("unchanged").collector().id())
+                .doesNotContain("collector of unchanged");
     }
 
     private void beforeBackup(ServerProcess server) {

@@ -1,5 +1,6 @@
 package dev.myriarch.app.cli;
 
+import dev.myriarch.app.restore.OldRequests;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.delivery.rollout.pg.OldOffersPg;
 import dev.myriarch.fleet.gitops.pg.GitopsStorePg;

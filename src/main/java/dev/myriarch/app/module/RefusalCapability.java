@@ -1,11 +1,12 @@
 package dev.myriarch.app.module;
 
+import dev.myriarch.app.observe.LogSetup;
+import dev.myriarch.app.restore.RevocationLogger;
 import dev.myriarch.fleet.refusal.HostAdmissions;
 import dev.myriarch.fleet.refusal.RefusalRecorder;
 import dev.myriarch.fleet.refusal.api.RefusalHandlers;
 import dev.myriarch.fleet.refusal.pg.RefusalStorePg;
 import dev.myriarch.fleet.refusal.pg.RefusalWriterPg;
-import dev.myriarch.fleet.refusal.pg.RevocationFeedPg;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.auth.pg.EnrollmentTokenStorePg;
@@ -22,19 +23,27 @@ import java.util.function.BooleanSupplier;
 
 /** Lists and admits refused hosts, and logs revocations for a later restore. */
 public final class RefusalCapability implements Capability {
-    private static final Logger LOG = System.getLogger("dev.myriarch.app");
+    /** {@link LogSetup} keeps this logger on at every log level. */
+    private static final Logger LOG = System.getLogger("dev.myriarch.app.revocations");
+
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 
     private final Core core;
     private final BooleanSupplier readOnly;
     private final RefusalRecorder recorder;
-    private final RevocationFeedPg revocations;
+    private final RevocationLogger revocations;
 
-    public RefusalCapability(Core core, RefusalRecorder recorder, BooleanSupplier readOnly) {
+    public RefusalCapability(
+            Core core, RefusalRecorder recorder, BooleanSupplier readOnly, boolean isProduction) {
         this.core = core;
         this.recorder = recorder;
         this.readOnly = readOnly;
-        revocations = new RevocationFeedPg(core.database());
+        revocations =
+                new RevocationLogger(
+                        core.database(),
+                        core.clock(),
+                        isProduction,
+                        line -> LOG.log(Level.INFO, line));
     }
 
     @Override
@@ -55,16 +64,12 @@ public final class RefusalCapability implements Capability {
     @Override
     public void start(JobRunner jobs) {
         jobs.start(Job.everywhere("refused-hosts", INTERVAL, () -> recorder.flush(this::write)));
-        jobs.start(Job.everywhere("revocation-log", INTERVAL, this::logRevocations));
+        jobs.start(Job.everywhere("revocation-log", INTERVAL, revocations::poll));
     }
 
     private List<String> write(RefusalRecorder.Batch batch) {
         return core.database()
                 .inTransaction(
                         each -> new RefusalWriterPg(each).write(batch, readOnly.getAsBoolean()));
-    }
-
-    private void logRevocations() {
-        revocations.next(core.clock().instant()).forEach(each -> LOG.log(Level.INFO, each.line()));
     }
 }

@@ -17,6 +17,7 @@ public final class LogSetup {
     // java.util.logging keeps loggers weakly; without this the root's settings could be lost.
     private static final Logger ROOT = Logger.getLogger("");
     private static final Logger DRIVER = Logger.getLogger("org.postgresql");
+    private static final Logger REVOCATIONS = Logger.getLogger("dev.myriarch.app.revocations");
 
     private LogSetup() {}
 
@@ -33,6 +34,8 @@ public final class LogSetup {
         }
         ROOT.addHandler(handler);
         ROOT.setLevel(level);
+        // A restore needs these records, so no log level turns them off.
+        REVOCATIONS.setLevel(Level.INFO);
         ShutdownSafeLogManager.keepHandlers();
         // Libraries are quieter than we are: their details are not what an operator looks for.
         DRIVER.setLevel(Level.WARNING);

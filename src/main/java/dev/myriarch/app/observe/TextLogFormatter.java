@@ -36,7 +36,13 @@ public final class TextLogFormatter extends Formatter {
         if (entry.getThrown() != null) {
             StringWriter trace = new StringWriter();
             entry.getThrown().printStackTrace(new PrintWriter(trace, true));
-            line.append(trace);
+            // Without the margin, a line of an exception's message could pass for an entry.
+            trace.toString()
+                    .lines()
+                    .forEach(each ->
+                            line.append(each.startsWith("\tat ") ? "" : "\t> ")
+                                    .append(each)
+                                    .append('\n'));
         }
         return ControlCharacters.escape(line.toString());
     }

@@ -197,7 +197,10 @@ public final class Server {
                         hostSecrets,
                         new EnrollmentCapability(core),
                         new RefusalCapability(
-                                core, auth.agents().recorder(), readOnly.readOnly()::isOn),
+                                core,
+                                auth.agents().recorder(),
+                                readOnly.readOnly()::isOn,
+                                settings.auth().developmentUsers().isEmpty()),
                         replicas,
                         new SystemCapability(
                                 settings,

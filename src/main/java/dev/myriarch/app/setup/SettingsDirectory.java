@@ -21,13 +21,13 @@ import java.util.TreeMap;
  *
  * @param isForUnit whether systemd passes the secrets to the server as credentials
  */
-record SettingsDirectory(Path root, boolean isForUnit) {
+public record SettingsDirectory(Path root, boolean isForUnit) {
     static final Path OF_UNIT = Path.of("/etc/myriarch");
 
     private static final String SECRETS = "secrets/";
     private static final String CREDENTIALS = "/run/credentials/myriarchd.service/secrets_";
 
-    static SettingsDirectory at(Path directory) {
+    public static SettingsDirectory at(Path directory) {
         Path root = directory.toAbsolutePath().normalize();
         return new SettingsDirectory(root, root.equals(OF_UNIT));
     }
@@ -52,7 +52,7 @@ record SettingsDirectory(Path root, boolean isForUnit) {
     }
 
     /** Replaces the paths of credentials, which exist only while the service runs. */
-    String withStoredPaths(String settings) {
+    public String withStoredPaths(String settings) {
         return settings.replace(CREDENTIALS, root + "/" + SECRETS);
     }
 

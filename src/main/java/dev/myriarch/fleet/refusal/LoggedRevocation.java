@@ -1,10 +1,10 @@
 package dev.myriarch.fleet.refusal;
 
+import java.util.regex.Matcher;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A revocation as a line of the server's log, which outlasts the database. Later releases must be
@@ -14,9 +14,12 @@ import java.util.stream.Stream;
  * @param collector empty for an enrollment token, and for a host that never connected
  */
 public record LoggedRevocation(String fingerprint, Cause cause, Optional<AgentId> collector) {
+    public static final String PREFIX = "revocation of credential ";
+
     private static final Pattern LINE =
             Pattern.compile(
-                    "revocation of credential ([0-9a-f]{16}): (revoked|decommissioned|ended), collector ([0-9a-f-]{36}|none)");
+                    PREFIX
+                            + "([0-9a-f]{16}): (revoked|decommissioned|ended), collector ([0-9a-f-]{36}|none)");
 
     /** What was revoked. */
     public enum Cause {
@@ -40,19 +43,23 @@ public record LoggedRevocation(String fingerprint, Cause cause, Optional<AgentId
     }
 
     public String line() {
-        return "revocation of credential %s: %s, collector %s"
-                .formatted(
-                        fingerprint, cause.text(), collector.map(AgentId::toString).orElse("none"));
+        return PREFIX
+                + "%s: %s, collector %s"
+                        .formatted(
+                                fingerprint,
+                                cause.text(),
+                                collector.map(AgentId::toString).orElse("none"));
     }
 
-    /** Ignores what the log's format puts around the message. */
-    public static Stream<LoggedRevocation> findIn(String line) {
-        return LINE.matcher(line)
-                .results()
-                .map(found ->
+    /** Empty unless the whole message is a revocation. */
+    public static Optional<LoggedRevocation> parse(String message) {
+        Matcher found = LINE.matcher(message);
+        return found.matches()
+                ? Optional.of(
                         new LoggedRevocation(
                                 found.group(1),
                                 Cause.of(found.group(2)),
-                                AgentId.parse(found.group(3))));
+                                AgentId.parse(found.group(3))))
+                : Optional.empty();
     }
 }

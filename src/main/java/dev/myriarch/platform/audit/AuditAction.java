@@ -156,6 +156,7 @@ public enum AuditAction {
             "system.read_only",
             "system",
             "A user stopped all agent changes, or allowed changes again."),
+    REVIEW_RESTORE("system.review_restore", "system", "A user reviewed a restored backup."),
     REQUIRE_ADMISSION(
             "system.require_admission",
             "system",

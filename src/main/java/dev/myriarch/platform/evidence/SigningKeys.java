@@ -148,6 +148,19 @@ public final class SigningKeys {
         return change().published().getFirst().key();
     }
 
+    /** The public keys, the newest first. Creates and changes none, whatever the settings say. */
+    public List<VerificationKey> published() {
+        return store.find(KEY).stream()
+                .flatMap(bytes -> Ring.read(bytes).published().stream())
+                .map(Published::key)
+                .toList();
+    }
+
+    /** False if the key is in a file, and before the first key is created. */
+    public boolean isPrivateKeyStored() {
+        return store.find(KEY).flatMap(bytes -> Ring.read(bytes).stored()).isPresent();
+    }
+
     /** Every public key, the newest first, as PEM with a line for people before each. */
     public String pem() {
         StringBuilder pem = new StringBuilder();

@@ -19,7 +19,7 @@ public record VerificationKey(PublicKey key) {
         return Sha256.hex(key.getEncoded());
     }
 
-    String pem() {
+    public String pem() {
         return Pem.write(LABEL, key.getEncoded());
     }
 

@@ -1,4 +1,4 @@
-package dev.myriarch.app.cli;
+package dev.myriarch.app.restore;
 
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.delivery.hostconnection.ConnectionRequest;
@@ -23,13 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Ends the requests of a restored backup, which hosts may have completed and left behind since. */
-final class OldRequests {
-    private static final String REASON = "the database was restored from a backup";
+public final class OldRequests {
+    static final String REASON = "the database was restored from a backup";
 
     private OldRequests() {}
 
     /** Returns since when changes are stopped. */
-    static Instant requireStopped(Database open) {
+    public static Instant requireStopped(Database open) {
         ReadOnly stopped = new ReadOnlyStorePg(open, InstantSource.system()).read();
         if (!stopped.enabled()) {
             throw new StartupException(
@@ -39,7 +39,7 @@ final class OldRequests {
     }
 
     /** Returns a line for each request and rollout from before that time that it ended. */
-    static List<String> drop(Database open, Instant before) {
+    public static List<String> drop(Database open, Instant before) {
         InstantSource clock = InstantSource.system();
         List<String> lines = new ArrayList<>();
         ConnectionRequests requests =

@@ -1,0 +1,199 @@
+package dev.myriarch.app.cli;
+
+import java.time.InstantSource;
+import java.util.stream.Stream;
+import java.util.Map;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine;
+import dev.myriarch.app.restore.RestoreReview;
+import picocli.CommandLine.Command;
+import dev.myriarch.platform.hold.RestoreHold;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import java.util.ArrayList;
+import picocli.CommandLine.Mixin;
+import java.util.Locale;
+import dev.myriarch.app.restore.RevocationLog;
+import java.util.Objects;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.List;
+import dev.myriarch.app.restore.ReviewReport;
+import java.time.Instant;
+import java.io.Console;
+import dev.myriarch.lib.db.Database;
+
+/** The command line of {@link RestoreReview}. Its output must be enough without the manual. */
+@Command(
+        name = "review-restore",
+        description = {
+            "Makes a restored database safe to use, and ends the server's hold. Replicas may be running.",
+            "It repeats the revocations in the log, ends all sessions, rotates the signing key, stops changes, and refuses hosts until you admit them."
+        },
+        mixinStandardHelpOptions = true)
+public final class ReviewRestoreCommand implements Callable<Integer> {
+    private static final int NEEDS_ANSWER = 2;
+
+    private static final String CHOICES =
+            """
+            myriarchd: nothing was changed. A backup lacks later revocations, which the server's log has. Choose one:
+
+            You have the log since the backup (for pods, export it from your log store):
+              journalctl -u myriarchd >myriarchd.log
+              myriarchd review-restore%1$s --log myriarchd.log
+            The log is lost. This revokes all API tokens:
+              myriarchd review-restore%1$s --no-log
+            You stopped all replicas before you made the dump, so it lacks nothing:
+              myriarchd review-restore%1$s --planned-move
+
+            Add --dry-run to see the result first.
+            """;
+
+    private static final String QUESTION =
+            "Does the log cover all the time since the backup in which a replica ran? With no, all API tokens are revoked.";
+
+    private static final String NEXT_STEPS =
+            """
+
+            Next, with the replicas running, and after myrctl login:
+              1. Wait a few minutes, and look for hosts that should be gone: myrctl host refused
+              2. Admit the others, and wait until they are online: myrctl host admit --all
+              3. Repeat the pauses, aborts and fleet limits since the backup, and revert in Git what you reverted with a pin.
+              4. Wait until all secrets are published: myrctl get host-secrets
+              5. Keep hosts from going back to the backup's state: myriarchd drop-old-offers%s
+              6. myrctl system allow-changes
+            """;
+
+    @Mixin private SettingsDatabase database = new SettingsDatabase();
+
+    @Option(
+            names = "--log",
+            paramLabel = "FILE",
+            description = "The replicas' log since the backup; - is standard input. Repeatable.")
+    private List<Path> logs = new ArrayList<>();
+
+    @Option(
+            names = "--complete",
+            paramLabel = "yes|no",
+            description = "Answers this question in advance: " + QUESTION)
+    private @Nullable String complete;
+
+    @Option(names = "--no-log", description = "The log is lost: revokes all API tokens.")
+    private boolean hasNoLog;
+
+    @Option(
+            names = "--planned-move",
+            description =
+                    "Only ends the hold. For a dump that was made after all replicas had stopped.")
+    private boolean isPlannedMove;
+
+    @Option(names = "--dry-run", description = "Shows the result, and changes nothing.")
+    private boolean isDryRun;
+
+    @Spec private @Nullable CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        if (Stream.of(!logs.isEmpty(), hasNoLog, isPlannedMove).filter(given -> given).count()
+                != 1) {
+            CHOICES.formatted(database.option()).lines().forEach(commandLine().getErr()::println);
+            return NEEDS_ANSWER;
+        }
+        if (complete != null && (logs.isEmpty() || answer(complete).isEmpty())) {
+            throw new CommandLine.ParameterException(
+                    commandLine(), "--complete takes yes or no, and needs --log");
+        }
+        return database.use(this::review);
+    }
+
+    private int review(Database open) {
+        InstantSource clock = InstantSource.system();
+        database.requireCurrentSchema();
+        RestoreReview review = RestoreReview.begin(open, clock, isDryRun);
+        print(
+                review.hold()
+                        .map(hold -> "the database was restored: " + hold.evidence().text())
+                        .orElse(
+                                "the server is not on hold: it did not detect the restore, or the restore was reviewed before"));
+        if (isPlannedMove) {
+            print(review.confirmPlannedMove());
+            return 0;
+        }
+        RevocationLog log = RevocationLog.read(logs, open, clock);
+        log.coverage().lines().forEach(this::print);
+        log.warning().ifPresent(this::print);
+        Optional<Boolean> isComplete =
+                hasNoLog
+                        ? Optional.of(false)
+                        : isComplete(
+                                log.coverage()
+                                        .defect(
+                                                review.hold()
+                                                        .map(RestoreHold::since)
+                                                        .orElse(Instant.MAX)));
+        if (isComplete.isEmpty()) {
+            return NEEDS_ANSWER;
+        }
+        print(review.review(log, isComplete.get()));
+        if (!isDryRun) {
+            NEXT_STEPS.formatted(database.option()).lines().forEach(this::print);
+        }
+        return 0;
+    }
+
+    /** Empty if the user has to run the command again; the reason is printed. */
+    private Optional<Boolean> isComplete(Optional<String> defect) {
+        defect.ifPresent(each -> print("the log is incomplete: " + each));
+        Optional<Boolean> given =
+                Optional.ofNullable(complete).flatMap(ReviewRestoreCommand::answer);
+        if (isDryRun && given.isEmpty()) {
+            print("this dry run assumes --complete " + (defect.isEmpty() ? "yes" : "no"));
+            return Optional.of(defect.isEmpty());
+        }
+        Optional<Boolean> answer =
+                defect.isPresent()
+                        ? given.filter(yes -> !yes)
+                        : given.or(ReviewRestoreCommand::askAtTerminal);
+        if (answer.isEmpty()) {
+            commandLine()
+                    .getErr()
+                    .println(
+                            "myriarchd: nothing was changed. "
+                                    + (defect.isPresent()
+                                            ? "Give the whole log from the backup on, or add --complete no, which also revokes all API tokens."
+                                            : QUESTION + " Add --complete yes or --complete no."));
+        }
+        return answer;
+    }
+
+    private static Optional<Boolean> askAtTerminal() {
+        return Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .map(console -> console.readLine("%s [yes/no] ", QUESTION))
+                .flatMap(ReviewRestoreCommand::answer);
+    }
+
+    private static Optional<Boolean> answer(String text) {
+        return Optional.ofNullable(
+                Map.of("yes", true, "no", false).get(text.strip().toLowerCase(Locale.ROOT)));
+    }
+
+    private void print(ReviewReport report) {
+        print(isDryRun ? "\nDry run, nothing was changed. The result would be:" : "\nDone:");
+        report.changes().forEach(line -> print("  " + line));
+        if (!report.decisions().isEmpty()) {
+            print("\nDecide:");
+            report.decisions().forEach(line -> print("  - " + line));
+        }
+    }
+
+    private void print(String line) {
+        commandLine().getOut().println(line);
+    }
+
+    private CommandLine commandLine() {
+        return Objects.requireNonNull(spec).commandLine();
+    }
+}

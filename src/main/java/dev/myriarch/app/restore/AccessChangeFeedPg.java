@@ -1,0 +1,107 @@
+package dev.myriarch.app.restore;
+
+import java.time.InstantSource;
+import java.util.Set;
+import java.time.Duration;
+import dev.myriarch.platform.evidence.SigningKeys;
+import java.util.Optional;
+import java.util.List;
+import java.time.Instant;
+import dev.myriarch.lib.db.Jdbc;
+import java.util.UUID;
+import dev.myriarch.platform.auth.pg.UserStorePg;
+import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+
+/** Follows the audit log for changes of tokens, users and the signing key. Confined to one job. */
+final class AccessChangeFeedPg {
+    /** Covers what changed while this replica was not running. */
+    private static final Duration LOOK_BACK = Duration.ofDays(1);
+
+    /** Covers transactions that commit late, and clocks that differ. */
+    private static final Duration OVERLAP = Duration.ofMinutes(10);
+
+    private static final String EVENTS =
+            """
+            SELECT id, at, action, target_id, details -> 'keepEnrollmentTokens' IS NOT NULL AS keeps FROM audit_events
+            WHERE at > ? AND result = 'success'
+              AND action IN ('api_token.revoke', 'enrollment_token.update', 'user.update', 'signing_key.rotate')
+              AND (action <> 'enrollment_token.update' OR details -> 'expiresAt' IS NOT NULL)
+            ORDER BY id
+            """;
+
+    private final Jdbc jdbc;
+    private final InstantSource clock;
+    private Optional<Instant> lastRead = Optional.empty();
+    private Set<Event> seen = Set.of();
+
+    private record Event(
+            long id, Instant at, String action, String target, boolean keepsEnrollmentTokens) {}
+
+    AccessChangeFeedPg(Jdbc jdbc, InstantSource clock) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    /** Those since the last call that succeeded. */
+    List<AccessChange> next(Instant now) {
+        Instant since = lastRead.map(last -> last.minus(OVERLAP)).orElse(now.minus(LOOK_BACK));
+        List<Event> events =
+                jdbc.list(
+                        EVENTS,
+                        parameters -> parameters.instant(since),
+                        row ->
+                                new Event(
+                                        row.bigint("id"),
+                                        row.instant("at"),
+                                        row.text("action"),
+                                        row.text("target_id"),
+                                        row.bool("keeps")));
+        List<AccessChange> changes =
+                events.stream()
+                        .filter(each -> !seen.contains(each))
+                        .flatMap(each -> change(each).stream())
+                        .toList();
+        seen = Set.copyOf(events);
+        lastRead = Optional.of(now);
+        return changes;
+    }
+
+    private Optional<AccessChange> change(Event event) {
+        return switch (event.action()) {
+            case "api_token.revoke" ->
+                    id(event)
+                            .map(id ->
+                                    new AccessChange.ApiTokenRevoked(
+                                            event.at(), id, event.keepsEnrollmentTokens()));
+            case "enrollment_token.update" ->
+                    id(event).map(id -> new AccessChange.EnrollmentTokenExpired(event.at(), id));
+            case "user.update" ->
+                    id(event)
+                            .flatMap(new UserStorePg(jdbc)::find)
+                            .map(user ->
+                                    new AccessChange.UserChanged(
+                                            event.at(),
+                                            user.identity(),
+                                            user.rights(),
+                                            new RestoredAccessPg(jdbc).isRoleManual(user.id()),
+                                            user.disabled(),
+                                            user.refused()));
+            default ->
+                    new SigningKeys(new KeyValueStorePg(jdbc, clock), clock, Optional.empty())
+                            .published().stream()
+                                    .filter(key -> key.id().equals(event.target()))
+                                    .findFirst()
+                                    .map(key ->
+                                            new AccessChange.SigningKeyRotated(event.at(), key));
+        };
+    }
+
+    /** An event without an ID changed nothing, and must not stop the feed. */
+    private static Optional<UUID> id(Event event) {
+        try {
+            return Optional.of(UUID.fromString(event.target()));
+        } catch (IllegalArgumentException notAnId) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.myriarch.app.restore;
+
+import java.util.regex.Pattern;
+import java.io.InputStreamReader;
+import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.io.InputStream;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.util.zip.GZIPInputStream;
+import java.io.Reader;
+import java.util.function.Consumer;
+import dev.myriarch.app.settings.StartupException;
+
+/**
+ * Reads the lines of an exported log: plain or gzip, in UTF-8 or, as PowerShell saves it, UTF-16.
+ */
+final class LogFile {
+    private static final int MAX_LINE_LENGTH = 1 << 20;
+    private static final char BYTE_ORDER_MARK = 0xFEFF;
+    private static final char NO_BREAK_SPACE = 0xA0;
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*+m");
+
+    private LogFile() {}
+
+    /**
+     * Skips a line that is too long to be a revocation.
+     *
+     * @param file {@code -} is standard input
+     */
+    static void read(Path file, Consumer<String> lines) {
+        try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file);
+                Reader reader = decode(new BufferedInputStream(in))) {
+            split(reader, lines);
+        } catch (IOException e) {
+            throw new StartupException(
+                    "cannot read the log %s; nothing was changed".formatted(file), e);
+        }
+    }
+
+    private static Reader decode(InputStream raw) throws IOException {
+        InputStream in =
+                firstTwoBytes(raw) == 0x1F8B
+                        ? new BufferedInputStream(new GZIPInputStream(raw))
+                        : raw;
+        int start = firstTwoBytes(in);
+        return new InputStreamReader(
+                in,
+                start == 0xFFFE || start == 0xFEFF
+                        ? StandardCharsets.UTF_16
+                        : StandardCharsets.UTF_8);
+    }
+
+    private static int firstTwoBytes(InputStream in) throws IOException {
+        in.mark(2);
+        int bytes = (in.read() << 8) | in.read();
+        in.reset();
+        return bytes;
+    }
+
+    private static void split(Reader reader, Consumer<String> lines) throws IOException {
+        StringBuilder line = new StringBuilder();
+        char[] buffer = new char[8192];
+        for (int count = reader.read(buffer); count >= 0; count = reader.read(buffer)) {
+            for (int i = 0; i < count; i++) {
+                if (buffer[i] == '\n') {
+                    emit(line, lines);
+                } else if (line.length() <= MAX_LINE_LENGTH
+                        && !(line.isEmpty() && buffer[i] == BYTE_ORDER_MARK)) {
+                    line.append(buffer[i]);
+                }
+            }
+        }
+        emit(line, lines);
+    }
+
+    private static void emit(StringBuilder line, Consumer<String> lines) {
+        if (!line.isEmpty() && line.length() <= MAX_LINE_LENGTH) {
+            // Terminals and browsers add these to a copied log.
+            lines.accept(
+                    COLOUR.matcher(line)
+                            .replaceAll("")
+                            .replace(NO_BREAK_SPACE, ' ')
+                            .stripTrailing());
+        }
+        line.setLength(0);
+    }
+}

@@ -1,0 +1,219 @@
+package dev.myriarch.app.restore;
+
+import java.time.InstantSource;
+import dev.myriarch.platform.audit.AuditAction;
+import java.util.Map;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.platform.hold.RestoreHold;
+import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
+import dev.myriarch.platform.hold.RestoreState;
+import dev.myriarch.platform.hold.pg.RestoreStatePg;
+import dev.myriarch.platform.system.api.ReadOnlyHandlers;
+import dev.myriarch.platform.system.pg.ReadOnlyStorePg;
+import java.util.Optional;
+import java.util.List;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.app.settings.StartupException;
+import java.time.Instant;
+import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.platform.auth.pg.HostCredentialStorePg;
+import dev.myriarch.lib.db.Database;
+import java.util.function.BiConsumer;
+import dev.myriarch.platform.system.ReadOnly;
+
+/**
+ * Makes a restored database safe to use. All changes are one transaction, and the hold ends only
+ * after it, so an interrupted review can be run again. Confined to one thread.
+ */
+public final class RestoreReview {
+    static final String ACTOR = "system";
+
+    /** Twice the time for which a replica caches sessions, API tokens and host credentials. */
+    private static final Duration CACHE_EXPIRY = Duration.ofSeconds(10);
+
+    private final Database database;
+    private final InstantSource clock;
+    private final RestoreState state;
+    private final boolean isDryRun;
+
+    /** Rolls a dry run back. */
+    private static final class Rollback extends RuntimeException {
+        private final ReviewReport report;
+
+        Rollback(ReviewReport report) {
+            super(null, null, false, false);
+            this.report = report;
+        }
+    }
+
+    private RestoreReview(
+            Database database, InstantSource clock, RestoreState state, boolean isDryRun) {
+        this.database = database;
+        this.clock = clock;
+        this.state = state;
+        this.isDryRun = isDryRun;
+    }
+
+    /**
+     * @param isDryRun whether every change is made and then rolled back
+     */
+    public static RestoreReview begin(Database database, InstantSource clock, boolean isDryRun) {
+        try {
+            return new RestoreReview(
+                    database, clock, new RestoreStatePg(database).read(), isDryRun);
+        } catch (MyriarchException e) {
+            throw new StartupException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    public Optional<RestoreHold> hold() {
+        return state.hold();
+    }
+
+    /**
+     * @param isLogComplete false: any API token may have been revoked, so the review revokes all
+     */
+    public ReviewReport review(RevocationLog log, boolean isLogComplete) {
+        return run(
+                (transaction, report) -> {
+                    Instant now = clock.instant();
+                    stopChanges(transaction, now);
+                    report.changed("stopped changes");
+                    replay(transaction, log, now, report);
+                    RestoredAccessPg access = new RestoredAccessPg(transaction);
+                    if (!isLogComplete) {
+                        new TokenReplay(transaction, now, report).revokeAll();
+                    }
+                    report.changed("ended " + Plural.of(access.endSessions(), "session"));
+                    new SigningKeyReview(transaction, now, report)
+                            .apply(log.changes(), isLogComplete);
+                    askAboutAccess(access, isLogComplete, report);
+                    audit(transaction, isLogComplete ? "complete log" : "incomplete log");
+                },
+                true);
+    }
+
+    /** The review without its precautions: it repeats only what the log has. */
+    public ReviewReport requireAdmission(RevocationLog log) {
+        return run(
+                (transaction, report) -> {
+                    Instant now = clock.instant();
+                    Instant _ = OldRequests.requireStopped(transaction);
+                    replay(transaction, log, now, report);
+                    SigningKeyReview keys = new SigningKeyReview(transaction, now, report);
+                    if (!keys.lostRotations(log.changes()).isEmpty()) {
+                        keys.apply(log.changes(), true);
+                    }
+                },
+                true);
+    }
+
+    /** For a dump that lacks nothing, because all replicas had stopped before it. */
+    public ReviewReport confirmPlannedMove() {
+        return run(
+                (transaction, report) -> {
+                    audit(transaction, "planned move");
+                    report.changed(
+                            "confirmed the planned move; hosts, tokens and sessions stay valid");
+                },
+                false);
+    }
+
+    private ReviewReport run(BiConsumer<Database, ReviewReport> steps, boolean endsCredentials) {
+        ReviewReport report;
+        try {
+            report =
+                    database.inTransaction(transaction -> {
+                        ReviewReport attempt = new ReviewReport();
+                        steps.accept(transaction, attempt);
+                        hold().ifPresent(_ -> attempt.changed("ended the hold"));
+                        if (isDryRun) {
+                            throw new Rollback(attempt);
+                        }
+                        return attempt;
+                    });
+        } catch (Rollback dryRun) {
+            return dryRun.report;
+        }
+        if (endsCredentials
+                && hold().isPresent()
+                && new RestoredAccessPg(database).hasRunningReplica()) {
+            awaitCacheExpiry();
+        }
+        if (!new RestoreStatePg(database).endHold(state)) {
+            report.ask("another review ran at the same time; the changes of both apply");
+        }
+        return report;
+    }
+
+    /** Otherwise a replica could leave the hold while it still accepts a revoked credential. */
+    private static void awaitCacheExpiry() {
+        long deadline = System.nanoTime() + CACHE_EXPIRY.toNanos();
+        while (deadline - System.nanoTime() > 0) {
+            LockSupport.parkNanos(deadline - System.nanoTime());
+        }
+    }
+
+    /**
+     * A stop that is in the backup must start anew: {@code drop-old-offers} awaits a sync after it.
+     */
+    private void stopChanges(Database transaction, Instant now) {
+        ReadOnlyStorePg stop = new ReadOnlyStorePg(transaction, clock);
+        ReadOnly before = stop.read();
+        stop.write(ReadOnly.NEVER);
+        new ReadOnlyHandlers.Stores(stop, new AuditLogPg(transaction))
+                .set(true, now, ACTOR, before.enabled() ? before.reason() : OldRequests.REASON);
+    }
+
+    private static void replay(
+            Database transaction, RevocationLog log, Instant now, ReviewReport report) {
+        new HostCredentialStorePg(transaction).lock();
+        new HostReplay(transaction, now, report).apply(log);
+        new TokenReplay(transaction, now, report).apply(log.changes());
+        new UserReplay(transaction, now, report).apply(log.changes());
+        OldRequests.drop(transaction, now).forEach(report::changed);
+    }
+
+    private void askAboutAccess(
+            RestoredAccessPg access, boolean isLogComplete, ReviewReport report) {
+        if (hold().isEmpty()) {
+            report.ask(
+                    "if a replica ran between the restore and its first review, revoked hosts and tokens worked again; rotate the secrets of myrctl get host-secrets, and read the audit log of that time");
+        }
+        if (!isLogComplete) {
+            report.ask(
+                    "hosts that you revoked or decommissioned after the backup can be listed as ready; before you admit hosts, run myrctl agent revoke HOST for each");
+            report.ask(
+                    "users that you disabled or demoted after the backup can sign in as before; repeat that on the Users page now");
+        }
+        List<String> administrators = access.administrators();
+        report.ask(
+                administrators.isEmpty()
+                        ? "the database lists no user as administrator; if none can sign in, enable auth.bootstrapAdmin in the settings"
+                        : "check the administrators on the Users page: "
+                                + String.join(", ", administrators));
+        for (RestoredAccessPg.Token token : access.validEnrollmentTokens(clock.instant())) {
+            report.ask(
+                    "if you still use the enrollment token %s and never revoked it: myrctl host admit %s"
+                            .formatted(token.name(), token.id()));
+        }
+    }
+
+    private void audit(Database transaction, String basis) {
+        new AuditLogPg(transaction)
+                .record(
+                        AuditAction.REVIEW_RESTORE.event(
+                                clock.instant(),
+                                ACTOR,
+                                "",
+                                true,
+                                Value.ofTexts(
+                                        Map.of(
+                                                "basis",
+                                                basis,
+                                                "detected",
+                                                Boolean.toString(hold().isPresent())))));
+    }
+}

@@ -1,0 +1,126 @@
+package dev.myriarch.app.restore;
+
+import java.util.stream.Collectors;
+import java.time.Instant;
+import dev.myriarch.lib.db.Jdbc;
+import java.util.UUID;
+import dev.myriarch.platform.domain.AgentId;
+import java.util.Optional;
+import java.util.Map;
+import dev.myriarch.lib.db.Row;
+import java.util.List;
+
+/** Who has access according to a restored database. Works in the caller's transaction. */
+final class RestoredAccessPg {
+    /** An event from before the oldest one was deleted by retention. */
+    private static final String HAS_USER_CHANGE =
+            """
+            SELECT EXISTS (SELECT FROM audit_events WHERE at = ? AND action = 'user.update' AND target_id = ?)
+              OR COALESCE(? < (SELECT min(at) FROM audit_events), false) AS found
+            """;
+
+    private static final String API_TOKENS =
+            """
+            SELECT id, name, created_by = 'system' AS by_server FROM api_tokens
+            WHERE revoked_at IS NULL AND (expires_at IS NULL OR expires_at > ?) ORDER BY created_at, id
+            """;
+
+    private static final String ENROLLMENT_TOKENS =
+            """
+            SELECT id, name, created_by = 'system' AS by_server FROM enrollment_tokens
+            WHERE parent_id IS NULL AND revoked_at IS NULL AND (expires_at IS NULL OR expires_at > ?) ORDER BY name, id
+            """;
+
+    private static final String ADMINISTRATORS =
+            "SELECT display_name FROM users WHERE role = 'admin' AND NOT disabled AND NOT refused ORDER BY display_name";
+
+    private static final String COLLECTORS =
+            """
+            SELECT left(c.token_hash, 16) AS fingerprint, h.collector_id
+            FROM enrollment_tokens c JOIN enrolled_hosts h ON h.id = c.host_id
+            WHERE left(c.token_hash, 16) = ANY (?) AND h.collector_id IS NOT NULL
+            """;
+
+    private final Jdbc jdbc;
+
+    /**
+     * @param isByServer for an API token: whether it is that of the settings
+     */
+    record Token(UUID id, String name, boolean isByServer) {}
+
+    RestoredAccessPg(Jdbc jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** Returns how many sessions there were. */
+    int endSessions() {
+        return jdbc.update("DELETE FROM sessions", Jdbc.Binder.NONE);
+    }
+
+    boolean hasRunningReplica() {
+        return jdbc.one(
+                        "SELECT id FROM replicas WHERE heartbeat_at > clock_timestamp() - interval '5 minutes' LIMIT 1",
+                        Jdbc.Binder.NONE,
+                        row -> row.text("id"))
+                .isPresent();
+    }
+
+    boolean isRoleManual(UUID user) {
+        return jdbc.one(
+                        "SELECT role_by_hand FROM users WHERE id = ?",
+                        parameters -> parameters.uuid(user),
+                        row -> row.bool("role_by_hand"))
+                .orElse(false);
+    }
+
+    /** Whether the database already contains the change of that time. */
+    boolean hasUserChange(UUID user, Instant at) {
+        return jdbc.one(
+                        HAS_USER_CHANGE,
+                        parameters -> parameters.instant(at).text(user.toString()).instant(at),
+                        row -> row.bool("found"))
+                .orElseThrow();
+    }
+
+    List<Token> validApiTokens(Instant now) {
+        return jdbc.list(
+                API_TOKENS, parameters -> parameters.instant(now), RestoredAccessPg::token);
+    }
+
+    /** Includes those that await admission. */
+    List<Token> validEnrollmentTokens(Instant now) {
+        return jdbc.list(
+                ENROLLMENT_TOKENS, parameters -> parameters.instant(now), RestoredAccessPg::token);
+    }
+
+    List<String> administrators() {
+        return jdbc.list(ADMINISTRATORS, Jdbc.Binder.NONE, row -> row.text("display_name"));
+    }
+
+    /** The collector of each host credential, by fingerprint. */
+    Map<String, AgentId> collectors(List<String> fingerprints) {
+        return jdbc
+                .list(
+                        COLLECTORS,
+                        parameters -> parameters.texts(fingerprints),
+                        row ->
+                                Map.entry(
+                                        row.text("fingerprint"),
+                                        new AgentId(row.uuid("collector_id"))))
+                .stream()
+                .collect(
+                        Collectors.toMap(
+                                Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first));
+    }
+
+    Optional<String> hostName(AgentId agent) {
+        return jdbc.one(
+                "SELECT host_name FROM agents WHERE id = ?",
+                parameters -> parameters.uuid(agent.uuid()),
+                row -> row.text("host_name"));
+    }
+
+    private static Token token(Row row) {
+        return new Token(row.uuid("id"), row.text("name"), row.bool("by_server"));
+    }
+}

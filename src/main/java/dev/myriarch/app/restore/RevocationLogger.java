@@ -1,0 +1,66 @@
+package dev.myriarch.app.restore;
+
+import java.util.Objects;
+import java.time.InstantSource;
+import dev.myriarch.lib.db.Jdbc;
+import java.time.Instant;
+import java.security.SecureRandom;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+import dev.myriarch.fleet.refusal.pg.RevocationFeedPg;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.HexFormat;
+
+/**
+ * Logs the revocations of all replicas and commands, so that they outlast the database. It reads
+ * them from the database, so one replica's log is enough while that replica runs. Confined to one
+ * job.
+ */
+public final class RevocationLogger {
+    /** Shows that the log covers a time without revocations. */
+    static final String CHECKPOINT = "revocation log checkpoint";
+
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
+
+    private final Jdbc database;
+    private final InstantSource clock;
+    private final Consumer<String> log;
+    private final RevocationFeedPg credentials;
+    private final AccessChangeFeedPg changes;
+    private final String process = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+    private @Nullable RecordSigner signer;
+    private long number;
+    private Instant nextCheckpoint;
+
+    public RevocationLogger(
+            Jdbc database, InstantSource clock, boolean writesCheckpoints, Consumer<String> log) {
+        this.database = database;
+        this.clock = clock;
+        this.log = log;
+        credentials = new RevocationFeedPg(database);
+        changes = new AccessChangeFeedPg(database, clock);
+        nextCheckpoint = writesCheckpoints ? Instant.MIN : Instant.MAX;
+    }
+
+    /** Logs what is new since the last call. */
+    public void poll() {
+        if (signer == null) {
+            signer = RecordSigner.of(database, clock);
+        }
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        credentials.next(now).forEach(each -> write(each.line(), now));
+        changes.next(now).forEach(each -> write(AccessChangeFormat.write(each), now));
+        if (!now.isBefore(nextCheckpoint)) {
+            write(CHECKPOINT, now);
+            nextCheckpoint = now.plus(CHECKPOINT_INTERVAL);
+        }
+    }
+
+    private void write(String body, Instant now) {
+        number++;
+        log.accept(
+                Objects.requireNonNull(signer)
+                        .sign(body, new RecordSigner.Position(process, number, now)));
+    }
+}
