@@ -18,13 +18,20 @@ rotate_log() {
 
 has_storage_crash() {
   tail -c 65536 "$log" |
-    grep -Eaq '^go\.etcd\.io/bbolt[./]|^Error: .*: (invalid database|checksum error|file size too small)'
+    grep -Eaq '^go\.etcd\.io/bbolt[./]|^Error: .*: (invalid database|checksum error|file size too small|incompatible value)'
+}
+
+# The log can contain any sender's text, so it never stops a collector that runs. The supervisor's
+# only children are the collector and this script.
+collector_runs() {
+  grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | grep -qv "^/proc/$$/"
 }
 
 while sleep "$3" && kill -0 "$1" 2>/dev/null; do
   [ -f "$log" ] || continue
   # At most every ten minutes, so that a fault which the check cannot repair stays visible.
-  if has_storage_crash && [ -z "$(find "$restarted" -mmin -10 2>/dev/null)" ] && touch "$restarted"; then
+  if has_storage_crash && ! collector_runs "$1" &&
+    [ -z "$(find "$restarted" -mmin -10 2>/dev/null)" ] && touch "$restarted"; then
     echo 'the collector has exited on a damaged file of file_storage; restarting the service to check the files'
     kill -INT "$1"
     exit

@@ -1,5 +1,7 @@
 package dev.myriarch.updater;
 
+import java.io.File;
+import dev.myriarch.lib.base.output.ControlCharacters;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.updater.install.IoErrors;
 import dev.myriarch.updater.storage.DamagedFiles;
@@ -61,6 +63,12 @@ final class CheckStorageCommand implements Callable<Integer> {
                 StorageCheck.Result result =
                         StorageCheck.run(directory, Instant.now(), out::println);
                 out.printf("checked %s in %s%n", Plural.of(result.checked(), "file"), directory);
+                // Not in the service, which runs the check before every start.
+                if (supervisorDirectory == null
+                        && result.checked() > 0
+                        && result.passed().size() == result.checked()) {
+                    printCommands(result.passed(), out);
+                }
                 setAside.addAll(result.setAside());
                 failed += result.failed();
             } catch (IOException e) {
@@ -72,5 +80,20 @@ final class CheckStorageCommand implements Callable<Integer> {
             DamagedFiles.write(supervisorDirectory, setAside);
         }
         return failed == 0 ? 0 : 1;
+    }
+
+    /** From the directory alone: the collector's log can contain any sender's text. */
+    private static void printCommands(List<Path> files, PrintWriter out) {
+        out.println(
+                "found no damage, but the check does not read stored values. Only if the collector still exits on a storage error:");
+        out.println(
+                "stop the supervisor, set aside the file of the failing component with ONE of these commands, and start it again.");
+        for (Path file : files) {
+            out.println(
+                    "  "
+                            + ControlCharacters.replace(
+                                    StorageCheck.command(
+                                            file, Instant.now(), File.separatorChar == '\\')));
+        }
     }
 }

@@ -37,6 +37,16 @@ public record CrashLog(String message, List<String> lines) {
 
     private static final Pattern EXITED_WITH_ERROR = Pattern.compile("exit code[ =]1\\b");
 
+    private static final Pattern PANICKED = Pattern.compile("exit code[ =]2\\b");
+
+    private static final Pattern FRAME = Pattern.compile("[\\w./-]++\\(");
+
+    /** bbolt is the library of {@code file_storage}. */
+    private static final Pattern STORAGE_FRAME =
+            Pattern.compile(
+                    "go\\.etcd\\.io/bbolt\\.\\(\\*(?:DB\\)\\.freepages|Bucket\\)|Cursor\\)|node\\))"
+                            + "|go\\.opentelemetry\\.io/\\S{1,100}\\(\\*persistentQueue\\[\\.{3}]\\)\\.initClient\\(");
+
     public CrashLog {
         lines = List.copyOf(lines);
     }
@@ -95,11 +105,32 @@ public record CrashLog(String message, List<String> lines) {
     }
 
     /**
-     * Whether the stack trace is in the function with which bbolt, the library of {@code
-     * file_storage}, checks the pages of a file that it opens.
+     * Whether the goroutine that crashed was reading the pages of a storage file, or loading a
+     * stored queue.
      */
-    boolean isInStorageCheck() {
-        return lines.stream().anyMatch(line -> line.startsWith("go.etcd.io/bbolt.(*DB).freepages"));
+    boolean isInStorageRead() {
+        return lastEntry().stream()
+                .dropWhile(line -> !FRAME.matcher(line).lookingAt())
+                .takeWhile(line -> !line.startsWith("goroutine "))
+                .anyMatch(line -> STORAGE_FRAME.matcher(line).lookingAt());
+    }
+
+    /** Whether the log is the end of a stack trace that is longer than the snippet. */
+    boolean isCutTrace() {
+        return PANICKED.matcher(message).find()
+                && lines.stream().noneMatch(CrashLog::startsEntry)
+                && lines.stream().anyMatch(line -> line.contains(".go:"));
+    }
+
+    /**
+     * The lines after the exit error starts. Earlier ones can be telemetry that a component
+     * printed.
+     */
+    private List<String> lastEntry() {
+        return lines.reversed().stream()
+                .takeWhile(line -> !EXIT_ERROR.matcher(line).lookingAt())
+                .toList()
+                .reversed();
     }
 
     /** The environment variables that the configuration references and the host does not set. */

@@ -42,6 +42,13 @@ public record FailureAdvice(Origin origin, String text) {
     /** The cause for a runtime error of Go whose stack trace alone shows the damaged file. */
     static final String STORAGE_PANIC = "panic: runtime error while opening a file of file_storage";
 
+    /** Follows the supervisor's message if it sent only the end of a stack trace. */
+    static final String CUT_TRACE = " (the start of the stack trace is missing)";
+
+    /** Constant, so that no text from a collector's log becomes part of a command. */
+    private static final String REPAIR_STORAGE =
+            "On a Linux host with the updater, `systemctl restart otelcol-supervisor` checks the files and sets a damaged one aside. If the collector still exits, and on other hosts: stop the supervisor, and run `myriarch-updater check-storage DIRECTORY`. If that finds nothing, it prints a command for each file; run only the one for the failing component. Without the updater, that is `mv -n 'FILE' 'FILE'.$(date +%Y%m%dT%H%M%S).damaged`. Then start the supervisor; the other queues are sent as usual. In generated blueprints, DIRECTORY is /var/lib/otelcol/collector-state, /data/collector-state in a pod, and C:\\ProgramData\\Myriarch\\data\\supervisor\\collector-state on Windows.";
+
     /** The first match counts. Each operating system error is followed by its Windows wording. */
     private static final List<Rule> RULES =
             List.of(
@@ -67,10 +74,18 @@ public record FailureAdvice(Origin origin, String text) {
                             "Fault on the host: another process uses the port. Stop that process, or choose another port in Git."),
                     // A panic of bbolt, the library of file_storage, does not name the file.
                     new Rule(
-                            "^failed to start \"[^\"]+\" \\w+: (?:storage client: )?(?:invalid database|checksum error|file size too small)|^panic: (?:assertion failed: page |freepages: |invalid freelist page)|^"
+                            "^failed to start \"[^\"]+\" \\w+: (?:storage client: )?(?:invalid database|checksum error|file size too small|incompatible value|start stanza: read known files from database: )|^panic: (?:assertion failed: (?:page |read: zero-length)|invalid page type|freepages: |invalid freelist page)|^"
                                     + STORAGE_PANIC,
                             Origin.HOST,
-                            "Fault on the host: a queue or position file of file_storage is damaged, usually by a power loss. On a Linux host with the updater, `systemctl restart otelcol-supervisor` sets it aside; run the current installer if it does not. Elsewhere, run `myriarch-updater check-storage DIRECTORY`, or set all queues aside with `mv DIRECTORY DIRECTORY.damaged`, and restart the supervisor. In generated blueprints, DIRECTORY is /var/lib/otelcol/collector-state, /data/collector-state in a pod, and C:\\ProgramData\\Myriarch\\data\\supervisor\\collector-state on Windows."),
+                            "Fault on the host: a queue or position file of file_storage is damaged, usually by a power loss. "
+                                    + REPAIR_STORAGE),
+                    new Rule(
+                            "^Agent .*" + Pattern.quote(CUT_TRACE) + "$",
+                            Origin.UNKNOWN,
+                            "The collector crashed, and the supervisor sent only the end of the stack trace. "
+                                    + LOG
+                                    + " Only if the first goroutine there is in go.etcd.io/bbolt, a file of file_storage is damaged: "
+                                    + REPAIR_STORAGE),
                     // All that file_storage says when it cannot lock a file.
                     new Rule(
                             "^failed to start \"[^\"]+\" (?:exporter|receiver): (?:storage client: )?timeout(?:;|$)",

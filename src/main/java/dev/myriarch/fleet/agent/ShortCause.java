@@ -107,8 +107,15 @@ public final class ShortCause {
 
     private static String ofCrash(CrashLog log) {
         String cause = normalized(log.lastError().orElse(log.message()));
-        if (cause.contains("panic: runtime error: ") && log.isInStorageCheck()) {
+        boolean isUnexplained =
+                cause.contains("panic: runtime error: ")
+                        || cause.startsWith("fatal error: fault")
+                        || log.isCutTrace();
+        if (isUnexplained && log.isInStorageRead()) {
             return FailureAdvice.STORAGE_PANIC;
+        }
+        if (log.isCutTrace()) {
+            return cause + FailureAdvice.CUT_TRACE;
         }
         List<String> unset = EMPTY_SETTING.matcher(cause).find() ? log.unsetVariables() : List.of();
         return unset.isEmpty()

@@ -18,7 +18,7 @@ final class BoltFile {
     private static final int MAGIC = 0xED0CDAED;
     private static final int FORMAT = 2;
 
-    /** Of a page header, and of each element that follows it. */
+    /** Of a bucket header, of a page header, and of each element that follows it. */
     private static final int HEADER_BYTES = 16;
 
     private static final int META_BYTES = 64;
@@ -53,7 +53,8 @@ final class BoltFile {
             }
             Meta meta = found.get();
             return meta.format() == FORMAT
-                    && !new BoltFile(file, meta).isIntact(meta.root(), UNBOUNDED, UNBOUNDED, 0)
+                    && !new BoltFile(file, meta)
+                            .isIntact(meta.root(), UNBOUNDED, UNBOUNDED, 0, true)
                     && latestMeta(file).equals(found);
         }
     }
@@ -89,8 +90,13 @@ final class BoltFile {
                 : Optional.empty();
     }
 
-    /** The keys in and below the page must ascend, from {@code lowest} to below {@code limit}. */
-    private boolean isIntact(long page, byte[] lowest, byte[] limit, int depth) throws IOException {
+    /**
+     * The keys in and below the page must ascend, from {@code lowest} to below {@code limit}.
+     *
+     * @param ofBuckets whether the page belongs to the top level, which holds only buckets
+     */
+    private boolean isIntact(long page, byte[] lowest, byte[] limit, int depth, boolean ofBuckets)
+            throws IOException {
         if (page < 2 || page >= meta.pages() || depth > MAX_DEPTH) {
             return false;
         }
@@ -99,6 +105,9 @@ final class BoltFile {
         int type = header.getShort(8);
         long next = page + 1 + Integer.toUnsignedLong(header.getInt(12));
         if (header.getLong(0) != page || (type != BRANCH && type != LEAF) || !visit(page, next)) {
+            return false;
+        }
+        if (type == BRANCH && header.getShort(10) == 0) {
             return false;
         }
         byte[] above = limit;
@@ -115,13 +124,35 @@ final class BoltFile {
             }
             boolean isChildIntact =
                     type == BRANCH
-                            ? isIntact(element.child(), key, above, depth + 1)
-                            : element.child() == 0
-                                    || isIntact(element.child(), UNBOUNDED, UNBOUNDED, depth + 1);
+                            ? isIntact(element.child(), key, above, depth + 1, ofBuckets)
+                            : element.isBucket() ? isBucketIntact(element, depth) : !ofBuckets;
             if (!isChildIntact) {
                 return false;
             }
             above = key;
+        }
+        return true;
+    }
+
+    /**
+     * A small bucket, such as a drained queue, is inline: its only page follows its header in the
+     * value. bbolt accepts any order of keys there.
+     */
+    private boolean isBucketIntact(Element bucket, int depth) throws IOException {
+        if (bucket.child() != 0) {
+            return isIntact(bucket.child(), UNBOUNDED, UNBOUNDED, depth + 1, false);
+        }
+        long start = bucket.keyAt() + bucket.keyBytes() + HEADER_BYTES;
+        ByteBuffer header = read(file, start, HEADER_BYTES);
+        long data = start + (1 + Short.toUnsignedLong(header.getShort(10))) * HEADER_BYTES;
+        if (header.getLong(0) != 0 || header.getShort(8) != LEAF || data > bucket.end()) {
+            return false;
+        }
+        for (long at = start + HEADER_BYTES; at < data; at += HEADER_BYTES) {
+            Element element = element(at, LEAF);
+            if (element.isBucket() || element.keyBytes() == 0 || element.end() > bucket.end()) {
+                return false;
+            }
         }
         return true;
     }
@@ -140,7 +171,7 @@ final class BoltFile {
     /**
      * @param child the page below a branch, or the root of a bucket; 0 for none
      */
-    private record Element(long keyAt, long keyBytes, long end, long child) {}
+    private record Element(long keyAt, long keyBytes, long end, long child, boolean isBucket) {}
 
     private Element element(long position, int type) throws IOException {
         ByteBuffer bytes = read(file, position, HEADER_BYTES);
@@ -149,12 +180,13 @@ final class BoltFile {
         long keyBytes = Integer.toUnsignedLong(bytes.getInt());
         long valueAt = keyAt + keyBytes;
         return type == BRANCH
-                ? new Element(keyAt, keyBytes, valueAt, bytes.getLong())
+                ? new Element(keyAt, keyBytes, valueAt, bytes.getLong(), false)
                 : new Element(
                         keyAt,
                         keyBytes,
                         valueAt + Integer.toUnsignedLong(bytes.getInt()),
-                        isBucket ? read(file, valueAt, Long.BYTES).getLong() : 0);
+                        isBucket ? read(file, valueAt, Long.BYTES).getLong() : 0,
+                        isBucket);
     }
 
     /** With zeros beyond the end of the file. */

@@ -1,5 +1,7 @@
 package dev.myriarch.updater.storage;
 
+import java.util.stream.Collectors;
+import dev.myriarch.lib.base.output.ShellWords;
 import dev.myriarch.lib.base.output.ByteRates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,8 +40,9 @@ public final class StorageCheck {
 
     /**
      * @param setAside now or earlier
+     * @param passed the files in which the check found no damage
      */
-    public record Result(List<Path> setAside, int checked, int failed) {}
+    public record Result(List<Path> setAside, List<Path> passed, int checked, int failed) {}
 
     /**
      * @param log gets a line for each file that is renamed, or that cannot be read or renamed
@@ -52,21 +55,44 @@ public final class StorageCheck {
         List<Path> setAside =
                 new ArrayList<>(files.stream().filter(StorageCheck::isSetAside).toList());
         List<Path> inUse = files.stream().filter(each -> !setAside.contains(each)).toList();
+        List<Path> passed = new ArrayList<>();
         int failed = 0;
         for (Path file : inUse) {
             try {
                 if (BoltFile.isDamaged(file)) {
-                    Path renamed =
-                            Files.move(file, Path.of(file + "." + TIME.format(now) + ".damaged"));
+                    Path renamed = Files.move(file, Path.of(newName(file, now)));
                     setAside.addFirst(renamed);
                     log.accept("set a damaged file aside: " + describe(renamed));
+                } else {
+                    passed.add(file);
                 }
             } catch (IOException e) {
                 failed++;
                 log.accept("cannot check or rename %s: %s".formatted(file, e));
             }
         }
-        return new Result(setAside, inUse.size() - failed, failed);
+        return new Result(setAside, passed, inUse.size() - failed, failed);
+    }
+
+    /**
+     * The command that sets this one file aside, for PowerShell or a POSIX shell. It overwrites
+     * nothing.
+     */
+    public static String command(Path file, Instant now, boolean forPowerShell) {
+        Path absolute = file.toAbsolutePath();
+        return Stream.of(absolute.toString(), newName(absolute, now))
+                // PowerShell also ends a string at a typographic quote.
+                .map(path ->
+                        forPowerShell
+                                ? "'" + path.replaceAll("['‘’‚‛]", "$0$0") + "'"
+                                : ShellWords.quote(path))
+                .collect(
+                        Collectors.joining(
+                                " ", forPowerShell ? "Move-Item -LiteralPath " : "mv -n ", ""));
+    }
+
+    private static String newName(Path file, Instant now) {
+        return file + "." + TIME.format(now) + ".damaged";
     }
 
     static boolean isSetAside(Path file) {

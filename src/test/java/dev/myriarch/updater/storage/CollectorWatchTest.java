@@ -1,5 +1,7 @@
 package dev.myriarch.updater.storage;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -58,11 +60,27 @@ final class CollectorWatchTest {
         assertThat(round()).isEmpty();
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void textInTheLogRestartsNothingWhileTheCollectorRuns() throws IOException {
+        Files.writeString(
+                directory.resolve("agent.log"), "Body: Str(x\ngo.etcd.io/bbolt.(*Tx).page()\n)\n");
+        // This shell is the supervisor, and sleep is its collector.
+        String watch = "sh -c \"$0\" sh $$ \"$1\" 1; ";
+        String supervisor =
+                "sleep 60 & " + watch + "kill $!; wait 2>/dev/null; echo exited; " + watch + "true";
+
+        assertThat(run("sh", "-c", supervisor, ROUND, directory.toString()))
+                .startsWith("exited")
+                .contains("kill -INT");
+    }
+
     private String round() throws IOException {
-        Process shell =
-                new ProcessBuilder("sh", "-c", ROUND, "sh", "supervisor", directory.toString(), "1")
-                        .redirectErrorStream(true)
-                        .start();
+        return run("sh", "-c", ROUND, "sh", "supervisor", directory.toString(), "1");
+    }
+
+    private static String run(String... command) throws IOException {
+        Process shell = new ProcessBuilder(command).redirectErrorStream(true).start();
         return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }

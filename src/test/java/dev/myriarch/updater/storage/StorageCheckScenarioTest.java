@@ -1,5 +1,7 @@
 package dev.myriarch.updater.storage;
 
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.agent.CrashLog;
@@ -80,6 +82,74 @@ final class StorageCheckScenarioTest {
         }
     }
 
+    /** Both files are so small that their bucket is inline. */
+    @Test
+    @Timeout(120)
+    void findsADamagedInlineBucketAndPrintsTheCommandForADamagedValue() throws Exception {
+        Skip.unless(
+                Supervisor.folder().isPresent(),
+                getClass(),
+                "no real collector; scripts/tools/peers builds one");
+        directory = Files.createDirectory(directory.resolve("it's a `state`"));
+        try (var silentBackend = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            Files.writeString(
+                    directory.resolve("effective.yaml"),
+                    CONFIG.replace("PORT", String.valueOf(silentBackend.getLocalPort())));
+            Files.writeString(directory.resolve("input.log"), "the only line\nwithout an end");
+            // The receiver sends an unfinished line some polls later, so it has stored a position.
+            assertThat(runUntil("without an end")).contains("the only line");
+            Files.delete(directory.resolve("input.log"));
+            Path queue = directory.resolve("own/exporter_otlphttp__logs");
+            Path positions = directory.resolve("own/receiver_filelog_");
+            byte[] intact = Files.readAllBytes(queue);
+            byte[] badValue = zeroedInRoot(Files.readAllBytes(positions), 108, 4);
+
+            assertThat(isSetAside(queue, zeroedInRoot(intact, 55, 16))).as("page header").isTrue();
+            assertThat(isSetAside(queue, zeroedInRoot(intact, 16, 4))).as("bucket flag").isTrue();
+            assertThat(isSetAside(queue, intact)).isFalse();
+
+            Files.write(positions, badValue);
+            assertThat(advice(runUntil("Failed to start component")))
+                    .startsWith("Fault on the host")
+                    .contains("mv -n");
+            byte[] rejected = Files.readAllBytes(positions);
+            byte[] queued = Files.readAllBytes(queue);
+            assertThat(StorageCheck.run(directory.resolve("own"), Instant.EPOCH, _ -> {}).passed())
+                    .containsExactly(queue, positions);
+            assertThat(
+                            new ProcessBuilder(
+                                            "sh",
+                                            "-c",
+                                            StorageCheck.command(positions, Instant.EPOCH, false))
+                                    .start()
+                                    .waitFor())
+                    .isZero();
+            assertThat(
+                            StorageCheck.run(directory.resolve("own"), Instant.EPOCH, _ -> {})
+                                    .setAside())
+                    .singleElement()
+                    .satisfies(file -> assertThat(file).hasBinaryContent(rejected));
+            assertThat(queue).hasBinaryContent(queued);
+            assertThat(runUntil(READY)).contains("Loaded queue metadata", READY);
+        }
+    }
+
+    private static byte[] zeroedInRoot(byte[] intact, int offset, int length) {
+        ByteBuffer file = ByteBuffer.wrap(intact.clone()).order(ByteOrder.nativeOrder());
+        int newerMeta = file.getLong(64) > file.getLong(PAGE + 64) ? 0 : PAGE;
+        return file.put((int) file.getLong(newerMeta + 32) * PAGE + offset, new byte[length])
+                .array();
+    }
+
+    private static String advice(String log) {
+        return FailureAdvice.of(
+                        ShortCause.of(
+                                "Agent exited unexpectedly with exit code 2"
+                                        + CrashLog.SEPARATOR
+                                        + log))
+                .text();
+    }
+
     /** Fails unless the collector agrees, and starts afterwards. */
     private boolean isSetAside(Path queue, byte[] content) throws IOException {
         Files.write(queue, content);
@@ -92,8 +162,11 @@ final class StorageCheckScenarioTest {
 
         assertThat(files).as(output).hasSize(output.contains(READY) ? 0 : 1).hasSameSizeAs(log);
         for (Path file : files) {
-            String cause = ShortCause.of("exit code 2" + CrashLog.SEPARATOR + output);
-            assertThat(FailureAdvice.of(cause).text()).as(cause).contains("check-storage");
+            assertThat(advice(output)).as(output).contains("check-storage");
+            // The installed supervisor sends the last 3 KiB.
+            assertThat(advice(output.substring(Math.max(0, output.length() - 3072))))
+                    .as(output)
+                    .contains("check-storage");
             assertThat(runUntil(READY)).contains(READY);
             assertThat(file).hasBinaryContent(content);
             assertThat(DamagedFiles.describe(file + "\n" + queue))

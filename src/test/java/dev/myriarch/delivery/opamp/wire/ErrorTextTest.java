@@ -167,6 +167,35 @@ final class ErrorTextTest {
     }
 
     @Test
+    void storageFramesCountOnlyInTheGoroutineThatCrashed() {
+        String frame = "go.etcd.io/bbolt.(*Cursor).search(0x1)\n";
+        String panic = "panic: runtime error: index out of range\n\ngoroutine 1 [running]:\n";
+        String log = panic + frame + panic + "main.run()\n\ngoroutine 2 [runnable]:\n" + frame;
+
+        assertThat(FailureAdvice.of(cause(EXITED + CrashLog.SEPARATOR + log)).text())
+                .doesNotContain("file_storage");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "go.opentelemetry.io/collector/exporter/exporterhelper/internal/queue.(*persistentQueue[...]).initClient(0x1), Fault on the host",
+        "runtime.gopark(0x0), The collector crashed"
+    })
+    void traceWithoutItsStartIsBlamedOnStorageOnlyWithEvidence(String frame, String advice) {
+        String report =
+                "Agent process PID=7 exited unexpectedly, exit code=2. Will restart in a bit..."
+                        + CrashLog.SEPARATOR
+                        + "go:173 +0x98\n"
+                        + frame
+                        + "\n\tqueue.go:157 +0xbd\n";
+
+        assertThat(FailureAdvice.of(cause(report)).text())
+                .startsWith(advice)
+                .contains("mv -n")
+                .doesNotContain("Git", "snippet_kib");
+    }
+
+    @Test
     void backendResponseGetsNoAdviceAboutTheHost() {
         assertThat(FailureAdvice.of(AgentState.UNHEALTHY, "exporter:otlp: permission denied"))
                 .isEmpty();
