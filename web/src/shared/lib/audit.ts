@@ -81,6 +81,7 @@ export const WORDS: Record<string, Words> = {
   'fleet.version.superseded': ['replaced the selected version of', 'replace the version of', ''],
   'fleet.version.invalidated': ['no longer allows the version of', 'reject the version of', ''],
   'fleet.version.removed': ['removed the selected version of', 'remove the version of', ''],
+  'host_secret.download': ['downloaded host secrets', 'download host secrets'],
   'host_secret.change': ['changed the host secret', 'change the host secret', ''],
   'release.acknowledge': ['acknowledged', 'acknowledge', 'a release'],
   'release.refresh': ['checked for new releases', 'check for new releases'],
@@ -222,5 +223,6 @@ export const ACTION_GROUPS: readonly { value: string; label: string }[] = [
   { value: 'api_token.*', label: 'API tokens' },
   { value: 'enrollment_token.*', label: 'Enrollment tokens' },
   { value: 'host_credential.*', label: 'Host credentials' },
+  { value: 'host_secret.*', label: 'Host secrets' },
   { value: 'api.refused', label: 'Denied reads' },
 ];

@@ -108,7 +108,8 @@ public final class HostSecretsCapability implements Capability {
     }
 
     public SecretDownloads downloads() {
-        return new SecretDownloads(secrets, history::isInDoubt);
+        return new SecretDownloads(
+                secrets, history::isInDoubt, new AuditLogPg(core.database()), core.clock());
     }
 
     @Override

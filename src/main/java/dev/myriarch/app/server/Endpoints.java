@@ -152,6 +152,7 @@ final class Endpoints {
                                 .toList(),
                         agents.authenticator(),
                         agents.opamp(),
+                        clients,
                         core.clock()));
         paths.replaceAll((_, handler) -> unlessHeld(handler));
         return paths;

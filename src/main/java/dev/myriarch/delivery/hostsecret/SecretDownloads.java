@@ -1,5 +1,11 @@
 package dev.myriarch.delivery.hostsecret;
 
+import java.util.UUID;
+import java.time.InstantSource;
+import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.audit.AuditLog;
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.myriarch.delivery.hostpackage.HostPackageContent;
@@ -19,7 +25,8 @@ import java.util.TreeMap;
  * The only place where values of host secrets leave the server. The caller's credential must be
  * limited to the fleet, because a host chooses the attributes that fleets select by. Thread-safe.
  */
-public record SecretDownloads(HostSecrets secrets, SecretRollouts rollouts)
+public record SecretDownloads(
+        HostSecrets secrets, SecretRollouts rollouts, AuditLog audit, InstantSource clock)
         implements HostPackageContent {
     static final String WITHHELD =
             "the rollout of this fleet's secrets failed or was stopped, so new hosts get none; correct the file that changed, or retry or resume the rollout";
@@ -31,7 +38,16 @@ public record SecretDownloads(HostSecrets secrets, SecretRollouts rollouts)
 
     @Override
     public Value content(Request request) {
-        return forUpdater(request.caller().fleet(), request.fleet(), request.version());
+        Agent collector = request.host().collector();
+        return forUpdater(
+                request.caller(),
+                Map.of(
+                        "collector",
+                        collector.id().toString(),
+                        "hostName",
+                        collector.description().hostName()),
+                request.fleet(),
+                request.version());
     }
 
     /** {@code POST <opamp.path>/host-secrets}. */
@@ -39,17 +55,21 @@ public record SecretDownloads(HostSecrets secrets, SecretRollouts rollouts)
         return new HostRoute(
                 "POST",
                 "/host-secrets",
-                request -> HostRoute.Response.text(200, forInstaller(request.caller().fleet())));
+                request -> HostRoute.Response.text(200, forInstaller(request.caller())));
     }
 
     /**
      * For an updater: {@code {version, secrets: {NAME: VALUE}}}.
      *
-     * @param limit the fleet limit of the caller's credential
+     * @param host what the audit entry says about it
      * @param fleet that the host is in
      */
-    Value forUpdater(Optional<String> limit, String fleet, String version) {
-        refusal(limit, fleet)
+    Value forUpdater(
+            AgentAuthentication.Accepted caller,
+            Map<String, String> host,
+            String fleet,
+            String version) {
+        refusal(caller.fleet(), fleet)
                 .ifPresent(refusal -> {
                     throw new MyriarchException(ErrorCode.FORBIDDEN, refusal);
                 });
@@ -61,7 +81,8 @@ public record SecretDownloads(HostSecrets secrets, SecretRollouts rollouts)
                             .formatted(version, fleet));
         }
         Map<String, String> texts = new TreeMap<>();
-        values(published, fleet).forEach((name, value) -> texts.put(name, value.reveal()));
+        download(caller, host, published, fleet)
+                .forEach((name, value) -> texts.put(name, value.reveal()));
         return new Value.Mapping(
                 Map.of("version", Value.of(version), "secrets", Value.ofTexts(texts)));
     }
@@ -70,12 +91,13 @@ public record SecretDownloads(HostSecrets secrets, SecretRollouts rollouts)
      * For the installer, before the host has an agent: the version on the first line, then a line
      * {@code NAME BASE64} for each secret of the credential's fleet.
      */
-    String forInstaller(Optional<String> limit) {
+    String forInstaller(AgentAuthentication.Accepted caller) {
         String fleet =
-                limit.orElseThrow(() ->
-                        new MyriarchException(
-                                ErrorCode.FORBIDDEN,
-                                "the enrollment token is not limited to a fleet"));
+                caller.fleet()
+                        .orElseThrow(() ->
+                                new MyriarchException(
+                                        ErrorCode.FORBIDDEN,
+                                        "the enrollment token is not limited to a fleet"));
         PublishedSecrets published = current();
         String version = published.version(fleet);
         // A host without secrets fails visibly, but one with a wrong key loses data.
@@ -83,7 +105,7 @@ public record SecretDownloads(HostSecrets secrets, SecretRollouts rollouts)
             throw new MyriarchException(ErrorCode.CONFLICT, WITHHELD);
         }
         StringBuilder lines = new StringBuilder(version).append('\n');
-        values(published, fleet)
+        download(caller, Map.of(), published, fleet)
                 .forEach((name, value) ->
                         lines.append(name)
                                 .append(' ')
@@ -97,6 +119,32 @@ public record SecretDownloads(HostSecrets secrets, SecretRollouts rollouts)
     /** From the database, because an offer can arrive before this replica's next refresh. */
     private PublishedSecrets current() {
         return secrets.records().published().orElse(PublishedSecrets.NONE);
+    }
+
+    /** Returns the values only after their audit entry is stored. */
+    private SortedMap<String, Secret> download(
+            AgentAuthentication.Accepted caller,
+            Map<String, String> host,
+            PublishedSecrets published,
+            String fleet) {
+        SortedMap<String, Secret> values = values(published, fleet);
+        if (values.isEmpty()) {
+            return values;
+        }
+        Map<String, String> details = new TreeMap<>(host);
+        details.put("fleet", fleet);
+        details.put("version", published.version(fleet));
+        details.put("names", String.join(", ", values.keySet()));
+        details.put("with", caller.host().isPresent() ? "host credential" : "enrollment token");
+        caller.enrollmentToken().ifPresent(id -> details.put("enrollmentToken", id.toString()));
+        audit.record(
+                AuditAction.DOWNLOAD_HOST_SECRETS.event(
+                        clock.instant(),
+                        caller.credential(),
+                        caller.token().map(UUID::toString).orElse(""),
+                        true,
+                        Value.ofTexts(details)));
+        return values;
     }
 
     /** A writer of the database cannot widen a grant: this replica's settings must have it too. */

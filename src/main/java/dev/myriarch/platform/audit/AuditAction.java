@@ -144,6 +144,10 @@ public enum AuditAction {
             "host_secret.change",
             "host_secret",
             "A host secret was added or removed, or got another value or other fleets."),
+    DOWNLOAD_HOST_SECRETS(
+            "host_secret.download",
+            "host_credential",
+            "A host credential or an enrollment token downloaded a fleet's secrets; lists their names."),
     ACKNOWLEDGE_RELEASE("release.acknowledge", "release", "A user marked a release as reviewed."),
     REFRESH_RELEASES("release.refresh", "release", "A user triggered a check for new releases."),
     PREFETCH_ARTIFACTS("artifact.prefetch", "artifact", "A user prefetched a version."),

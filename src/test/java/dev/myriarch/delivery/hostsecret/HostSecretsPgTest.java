@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.hostsecret;
 
+import java.time.InstantSource;
+import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -135,8 +137,8 @@ class HostSecretsPgTest {
     }
 
     private Value download(String replica, String version) {
-        return new SecretDownloads(secretsOn(replica), rollouts)
-                .forUpdater(Optional.of("web"), "web", version)
+        return new SecretDownloads(secretsOn(replica), rollouts, _ -> {}, InstantSource.system())
+                .forUpdater(limitedTo(Optional.of("web")), Map.of(), "web", version)
                 .at("secrets")
                 .at("key");
     }
@@ -249,28 +251,34 @@ class HostSecretsPgTest {
 
     @Test
     void onlyACredentialThatIsLimitedToTheFleetGetsItsSecrets() {
-        SecretDownloads downloads = new SecretDownloads(secretsOn("a"), rollouts);
+        SecretDownloads downloads =
+                new SecretDownloads(secretsOn("a"), rollouts, _ -> {}, InstantSource.system());
 
-        assertThatThrownBy(() -> downloads.forUpdater(Optional.empty(), "web", version()))
+        assertThatThrownBy(() ->
+                        downloads.forUpdater(
+                                limitedTo(Optional.empty()), Map.of(), "web", version()))
                 .hasMessageContaining("not limited to a fleet");
-        assertThatThrownBy(() -> downloads.forUpdater(Optional.of("db"), "web", version()))
+        assertThatThrownBy(() ->
+                        downloads.forUpdater(
+                                limitedTo(Optional.of("db")), Map.of(), "web", version()))
                 .hasMessageContaining("limited to fleet db");
-        assertThatThrownBy(() -> downloads.forInstaller(Optional.empty()))
+        assertThatThrownBy(() -> downloads.forInstaller(limitedTo(Optional.empty())))
                 .hasMessageContaining("not limited");
-        assertThat(downloads.forInstaller(Optional.of("db"))).isEqualTo("none\n");
-        assertThat(downloads.forInstaller(Optional.of("web")))
+        assertThat(downloads.forInstaller(limitedTo(Optional.of("db")))).isEqualTo("none\n");
+        assertThat(downloads.forInstaller(limitedTo(Optional.of("web"))))
                 .isEqualTo(version() + "\nkey Zmlyc3QtVmFsdWUtNzE=\n");
     }
 
     @Test
     void newHostGetsNoValueWhoseRolloutFailedUntilTheFileIsCorrected() throws IOException {
-        SecretDownloads downloads = new SecretDownloads(secretsOn("a"), rollouts);
-        String first = downloads.forInstaller(Optional.of("web"));
+        SecretDownloads downloads =
+                new SecretDownloads(secretsOn("a"), rollouts, _ -> {}, InstantSource.system());
+        String first = downloads.forInstaller(limitedTo(Optional.of("web")));
         writeBoth(SECOND);
         pass(12);
         rolledBack.add(version());
 
-        assertThatThrownBy(() -> downloads.forInstaller(Optional.of("web")))
+        assertThatThrownBy(() -> downloads.forInstaller(limitedTo(Optional.of("web"))))
                 .hasMessageContaining("new hosts get none");
         assertThat(row().problem().orElseThrow()).contains("new hosts get none");
         assertThat(download("a", version())).as("for a retry").isEqualTo(Value.of(SECOND));
@@ -278,7 +286,7 @@ class HostSecretsPgTest {
         writeBoth(FIRST);
         pass(12);
 
-        assertThat(downloads.forInstaller(Optional.of("web"))).isEqualTo(first);
+        assertThat(downloads.forInstaller(limitedTo(Optional.of("web")))).isEqualTo(first);
         assertThat(row().problem()).isEmpty();
     }
 
@@ -358,5 +366,10 @@ class HostSecretsPgTest {
 
         assertThat(secretsOn("b").fingerprints().removeFrom(FIRST + " or " + SECOND))
                 .isEqualTo("[REDACTED] or [REDACTED]");
+    }
+
+    private static AgentAuthentication.Accepted limitedTo(Optional<String> fleet) {
+        return new AgentAuthentication.Accepted(
+                "token:a", Optional.empty(), Map.of(), false, Optional.empty(), fleet);
     }
 }

@@ -1,5 +1,8 @@
 package dev.myriarch.platform.auth.api;
 
+import dev.myriarch.platform.audit.AuditedRequest;
+import dev.myriarch.lib.http.filter.RequestInfo;
+import dev.myriarch.lib.http.filter.ClientAddress;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.myriarch.lib.base.FailureLog;
@@ -30,6 +33,8 @@ public final class HostRoutes implements HttpHandler {
     private final List<HostRoute> routes;
     private final Function<HttpExchange, AgentAuthentication> authenticator;
     private final HttpHandler opamp;
+    private final ClientAddress clients;
+    private final InstantSource clock;
     private final RateLimiter rates;
     private final FailureLog failures;
 
@@ -42,11 +47,14 @@ public final class HostRoutes implements HttpHandler {
             List<HostRoute> routes,
             Function<HttpExchange, AgentAuthentication> authenticator,
             HttpHandler opamp,
+            ClientAddress clients,
             InstantSource clock) {
         this.base = opampPath.replaceAll("/$", "");
         this.routes = List.copyOf(routes);
         this.authenticator = authenticator;
         this.opamp = opamp;
+        this.clients = clients;
+        this.clock = clock;
         this.rates = new RateLimiter(PER_CREDENTIAL, MAX_CREDENTIALS, clock);
         this.failures = new FailureLog(LOG, clock);
     }
@@ -58,7 +66,13 @@ public final class HostRoutes implements HttpHandler {
         for (HostRoute route : routes) {
             if (route.matches(path)) {
                 try (exchange) {
-                    send(exchange, answer(exchange, route, path));
+                    RequestInfo info = RequestInfo.of(exchange, clients, clock);
+                    AuditedRequest audited =
+                            new AuditedRequest(
+                                    info.requestId(),
+                                    info.client().address().getHostAddress(),
+                                    Optional.empty());
+                    send(exchange, audited.call(() -> answer(exchange, route, path)));
                 }
                 return;
             }

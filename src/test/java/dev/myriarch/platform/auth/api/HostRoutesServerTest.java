@@ -1,5 +1,6 @@
 package dev.myriarch.platform.auth.api;
 
+import dev.myriarch.lib.http.filter.ClientAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -33,6 +34,7 @@ class HostRoutesServerTest {
                         List.of(new HostRoute("GET", "/a", _ -> HostRoute.Response.text(204, ""))),
                         HostRoutesServerTest::acceptQuery,
                         HttpExchange::close,
+                        new ClientAddress(List.of()),
                         InstantSource.fixed(Instant.EPOCH)));
         server.start();
         String url = "http://localhost:%d/v1/opamp/a?".formatted(server.getAddress().getPort());
