@@ -66,6 +66,26 @@ export function peopleSessions(people, caller) {
   );
 }
 
+/** @param {boolean} keep */
+export function fakeRevocation(keep) {
+  return {
+    apiTokens: ['job'],
+    enrollmentTokens: [
+      {
+        id: 'edge',
+        name: 'edge',
+        effect: keep ? 'keep' : 'expire',
+        hostCredentials: 31,
+        sharingAgents: 0,
+      },
+    ],
+    changes: [
+      { actor: 'token:deploy', action: 'user.update', count: 1, lastAt: '2026-01-01T00:00:00Z' },
+    ],
+    truncated: false,
+  };
+}
+
 /** Tokens of programs and of agents; some are in use and end soon. */
 export function fakeTokens() {
   return {

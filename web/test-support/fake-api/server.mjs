@@ -17,7 +17,7 @@ import { flowOf } from './flow.mjs';
 import { fakeFailures, historyOf, historyOverview } from './history.mjs';
 import { fakeHostSecrets, fakeRestartPlan } from './hostSecrets.mjs';
 import { fakeBundles, fakeCommands, fakeHelmCommand } from './install.mjs';
-import { fakePeople, fakeTokens, peopleSessions, refusedHosts } from './people.mjs';
+import { fakePeople, fakeRevocation, fakeTokens, peopleSessions, refusedHosts } from './people.mjs';
 import { actionPlan, commitPlan, promotionPlan, revertPlan } from './plans.mjs';
 import { fakeChannels, fakeReleases } from './releases.mjs';
 import {
@@ -500,6 +500,7 @@ export function createFakeApi(options = {}) {
       case 'GET sessions':
         return { items: peopleSessions(people, user) };
       case 'GET tokens':
+        if (third) return fakeRevocation(query.get('keepEnrollmentTokens') === 'true');
         return { items: fakeTokens().tokens };
       case 'GET enrollment-tokens':
         return { items: fakeTokens()['enrollment-tokens'] };
@@ -516,13 +517,14 @@ export function createFakeApi(options = {}) {
       case 'POST refused-hosts':
         return { accepted: true };
       case 'POST tokens':
+        if (third) return fakeRevocation(false);
         return { token: fakeTokens().tokens[0], secret: `myra_${'a'.repeat(32)}` };
       case 'POST enrollment-tokens':
         return {
           token: fakeTokens()['enrollment-tokens'][0],
           secret: `myre_${'e'.repeat(32)}`,
         };
-      case 'DELETE tokens':
+
       case 'DELETE enrollment-tokens':
         return undefined;
       case 'GET system':

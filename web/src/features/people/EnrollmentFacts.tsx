@@ -11,6 +11,8 @@ export function EnrollmentFacts({ token }: { token: EnrollmentToken }) {
     (each) => each.id === token.successor,
   );
   const facts = [
+    token.awaitsAdmission ? 'awaits admission' : '',
+    token.creatorRevoked ? 'created with a revoked API token' : '',
     token.hostCredentials ? plural(token.hostCredentials, 'host credential') : '',
     token.fleet ? `limited to the fleet ${token.fleet}` : '',
     token.successor ? `successor: ${successor?.name ?? token.successor}` : '',

@@ -45,8 +45,15 @@ describe('tokens', () => {
     fireEvent.click(await screen.findByRole('button', { name: 'Revoke deploy' }));
     const dialog = within(await screen.findByRole('dialog', { name: 'Revoke deploy?' }));
     expect(dialog.getByText(/^It stops working immediately/)).toBeDefined();
+    await dialog.findByText(/expires. 31 host credentials will stay valid/);
+    expect(dialog.getByRole('link', { name: 'user.update' }).getAttribute('href')).toBe(
+      '/audit?actor=token%3Adeploy',
+    );
+    fireEvent.click(dialog.getByLabelText(/^Planned rotation/));
+    await dialog.findByText(/stays valid/);
     fireEvent.click(dialog.getByRole('button', { name: 'Revoke' }));
-    await waitFor(() => expect(api.requests).toContain('DELETE /tokens/deploy'));
+    await waitFor(() => expect(api.bodies).toContainEqual({ keepEnrollmentTokens: true }));
+    expect(api.requests).toContain('POST /tokens/deploy/actions/revoke');
   });
 
   it('says how many agents need another token', async () => {

@@ -20,7 +20,8 @@ import { OrphanedCredentials } from './OrphanedCredentials';
 import styles from './People.module.css';
 import { PeopleTabs } from './PeopleTabs';
 import { RefusedHosts } from './RefusedHosts';
-import { RevokeDialog } from './RevokeDialog';
+import { RevokeApiTokenDialog } from './RevokeApiTokenDialog';
+import { RevokeEnrollmentTokenDialog } from './RevokeEnrollmentTokenDialog';
 import type { TokenKind } from './tokenKind';
 
 type Token = ApiToken | EnrollmentToken;
@@ -105,9 +106,12 @@ function Tokens({ kind, title, what, query, fact }: TokensProps) {
         }
       </QueryState>
       {making && <NewTokenDialog kind={kind} onClose={() => setMaking(false)} />}
-      {revoked && (
-        <RevokeDialog kind={kind} token={revoked} onClose={() => setRevoked(undefined)} />
-      )}
+      {revoked &&
+        ('role' in revoked ? (
+          <RevokeApiTokenDialog token={revoked} onClose={() => setRevoked(undefined)} />
+        ) : (
+          <RevokeEnrollmentTokenDialog token={revoked} onClose={() => setRevoked(undefined)} />
+        ))}
     </Panel>
   );
 }
@@ -118,6 +122,8 @@ function Row({ token, fact, onRevoke }: { token: Token; fact: ReactNode; onRevok
   const [editing, setEditing] = useState(false);
   // The host credentials of an expired token stay valid until the token is revoked.
   const inUse = !ended || ('labels' in token && !token.revokedAt && !!token.hostCredentials);
+  // The enrollment tokens of an expired API token do too.
+  const canRevoke = inUse || ('role' in token && token.role === 'admin' && !token.revokedAt);
   return (
     <li className={styles.row} data-disabled={!inUse || undefined}>
       <div className={styles.main}>
@@ -158,7 +164,7 @@ function Row({ token, fact, onRevoke }: { token: Token; fact: ReactNode; onRevok
             Edit
           </Button>
         )}
-        {inUse && (
+        {canRevoke && (
           <Button aria-label={`Revoke ${token.name}`} onClick={onRevoke}>
             Revoke
           </Button>

@@ -90,6 +90,7 @@ export type Release = Schemas['Release'];
 export type ReleaseChange = Schemas['ReleaseChange'];
 export type ReleaseDetail = Schemas['ReleaseDetail'];
 export type ApiToken = Schemas['ApiToken'];
+export type TokenRevocation = Schemas['TokenRevocation'];
 export type RefusedHost = Schemas['RefusedHost'];
 export type EnrollmentToken = Schemas['EnrollmentToken'];
 export type ReleaseSource = Schemas['ReleaseSource'];

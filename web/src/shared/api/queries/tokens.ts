@@ -1,4 +1,4 @@
-import { queryOptions } from '@tanstack/react-query';
+import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import { get } from '../client';
 
 export const tokenKeys = {
@@ -16,6 +16,15 @@ export const apiTokensQuery = queryOptions({
   queryFn: ({ signal }) => get('/tokens', { signal }),
   refetchInterval: REFRESH_MILLIS,
 });
+
+export const tokenRevocationQuery = (id: string, keepEnrollmentTokens: boolean) =>
+  queryOptions({
+    queryKey: [...tokenKeys.api, id, keepEnrollmentTokens],
+    queryFn: ({ signal }) =>
+      get('/tokens/{id}/revocation', { path: { id }, query: { keepEnrollmentTokens }, signal }),
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  });
 
 export const enrollmentTokensQuery = queryOptions({
   queryKey: tokenKeys.enrollment,

@@ -275,7 +275,11 @@ final class RestoreServerTest {
                         .filter(each -> text(each, "name").equals("other"))
                         .findFirst()
                         .orElseThrow();
-        myrctl(server, 0, "host admit --yes " + text(other, "id"));
+        assertThat(myrctl(server, 0, "token list --enrollment"))
+                .containsPattern(text(other, "id") + " +payments +awaits admission");
+        assertThat(myrctl(server, 2, "host admit --yes unlogged"))
+                .contains("no enrollment token named");
+        myrctl(server, 0, "host admit --yes other");
     }
 
     /** The repair with a login. The first command ends the link between the two agents. */

@@ -34,7 +34,7 @@ enum ResourceTable {
             column("HOST", "hostname"),
             column("FLEET", "fleetName"),
             column("VERSION", "version"),
-            column("STATUS", "status"),
+            column("STATUS", "status").shownAs(new Column("STATUS", Terms::statusOf)),
             column("HEALTH", "health").shownAs(new Column("HEALTH", Terms::healthOf)),
             column("CONFIG", "configSync").shownAs(new Column("SYNC", Terms::syncOf)),
             tableOnly(Column.of("ID", "id", ShortId::of)),
@@ -179,11 +179,12 @@ enum ResourceTable {
             column("LAST USED", "lastUsedAt"),
             column("REVOKED", "revokedAt"),
             wide("BY", "createdBy"),
-            wide("ID", "id"),
+            column("ID", "id"),
             wide("AGENTS", "agents"),
             wide("HOST CREDENTIALS", "hostCredentials"),
-            wide("FLEET", "fleet"),
-            wide("SUCCESSOR", "successor"));
+            column("FLEET", "fleet"),
+            wide("SUCCESSOR", "successor"),
+            tableOnly(new Column("NOTES", Terms::tokenNotesOf)));
 
     static final String HELP =
             "agents, hosts, fleets, blueprints, rollouts, commits, releases, channels, host-secrets, host-credentials, api-tokens or enrollment-tokens; also in the singular.";

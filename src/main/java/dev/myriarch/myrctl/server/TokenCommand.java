@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.server;
 
+import java.util.Optional;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
@@ -189,20 +190,41 @@ public final class TokenCommand {
 
     @Command(
             name = "revoke",
-            description =
-                    "Revokes a token on every replica at once, with the host credentials that were issued for it.")
+            description = {
+                "Revokes a token on every replica at once.",
+                "An enrollment token ends with its host credentials. An API token ends with the tokens that it created, but disconnects no agent; the output lists what stays valid."
+            })
     int revoke(
             @Parameters(paramLabel = "NAME", description = "Token name or ID.") String name,
             @Option(names = "--enrollment", description = ENROLLMENT) boolean enrollment,
-            @Option(
-                            names = "--dry-run",
-                            description = "Only says how many agents and host credentials it has.")
+            @Option(names = "--dry-run", description = "Only says what depends on it.")
                     boolean dryRun,
+            @Option(
+                            names = "--keep-enrollment-tokens",
+                            description =
+                                    "For the planned rotation of an API token: leaves the enrollment tokens that it created unchanged.")
+                    boolean keep,
             @Mixin ServerOptions options) {
+        if (keep && enrollment) {
+            throw CommandException.trouble("--keep-enrollment-tokens is only for API tokens");
+        }
         try (RestClient server = options.connect(cli)) {
-            Value token = find(server, name, enrollment, false);
+            // With its ID, a revoked API token can be revoked again, to end what it left.
+            Value token = find(server, name, enrollment, !enrollment && isId(name));
+            String id = ResponseFields.text(token, "id");
             String subject = OutputText.plain(ResponseFields.text(token, "name"));
-            String notice = enrollment ? subject + ", which " + dependents(token) : subject;
+            if (!enrollment) {
+                ApiTokenRevoker revoker = new ApiTokenRevoker(cli, server, keep);
+                Optional<Value> result = revoker.run(id, dryRun);
+                cli.out()
+                        .println(
+                                dryRun
+                                        ? "would revoke " + subject
+                                        : revoked(token, "programs can no longer use it"));
+                result.ifPresent(each -> revoker.print(each, dryRun));
+                return 0;
+            }
+            String notice = subject + ", which " + dependents(token);
             if (dryRun) {
                 cli.out().println("would revoke " + notice);
                 return 0;
@@ -211,7 +233,8 @@ public final class TokenCommand {
                 cli.err().println("revoking " + notice);
                 cli.err().flush();
             }
-            revokeToken(server, token, enrollment);
+            server.delete(Operation.REVOKE_ENROLLMENT_TOKEN, Map.of("id", id));
+            cli.out().println(revoked(token, "agents can no longer connect with it"));
             return 0;
         }
     }
@@ -230,11 +253,17 @@ public final class TokenCommand {
                                 ResponseFields.text(each, "id").equals(wanted)
                                         || ResponseFields.text(each, "name").equals(wanted))
                         .toList();
-        List<Value> valid =
+        // An ID wins, so that no token can shield another by taking its ID as a name.
+        List<Value> byId =
                 named.stream()
+                        .filter(each -> ResponseFields.text(each, "id").equals(wanted))
+                        .toList();
+        List<Value> meant = byId.isEmpty() ? named : byId;
+        List<Value> valid =
+                meant.stream()
                         .filter(each -> ResponseFields.text(each, "revokedAt").isEmpty())
                         .toList();
-        List<Value> found = valid.isEmpty() && orRevoked ? named : valid;
+        List<Value> found = valid.isEmpty() && orRevoked ? meant : valid;
         if (found.size() != 1) {
             throw CommandException.trouble(
                     found.isEmpty()
@@ -246,20 +275,18 @@ public final class TokenCommand {
         return found.getFirst();
     }
 
-    private void revokeToken(RestClient server, Value token, boolean enrollment) {
-        server.delete(
-                enrollment ? Operation.REVOKE_ENROLLMENT_TOKEN : Operation.REVOKE_API_TOKEN,
-                Map.of("id", ResponseFields.text(token, "id")));
+    /** Whether the argument is a UUID instead of a name. */
+    public static boolean isId(String argument) {
+        return argument.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    }
+
+    private static String revoked(Value token, String effect) {
         String used = ResponseFields.text(token, "lastUsedAt");
-        cli.out()
-                .println(
-                        "revoked %s: %s%s"
-                                .formatted(
-                                        OutputText.plain(ResponseFields.text(token, "name")),
-                                        enrollment
-                                                ? "agents can no longer connect with it"
-                                                : "programs can no longer use it",
-                                        used.isEmpty() ? "" : " (last used " + used + ")"));
+        return "revoked %s: %s%s"
+                .formatted(
+                        OutputText.plain(ResponseFields.text(token, "name")),
+                        effect,
+                        used.isEmpty() ? "" : " (last used " + used + ")");
     }
 
     private static ResourceTable table(boolean enrollment) {

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.view;
 
+import java.util.StringJoiner;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.remote.ResponseFields;
 
@@ -12,6 +13,25 @@ public final class Terms {
         String state = ResponseFields.text(agent, "healthState");
         return words(state.isEmpty() ? ResponseFields.text(agent, "health") : state)
                 + (ResponseFields.text(agent, "queued").equals("true") ? " (queued, no loss)" : "");
+    }
+
+    /** The connection of an agent's summary. The API reports a revoked agent as offline. */
+    public static String statusOf(Value agent) {
+        return ResponseFields.text(agent, "revoked").equals("true")
+                ? "revoked"
+                : ResponseFields.text(agent, "status");
+    }
+
+    /** What an administrator has to decide about an enrollment token. */
+    public static String tokenNotesOf(Value token) {
+        StringJoiner notes = new StringJoiner(", ");
+        if (ResponseFields.text(token, "awaitsAdmission").equals("true")) {
+            notes.add("awaits admission");
+        }
+        if (ResponseFields.text(token, "creatorRevoked").equals("true")) {
+            notes.add("created with a revoked API token");
+        }
+        return notes.toString();
     }
 
     /** The sync state of an agent's summary. An older server sends no {@code syncState}. */

@@ -1,5 +1,9 @@
 package dev.myriarch.app.dev;
 
+import java.net.http.HttpResponse;
+import java.net.http.HttpRequest;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.json.Json;
 import static dev.myriarch.testing.ApiClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +31,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A host moves between the fleets web and payments, which have different host secrets. */
+/**
+ * A host moves between the fleets web and payments, which have different host secrets. Also covers
+ * who can download those, and the audit entries.
+ */
 final class HostMoveServerTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
@@ -85,6 +92,9 @@ final class HostMoveServerTest {
         host.upgradeUpdater();
 
         awaitOnly("payments");
+        Value download = api.get("/audit?action=host_secret.download");
+        assertThat(text(download, "items.0.details.collector")).isEqualTo(host.id.toString());
+        assertThat(text(download, "items.0.details.names")).isEqualTo("payments");
     }
 
     @Test
@@ -115,6 +125,7 @@ final class HostMoveServerTest {
         String files =
                 "/var/lib/otelcol/collector-state/exporter_otlp_http_main_logs.20261231T041500Z.damaged (1.05 MB)";
         myrctl("agent revoke web-1");
+        assertThat(myrctl("get agents")).containsPattern("web-1 .* revoked ");
         assertThat(api.get("/hosts").at("items").elementsOrEmpty()).isEmpty();
 
         myrctl("agent reenroll web-1 --whole-host");
@@ -158,6 +169,91 @@ final class HostMoveServerTest {
 
         host = late;
         await(() -> myrctl("get host-secrets").contains("The new value is still on 1 host"));
+    }
+
+    @Test
+    void everyDownloadOfSecretsIsAuditedOrFails() throws Exception {
+        String token = enrollmentToken(api, "direct");
+
+        assertThat(download(token)).isEqualTo(200);
+
+        Value entries = api.get("/audit?action=host_secret.download");
+        assertThat(entries.at("items").elementsOrEmpty())
+                .extracting(each -> text(each, "details.with"))
+                .containsExactly("enrollment token", "host credential");
+        assertThat(text(entries, "items.0.sourceIp")).isNotEmpty();
+        assertThat(Json.write(entries))
+                .doesNotContain(token, Files.readString(folder.resolve("web")).strip());
+        int _ =
+                database.database()
+                        .update(
+                                "ALTER TABLE audit_events ADD CHECK (action <> 'host_secret.download') NOT VALID",
+                                Jdbc.Binder.NONE);
+        assertThat(download(token)).isEqualTo(503);
+    }
+
+    @Test
+    void revokedApiTokenEndsItsEnrollmentTokensAndDisconnectsNoHost() throws Exception {
+        Value ci = api.answer("/tokens", "{\"name\": \"ci\", \"role\": \"admin\"}");
+        Value job =
+                new ApiClient(server.url(), text(ci, "secret"))
+                        .answer("/tokens", "{\"name\": \"job\", \"role\": \"admin\"}");
+        ApiClient asJob = new ApiClient(server.url(), text(job, "secret"));
+        String unused = enrollmentToken(asJob, "unused");
+        String installer = enrollmentToken(asJob, "installer");
+        String pods = enrollmentToken(asJob, "pods");
+        String unrelated = enrollmentToken(api, "unrelated");
+        HostWithSecrets installed = new HostWithSecrets(client, server.url(), installer);
+        installed.install();
+        installed.poll();
+        HostWithSecrets pod = new HostWithSecrets(client, server.url(), pods);
+        // It has no secret files, so it must not run the configuration.
+        pod.rejectsConfigs = true;
+        pod.poll();
+        assertThat(asJob.post("/gitops/actions/sync")).isBetween(200, 202);
+
+        assertThat(myrctl("token revoke ci --dry-run"))
+                .contains("would revoke API token job", "would expire enrollment token installer");
+        assertThat(asJob.status("/tokens")).isEqualTo(200);
+        // This leaves the same rows as a revocation by an earlier release.
+        assertThat(myrctl("token revoke ci --keep-enrollment-tokens"))
+                .contains("kept enrollment token unused");
+        assertThat(download(unused)).isEqualTo(200);
+        assertThat(myrctl("token list --enrollment").lines())
+                .filteredOn(line -> line.contains("created with a revoked API token"))
+                .hasSize(3);
+
+        assertThat(myrctl("token revoke " + text(ci, "token.id")))
+                .contains(
+                        "revoked enrollment token unused",
+                        "expired enrollment token installer",
+                        "still valid: 1 host credential, with access to the secrets of fleet web",
+                        "kept enrollment token pods",
+                        "not undone: gitops.sync, 1 time");
+
+        await(() -> download(unused) == 401 && download(installer) == 401);
+        assertThat(download(unrelated)).isEqualTo(200);
+        installed.poll();
+        pod.poll();
+    }
+
+    private static String enrollmentToken(ApiClient creator, String name) {
+        return text(
+                creator.answer(
+                        "/enrollment-tokens",
+                        "{\"name\": \"%s\", \"fleet\": \"web\"}".formatted(name)),
+                "secret");
+    }
+
+    private int download(String token) {
+        return client.sendAsync(
+                        HttpRequest.newBuilder(server.url().resolve("/v1/opamp/host-secrets"))
+                                .header("Authorization", "Bearer " + token)
+                                .POST(HttpRequest.BodyPublishers.noBody())
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding())
+                .join()
+                .statusCode();
     }
 
     private String limitCommand(String fleet) {

@@ -1,5 +1,7 @@
 package dev.myriarch.myrctl.server.host;
 
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.view.Terms;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
@@ -29,7 +31,8 @@ final class HostAdmitCommand {
 
     @Parameters(
             paramLabel = "ID",
-            description = "From myrctl host refused, or of a restored enrollment token.")
+            description =
+                    "From myrctl host refused, or the name or ID of a restored enrollment token.")
     private List<String> ids = new ArrayList<>();
 
     @Option(names = "--all", description = "Instead of IDs: every host that is listed as ready.")
@@ -65,6 +68,13 @@ final class HostAdmitCommand {
             if (token != null) {
                 body.put("token", TokenCommand.find(server, token, true, asToken).at("id"));
             }
+            ids =
+                    ids.stream()
+                            .map(each ->
+                                    TokenCommand.isId(each)
+                                            ? each
+                                            : restoredToken(cli, server, each))
+                            .toList();
             List<String> chosen = choose(cli, RefusedHostTable.read(server));
             if (chosen.isEmpty()) {
                 throw CommandException.negative(
@@ -84,6 +94,29 @@ final class HostAdmitCommand {
             }
             return 0;
         }
+    }
+
+    /** A name never means a host, because a refused peer chooses its own. */
+    private static String restoredToken(CliContext cli, RestClient server, String name) {
+        List<Value> found =
+                ResponseFields.list(
+                                server.get(Operation.LIST_ENROLLMENT_TOKENS, Map.of(), List.of()),
+                                "items")
+                        .stream()
+                        .filter(each -> ResponseFields.text(each, "name").equals(name))
+                        .filter(each -> ResponseFields.text(each, "awaitsAdmission").equals("true"))
+                        .toList();
+        if (found.size() != 1) {
+            throw CommandException.trouble(
+                    "%s enrollment token named \"%s\" awaits admission; give an ID from myrctl host refused, or from myrctl token list --enrollment"
+                            .formatted(found.isEmpty() ? "no" : "more than one", name));
+        }
+        cli.err()
+                .println(
+                        OutputText.plain(
+                                "enrollment token %s: %s"
+                                        .formatted(name, Terms.tokenNotesOf(found.getFirst()))));
+        return ResponseFields.text(found.getFirst(), "id");
     }
 
     /** Prints them with the prompt, so that the output is only the result. */

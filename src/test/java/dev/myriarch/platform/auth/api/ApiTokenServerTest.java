@@ -1,5 +1,10 @@
 package dev.myriarch.platform.auth.api;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.myriarch.platform.auth.pg.HostCredentialStorePg;
+import dev.myriarch.platform.auth.pg.EnrollmentTokenStorePg;
+import dev.myriarch.platform.auth.token.EnrollmentTokenRequest;
+import dev.myriarch.platform.auth.token.EnrollmentTokens;
 import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -185,6 +190,30 @@ final class ApiTokenServerTest {
                         "api_token.revoke",
                         "api_token.revoke");
         assertThat(audit.toString()).doesNotContain(secret);
+    }
+
+    @Test
+    void aRequestThatWasAuthenticatedBeforeTheRevocationCreatesNoEnrollmentToken()
+            throws Exception {
+        String id = field(create("{\"name\":\"slow\",\"role\":\"admin\"}", admin), "id");
+        EnrollmentTokens tokens =
+                new EnrollmentTokens(
+                        DATABASE.database()
+                                .transactions(each ->
+                                        new EnrollmentTokens.Stores(
+                                                new EnrollmentTokenStorePg(each),
+                                                new HostCredentialStorePg(each),
+                                                audit::add)),
+                        bus::publish,
+                        clock,
+                        new Random(1));
+        var request = new EnrollmentTokenRequest("late", Map.of(), false, Optional.empty());
+
+        assertThat(revoke(id)).isEqualTo(204);
+
+        assertThatThrownBy(() ->
+                        tokens.create(request, Optional.empty(), Optional.empty(), "token:" + id))
+                .hasMessage("the API token was revoked");
     }
 
     @Test

@@ -2,28 +2,18 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { remove } from '../../shared/api/client';
 import { systemKeys } from '../../shared/api/queries/system';
 import { tokenKeys } from '../../shared/api/queries/tokens';
-import type { ApiToken, EnrollmentToken } from '../../shared/api/types';
+import type { EnrollmentToken } from '../../shared/api/types';
 import { plural } from '../../shared/lib/numbers';
 import { FormDialog } from '../../shared/ui/FormDialog';
 import { Time } from '../../shared/ui/Time';
-import type { TokenKind } from './tokenKind';
 
-const STOPS: Record<TokenKind, string> = {
-  api: 'It stops working immediately, along with any tokens created with it.',
-  enrollment:
-    "Agents using it are disconnected within seconds and can't reconnect with it. They keep their current configuration.",
-};
-
-type Props = { kind: TokenKind; token: ApiToken | EnrollmentToken; onClose: () => void };
+type Props = { token: EnrollmentToken; onClose: () => void };
 
 /** Says what stops working before it does. */
-export function RevokeDialog({ kind, token, onClose }: Props) {
+export function RevokeEnrollmentTokenDialog({ token, onClose }: Props) {
   const client = useQueryClient();
   const revoke = useMutation({
-    mutationFn: () =>
-      kind === 'api'
-        ? remove('/tokens/{id}', { path: { id: token.id } })
-        : remove('/enrollment-tokens/{id}', { path: { id: token.id } }),
+    mutationFn: () => remove('/enrollment-tokens/{id}', { path: { id: token.id } }),
     onSuccess: () => {
       void client.invalidateQueries({ queryKey: systemKeys.stats });
       void client.invalidateQueries({ queryKey: tokenKeys.all });
@@ -38,11 +28,14 @@ export function RevokeDialog({ kind, token, onClose }: Props) {
       onSubmit={() => revoke.mutate()}
       run={revoke}
     >
-      <p>{STOPS[kind]}</p>
-      {'agents' in token && token.agents > 0 && (
+      <p>
+        Agents using it are disconnected within seconds and can't reconnect with it. They keep their
+        current configuration.
+      </p>
+      {token.agents > 0 && (
         <p>{plural(token.agents, 'agent')} enrolled with it and will need a new one.</p>
       )}
-      {'agents' in token && !!token.hostCredentials && (
+      {!!token.hostCredentials && (
         <p>This also revokes the credentials of {plural(token.hostCredentials, 'host')}.</p>
       )}
       <p>
