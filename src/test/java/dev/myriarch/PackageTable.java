@@ -581,7 +581,10 @@ final class PackageTable {
                         "auth",
                         "audit: a revocation is recorded in its transaction",
                         "db: its SQL"),
-                api("auth.api", "auth"),
+                api(
+                        "auth.api",
+                        "auth",
+                        "http.filter: the address of a host, for its audit entries"),
                 core("live"),
                 api("live.api", "live"),
                 rule("hold"),
