@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.view;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.remote.ResponseFields;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -151,6 +152,12 @@ public final class RolloutDescription {
                         DescriptionBuilder.around(": %s", ResponseFields.text(check, "text")));
     }
 
+    private static String bound(Value declaration, String field) {
+        return BigDecimal.valueOf(ResponseFields.decimal(declaration, field))
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+
     private static String declaredEffect(Value declaration) {
         String effect = ResponseFields.text(declaration, "effect");
         return switch (effect) {
@@ -158,8 +165,8 @@ public final class RolloutDescription {
             case "between" ->
                     "between %s and %s"
                             .formatted(
-                                    ResponseFields.text(declaration, "minFactor"),
-                                    ResponseFields.text(declaration, "maxFactor"));
+                                    bound(declaration, "minFactor"),
+                                    bound(declaration, "maxFactor"));
             default ->
                     declaration.at("mayBeIdle").equals(Value.of(true))
                             ? effect + ", may be idle"

@@ -160,6 +160,15 @@ class RolloutVerdictTest {
     }
 
     @Test
+    void aDeclaredRangeHasTheNumbersOfItsFile() {
+        String fields =
+                "\"declarations\": [{\"effect\": \"between\", \"minFactor\": 1.0E-4, \"maxFactor\": 1.0}]";
+
+        assertThat(RolloutDescription.of(rollout("running", "", fields), List.of()))
+                .contains("between 0.0001 and 1 ");
+    }
+
+    @Test
     void aRolloutWithoutChecksHasNoVerdict() {
         assertThat(new RolloutVerdict(Json.read("{\"status\": \"completed\"}")).text()).isEmpty();
     }
