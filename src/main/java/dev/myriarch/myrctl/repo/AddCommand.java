@@ -224,6 +224,9 @@ public final class AddCommand implements Callable<Integer> {
                             .formatted(request.blueprint()));
         }
         if (dryRun) {
+            if (declarations.runsSamples(cli)) {
+                notes.add("--dry-run runs no sample, so what is dropped is not checked");
+            }
             cli.out().print(addition.yaml());
             cli.err().print(helmValues);
             notes.forEach(note -> cli.err().println("note: " + OutputText.plain(note)));

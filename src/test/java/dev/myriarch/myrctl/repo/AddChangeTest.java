@@ -134,6 +134,36 @@ final class AddChangeTest {
                 .doesNotContain("receiver: host");
     }
 
+    @ParameterizedTest
+    @CsvSource({"/crash/*.log, true", "/app/debug.log, false", "/**/debug.log, false"})
+    void aNewReceiverHidesTheDirectionOnlyIfItCanTakeOverTheFiles(String glob, boolean isKnown)
+            throws IOException {
+        String before =
+                REPOSITORY.replace(
+                                "    receivers:\n",
+                                "    receivers:\n      filelog: {include: [/app/*.log]}\n")
+                        + "        logs: {receivers: [filelog], exporters: [otlp/old]}\n";
+        Files.writeString(folder.resolve("main/team/all.yaml"), before);
+        Files.writeString(
+                folder.resolve("gitops/team/all.yaml"),
+                before.replace(
+                                "*.log]}",
+                                "*.log], exclude: [/app/debug.log]}\n      filelog/new: {include: [%s]}"
+                                        .formatted(glob))
+                        .replace("[filelog]", "[filelog, filelog/new]"));
+
+        assertThat(run("add", "change", "--base", "main").exitCode()).isZero();
+        assertThat(written().contains("effect: fewer")).isEqualTo(isKnown);
+    }
+
+    @Test
+    void aDryRunOfAnEntrySaysThatItRunsNoSample() {
+        assertThat(
+                        run("add", "nginx", "--blueprint", "b", "--dry-run", "--collector", "auto")
+                                .err())
+                .contains("what is dropped is not checked");
+    }
+
     @Test
     void namesAFleetWithoutASampleAgent() throws IOException {
         Files.delete(folder.resolve("gitops/samples/agents/a.yaml"));

@@ -105,7 +105,29 @@ public final class DiffFactors {
                                 && each.component().kind() == key.component().kind()
                                 && Topology.presentType(each.component())
                                         .equals(Topology.presentType(key.component()))
-                                && !adding.before().has(each));
+                                && !adding.before().has(each)
+                                && mayShareFiles(
+                                        change.before().settings(key.component()),
+                                        adding.after().settings(each.component())));
+    }
+
+    /** False only if both receivers have globs, and these differ before their first wildcard. */
+    private static boolean mayShareFiles(Value one, Value other) {
+        List<String> first = globPrefixes(one);
+        List<String> second = globPrefixes(other);
+        return first.isEmpty()
+                || second.isEmpty()
+                || first.stream()
+                        .anyMatch(own ->
+                                second.stream()
+                                        .anyMatch(each ->
+                                                each.startsWith(own) || own.startsWith(each)));
+    }
+
+    private static List<String> globPrefixes(Value receiver) {
+        return receiver.at("include").textsOrEmpty().stream()
+                .map(each -> each.split("[*?\\[{$]", 2)[0])
+                .toList();
     }
 
     private static Optional<Bounds> ofProcessor(ConfigChange change, ComponentSignal key) {
