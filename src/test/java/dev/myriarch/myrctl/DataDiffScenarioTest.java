@@ -222,6 +222,76 @@ final class DataDiffScenarioTest {
     }
 
     @Test
+    void anExcludedFileGivesARangeAlsoToAFleetWithoutASample() {
+        save(
+                "logs",
+                List.of(),
+                Collections.nCopies(10, LOGS).stream().flatMap(List::stream).toList());
+        write(CONFIG.replace("/*.log]", "/*.log]\n    exclude: [/var/log/web.log]"));
+        for (String side : List.of("old", "new")) {
+            Path root = folder.resolve(side);
+            CommandRun.object(
+                    root,
+                    "two.yaml",
+                    "Fleet",
+                    "two",
+                    "selector: {matchAttributes: {site: b}}\nblueprint: one");
+            CommandRun.object(
+                    root, "samples/agents/two.yaml", "SampleAgent", "two", "attributes: {site: b}");
+        }
+        String command =
+                "add change --dir new --base old --fleet two --dry-run --drops-all /var/log/web.log";
+
+        assertThat(run(Stream.of(command.split(" ", -1))))
+                .contains(
+                        "file_log in two: 10 instead of 30",
+                        "dropped in one:",
+                        "{receiver: file_log, signal: logs, between: [0.")
+                .doesNotContain("drops:");
+    }
+
+    @Test
+    void aSampleThatLacksANewFileGivesNoRangeForAnUnchangedFilter() {
+        save(
+                "logs",
+                List.of(),
+                List.of(
+                        line("web.log", "2026-03-04 GET /health"),
+                        line("web.log", "2026-03-04 GET /health"),
+                        line("web.log", "2026-03-04 GET /health"),
+                        line("db.log", "2026-03-04 ready")));
+        write(CONFIG.replace("/*.log]", "/db.log, /srv/new.log]"));
+
+        assertThat(addChange("--dry-run"))
+                .contains("file_log in one: not measured")
+                .doesNotContain("filter in one");
+    }
+
+    @Test
+    void namingAServiceConfirmsTheLossOfItsOwnFiles() {
+        String resource =
+                "{\"resource\": {\"attributes\": [{\"key\": \"service.name\", \"value\": {\"stringValue\": \"probe\"}}]},";
+        save(
+                "logs",
+                List.of(),
+                Stream.concat(
+                                Stream.of("pod-1.log", "pod-2.log", "shared.log")
+                                        .map(file ->
+                                                resource
+                                                        + line(file, "2026-03-04 healthy")
+                                                                .substring(1)),
+                                Stream.of(
+                                        line("shared.log", "2026-03-04 unhealthy"),
+                                        line("db.log", "2026-03-04 ready")))
+                        .toList());
+        write(CONFIG.replace("GET /health", "health"));
+
+        assertThat(addChange())
+                .contains("--drops-all probe", "--drops-all /var/log/shared.log")
+                .doesNotContain("pod-");
+    }
+
+    @Test
     void whatASamplerDropsByChanceIsNoTotalLoss() {
         save("logs", List.of(), LOGS);
         write(CONFIG);

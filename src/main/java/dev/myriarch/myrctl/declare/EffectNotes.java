@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 
 /** Tells the author where a proposed entry can still stop the rollout. */
 public final class EffectNotes {
+    public static final String SAVE_A_SAMPLE =
+            "run \"myrctl tap HOST --pipeline PIPELINE --save NAME\" (for an existing filter, with --before-processors)";
+
     private EffectNotes() {}
 
     /** With the components that have no proposal. */
@@ -44,7 +47,8 @@ public final class EffectNotes {
                         limit(id, effect.bounds())
                                 + (effect.component().kind() == FlowComponentKind.PROCESSOR
                                                 && !hasRunSamples
-                                        ? "; to see what it drops and get a range, save a sample and run \"myrctl add change --collector auto\""
+                                        ? "; to see what it drops and get a range, %s, then \"myrctl add change --collector auto\""
+                                                .formatted(SAVE_A_SAMPLE)
                                         : "; for a larger step, replace the effect with between: [LOW, HIGH]"));
     }
 

@@ -47,6 +47,13 @@ public record MeasuredEffect(List<Counts> samples, Value before, Value after) {
         Map<ComponentSignal, Flow> old = flows(before, after);
         Map<ComponentSignal, Flow> next = flows(after, before);
         Map<ComponentSignal, MeasuredEffect> effects = new TreeMap<>();
+        boolean isIncomplete =
+                next.keySet().stream()
+                        .filter(key -> key.component().kind() == FlowComponentKind.RECEIVER)
+                        .anyMatch(key ->
+                                lacksFiles(
+                                        settings(before.config(), key),
+                                        settings(after.config(), key)));
         Stream.concat(old.keySet().stream(), next.keySet().stream())
                 .distinct()
                 .filter(key -> !passed.contains(key.component().id()))
@@ -55,17 +62,12 @@ public record MeasuredEffect(List<Counts> samples, Value before, Value after) {
                     Optional<Flow> second = flow(key, after, next, before, old);
                     Value earlier = settings(before.config(), key);
                     Value later = settings(after.config(), key);
-                    // A sample has no lines of the files that were not read.
-                    boolean readsOtherFiles =
+                    // The files that a sample lacks also change the share that later filters keep.
+                    boolean isUnknown =
                             key.component().kind() == FlowComponentKind.RECEIVER
-                                    && Stream.of(
-                                                    "include",
-                                                    "exclude",
-                                                    "exclude_older_than",
-                                                    "ordering_criteria")
-                                            .anyMatch(each ->
-                                                    !earlier.at(each).equals(later.at(each)));
-                    if (first.isPresent() && second.isPresent() && !readsOtherFiles) {
+                                    ? lacksFiles(earlier, later)
+                                    : isIncomplete && earlier.equals(later);
+                    if (first.isPresent() && second.isPresent() && !isUnknown) {
                         var counts =
                                 new Counts(
                                         Math.round(
@@ -90,6 +92,21 @@ public record MeasuredEffect(List<Counts> samples, Value before, Value after) {
                     }
                 });
         return effects;
+    }
+
+    /**
+     * Whether the receiver may now read files that no sample has, or choose them by age or order.
+     */
+    private static boolean lacksFiles(Value before, Value after) {
+        return !globs(before, "include").containsAll(globs(after, "include"))
+                || !globs(after, "exclude").containsAll(globs(before, "exclude"))
+                || Stream.of("exclude_older_than", "ordering_criteria")
+                        .anyMatch(each -> !before.at(each).equals(after.at(each)));
+    }
+
+    private static List<Value> globs(Value receiver, String setting) {
+        Value globs = receiver.at(setting);
+        return globs instanceof Value.Text ? List.of(globs) : globs.elementsOrEmpty();
     }
 
     private static boolean isNoise(Counts counts, boolean isSampler) {

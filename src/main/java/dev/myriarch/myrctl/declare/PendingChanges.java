@@ -11,6 +11,7 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.myrctl.cli.OutputText;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,12 +32,33 @@ public record PendingChanges(List<ChangeObject> changes) {
                 after.changes().stream().filter(each -> !known.contains(each.name())).toList());
     }
 
-    /** The sources and services whose total loss they confirm. */
-    public Stream<String> named() {
+    /**
+     * The sources and services whose total loss they confirm in every fleet and signal that has it.
+     */
+    public Stream<String> named(SampleEvidence evidence) {
+        Map<String, Boolean> confirmed = new HashMap<>();
+        evidence.drops()
+                .forEach((fleet, own) ->
+                        own.stream()
+                                .filter(Drop::losesEverything)
+                                .forEach(loss ->
+                                        confirmed.merge(
+                                                ChangeDraft.nameOf(loss),
+                                                confirms(fleet, loss),
+                                                Boolean::logicalAnd)));
+        return confirmed.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey);
+    }
+
+    private boolean confirms(String fleet, Drop loss) {
         return changes.stream()
+                .filter(each -> each.fleets().contains(fleet))
                 .flatMap(each -> each.drops().stream())
-                .filter(Drop::losesEverything)
-                .map(ChangeDraft::nameOf);
+                .anyMatch(each ->
+                        each.losesEverything()
+                                && each.source().equals(loss.source())
+                                && each.service().equals(loss.service())
+                                && (each.signal().isEmpty()
+                                        || each.signal().equals(loss.signal())));
     }
 
     /**
@@ -56,7 +78,9 @@ public record PendingChanges(List<ChangeObject> changes) {
                                     fleets,
                                     change.effects(),
                                     Map.of(fleets.getFirst(), change.drops()),
-                                    named)
+                                    change.drops().stream()
+                                            .map(ChangeDraft::nameOf)
+                                            .collect(Collectors.toSet()))
                             .yaml(change.name());
             List<DeclaredEffect> effects =
                     change.effects().stream()
@@ -68,53 +92,82 @@ public record PendingChanges(List<ChangeObject> changes) {
             String next =
                     new ChangeDraft.Spec(fleets, effects, evidence.drops(), named)
                             .yaml(change.name());
-            if (effects.stream().anyMatch(each -> each.type() == DeclaredEffect.Type.FACTOR)
+            if (hasFactor(change)
                     && fleets.stream().anyMatch(evidence.drops()::containsKey)
                     && !next.equals(old)
-                    && files.apply(path).equals(old)) {
+                    && files.apply(path).replace("\r\n", "\n").equals(old)) {
                 updates.add(new ChangeDraft(path, fleets, next));
             }
         }
         return updates;
     }
 
-    /** A sentence for each entry that the updates leave, and that the samples would correct. */
+    /**
+     * A sentence for each entry or total loss that the samples give, and the updates do not write.
+     */
     public List<String> advice(SampleEvidence evidence, List<ChangeDraft> updates) {
         List<String> lines = new ArrayList<>();
         for (ChangeObject change : changes) {
+            String path = change.meta().origin().file();
+            boolean isUpdated = updates.stream().anyMatch(each -> each.path().equals(path));
             for (Declaration entry : change.declarations()) {
-                Bounds bounds = entry.effect().bounds();
-                boolean isOutdated =
-                        bounds.direction().isPresent()
-                                ? updates.stream()
-                                        .noneMatch(each -> each.path().equals(entry.file()))
-                                : evidence
-                                        .measured(change.fleets(), entry.effect())
-                                        .filter(each ->
-                                                !DiffFactors.isSampler(
-                                                        entry.effect().component().id(),
-                                                        each.after()))
-                                        .stream()
-                                        .flatMap(each -> each.samples().stream())
-                                        .anyMatch(each ->
-                                                each.after() < 0.9 * bounds.low() * each.before()
-                                                        || each.after()
-                                                                > 1.1
-                                                                        * bounds.high()
-                                                                        * each.before());
-                if (isOutdated) {
+                if (entry.effect().bounds().direction().isPresent()
+                        ? !isUpdated
+                        : isOutdated(change, entry.effect(), evidence)) {
                     measured(change, entry.effect(), evidence)
+                            .filter(each -> !each.equals(entry.effect()))
                             .ifPresent(each ->
                                     lines.add(
-                                            OutputText.plain(
-                                                    "the samples give another range than %s; if what they show is intended, change it to %s"
-                                                            .formatted(
-                                                                    entry.location(),
-                                                                    each.yaml()))));
+                                            "the samples give another range than %s; if what they show is intended, change it to %s"
+                                                    .formatted(entry.location(), each.yaml())));
                 }
             }
+            if (!isUpdated && hasFactor(change)) {
+                unrecordedLosses(change, evidence)
+                        .forEach(each ->
+                                lines.add(
+                                        "to record the total loss, add this to spec.drops in %s: %s"
+                                                .formatted(path, ChangeDraft.row(each, true))));
+            }
         }
-        return lines;
+        return lines.stream().map(OutputText::plain).toList();
+    }
+
+    private static boolean hasFactor(ChangeObject change) {
+        return change.effects().stream()
+                .anyMatch(each -> each.type() == DeclaredEffect.Type.FACTOR);
+    }
+
+    private Stream<Drop> unrecordedLosses(ChangeObject change, SampleEvidence evidence) {
+        return change.fleets().stream()
+                .flatMap(fleet ->
+                        evidence.dropsOf(List.of(fleet)).stream()
+                                .filter(each -> each.losesEverything() && !confirms(fleet, each)))
+                .distinct();
+    }
+
+    /**
+     * Whether a sample is outside the declared numbers, or the file's drops show that they come
+     * from other samples or an earlier version of the edit.
+     */
+    private static boolean isOutdated(
+            ChangeObject change, DeclaredEffect entry, SampleEvidence evidence) {
+        List<Drop> drops = evidence.dropsOf(change.fleets());
+        boolean hasOtherDrops =
+                !change.drops().isEmpty()
+                        && (!drops.containsAll(change.drops())
+                                || change.drops().size()
+                                        < Math.min(drops.size(), ChangeObject.MAX_DROPS));
+        Bounds bounds = entry.bounds();
+        return evidence
+                .measured(change.fleets(), entry)
+                .filter(each -> !DiffFactors.isSampler(entry.component().id(), each.after()))
+                .stream()
+                .flatMap(each -> each.samples().stream())
+                .anyMatch(each ->
+                        hasOtherDrops
+                                || each.after() < 0.9 * bounds.low() * each.before()
+                                || each.after() > 1.1 * bounds.high() * each.before());
     }
 
     /** Empty if several entries share the component's effect. */

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner.Subject;
 import dev.myriarch.delivery.rollout.expectation.DiffFactors;
+import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.gitops.model.ChangeObject.Drop;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
@@ -28,28 +29,23 @@ public record SampleEvidence(
 
     /** Gives the planner the ranges and the drops, and returns the lines for the author. */
     public List<String> applyTo(DeclarationPlanner planner) {
-        List<String> lines = new ArrayList<>();
         List<Subject> open = planner.subjects();
+        Map<Subject, String> results = new LinkedHashMap<>();
         effects.forEach((subject, effect) -> {
             if (effect.hasEffect() || open.contains(subject)) {
                 boolean isTaken = planner.addMeasured(subject, effect.bounds());
-                lines.add(
-                        "%s in %s: %s%s"
-                                .formatted(
-                                        subject.key().component().id(),
-                                        subject.fleet(),
-                                        effect.basis(),
-                                        isTaken && !effect.hasEffect()
-                                                ? "; nothing to declare"
-                                                : ""));
+                results.put(
+                        subject,
+                        effect.basis()
+                                + (isTaken && !effect.hasEffect() ? "; nothing to declare" : ""));
             }
         });
         open.stream()
-                .filter(each -> drops.containsKey(each.fleet()) && !effects.containsKey(each))
+                .filter(each -> drops.containsKey(each.fleet()))
                 .forEach(each ->
-                        lines.add(
-                                "%s in %s: not measured, because no sample has all of its input"
-                                        .formatted(each.key().component().id(), each.fleet())));
+                        results.putIfAbsent(
+                                each, "not measured, because no sample has all of its input"));
+        List<String> lines = new ArrayList<>(joiningFleets(results));
         drops.forEach(planner::addDrops);
         Map<List<Drop>, String> fleets = new LinkedHashMap<>();
         drops.forEach((fleet, own) -> fleets.merge(own, fleet, (one, other) -> one + ", " + other));
@@ -62,18 +58,54 @@ public record SampleEvidence(
                 lines.add("  and %d more".formatted(own.size() - shown));
             }
         });
-        if (effects.entrySet().stream()
-                .anyMatch(each ->
-                        each.getValue().samples().size() == 1
-                                && each.getValue().hasEffect()
-                                && !DiffFactors.isSampler(
-                                        each.getKey().key().component().id(),
-                                        each.getValue().after()))) {
+        if (hasRangeFromOneSample()) {
             lines.add(
                     "note: this is one host's sample, and a host with a far larger effect pauses the rollout; also sample the host with the most such records");
         }
         notes.forEach(each -> lines.add("note: " + each));
         return lines.stream().map(OutputText::plain).toList();
+    }
+
+    /** One line for the fleets in which a component has the same result. */
+    private static List<String> joiningFleets(Map<Subject, String> results) {
+        record Line(ComponentSignal key, String result) {}
+        Map<Line, String> fleets = new LinkedHashMap<>();
+        results.forEach((subject, result) ->
+                fleets.merge(
+                        new Line(subject.key(), result),
+                        subject.fleet(),
+                        (one, other) -> one + ", " + other));
+        return fleets.entrySet().stream()
+                .map(each ->
+                        "%s in %s: %s"
+                                .formatted(
+                                        each.getKey().key().component().id(),
+                                        each.getValue(),
+                                        each.getKey().result()))
+                .toList();
+    }
+
+    private boolean hasRangeFromOneSample() {
+        Map<ComponentSignal, MeasuredEffect> pooled = new LinkedHashMap<>();
+        effects.forEach((subject, effect) ->
+                pooled.merge(
+                        subject.key(),
+                        effect,
+                        (one, other) -> one.equals(other) ? one : one.plus(other)));
+        return pooled.entrySet().stream()
+                .anyMatch(each ->
+                        each.getValue().samples().size() == 1
+                                && each.getValue().hasEffect()
+                                && !DiffFactors.isSampler(
+                                        each.getKey().component().id(), each.getValue().after()));
+    }
+
+    /** What the samples of these fleets lose. */
+    List<Drop> dropsOf(List<String> fleets) {
+        return fleets.stream()
+                .flatMap(each -> drops.getOrDefault(each, List.of()).stream())
+                .distinct()
+                .toList();
     }
 
     /** A sentence for each total loss that the author has not named. */

@@ -33,9 +33,18 @@ public final class SampleDrops {
      */
     private record Group(FlowSignal signal, boolean isService, String name) {}
 
-    private record Count(String shownName, long dropped, long of) {
+    /**
+     * @param services of the counted records; an empty name stands for records without one
+     */
+    private record Count(String shownName, long dropped, long of, Set<String> services) {
         Count plus(Count other) {
-            return new Count(shownName, dropped + other.dropped, of + other.of);
+            Set<String> all = services;
+            // Two names are enough to tell that a source has several services.
+            if (services.size() == 1) {
+                all = new HashSet<>(services);
+                all.addAll(other.services);
+            }
+            return new Count(shownName, dropped + other.dropped, of + other.of, all);
         }
 
         Count worse(Count other) {
@@ -73,7 +82,8 @@ public final class SampleDrops {
                 new Count(
                         printable(SensitiveValues.hide(masked.redact(group.name, redactor))),
                         count.dropped,
-                        count.of));
+                        count.of,
+                        count.services));
         return new SampleDrops(counts);
     }
 
@@ -104,7 +114,11 @@ public final class SampleDrops {
                                 .forEach(each ->
                                         counts.merge(
                                                 each,
-                                                new Count("", isDropped ? 1 : 0, 1),
+                                                new Count(
+                                                        "",
+                                                        isDropped ? 1 : 0,
+                                                        1,
+                                                        Set.of(record.service())),
                                                 Count::plus));
                     });
         }
@@ -178,12 +192,25 @@ public final class SampleDrops {
     public List<Drop> list() {
         return counts.entrySet().stream()
                 .filter(each -> each.getValue().dropped > 0)
+                .filter(each -> !repeatsService(each.getKey(), each.getValue()))
                 .map(each -> drop(each.getKey(), each.getValue()))
                 .sorted(
                         Comparator.comparingDouble(
                                         (Drop each) -> (double) each.of() / each.dropped())
                                 .thenComparing(SampleDrops::text))
                 .toList();
+    }
+
+    /** Whether the row of a source's only service already tells what the source loses. */
+    private boolean repeatsService(Group source, Count count) {
+        if (source.isService || count.services.size() != 1) {
+            return false;
+        }
+        Count service =
+                counts.get(new Group(source.signal, true, count.services.iterator().next()));
+        return service != null
+                && (service.dropped == service.of
+                        || (service.dropped == count.dropped && service.of == count.of));
     }
 
     private static Drop drop(Group group, Count count) {

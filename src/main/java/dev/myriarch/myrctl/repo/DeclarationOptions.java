@@ -58,7 +58,7 @@ public final class DeclarationOptions {
         return DiffSides.against(cli, base == null ? defaultBase : base, folder);
     }
 
-    /** Whether {@code plan} is to run the saved samples. */
+    /** Whether the options ask to run the saved samples. */
     public boolean runsSamples(CliContext cli) {
         boolean runs = pipelines.runs(cli).isPresent();
         if (hasBase() && !runs) {
@@ -89,7 +89,7 @@ public final class DeclarationOptions {
                                 .ifPresent(each -> measured.addStated(subject, each)));
         evidence.drops().forEach(measured::addDrops);
         var pending = PendingChanges.between(both.before(), both.after());
-        Set<String> named = named(pending);
+        Set<String> named = named(pending, evidence);
         List<String> warnings = new ArrayList<>(evidence.unconfirmed(named));
         if (warnings.isEmpty()) {
             warnings.addAll(pending.advice(evidence, List.of()));
@@ -97,8 +97,9 @@ public final class DeclarationOptions {
         return PlanDeclarations.withMeasured(plan, measured, both.after(), named, warnings);
     }
 
-    private Set<String> named(PendingChanges pending) {
-        return Stream.concat(dropsAll.stream(), pending.named()).collect(Collectors.toSet());
+    private Set<String> named(PendingChanges pending, SampleEvidence evidence) {
+        return Stream.concat(dropsAll.stream(), pending.named(evidence))
+                .collect(Collectors.toSet());
     }
 
     /** Under other policies, a declaration would only add a check that nobody has asked for. */
@@ -169,7 +170,10 @@ public final class DeclarationOptions {
                         .noneMatch(proposal.planner.subjects()::contains)) {
             cli.err()
                     .println(
-                            "the sample agents show no undeclared effect in a fleet with selfTelemetry; if the change is committed already, name the revision before it with --base");
+                            "the sample agents show no undeclared effect in a fleet with selfTelemetry"
+                                    + (pending.changes().isEmpty()
+                                            ? "; if the change is committed already, name the revision before it with --base"
+                                            : ""));
         }
         return exitCode;
     }
@@ -240,7 +244,7 @@ public final class DeclarationOptions {
     Proposal plan(CliContext cli, DiffSides.Snapshots both, Predicate<Fleet> wanted) {
         DeclarationPlanner planner = ofSampleAgents(both, wanted);
         SampleEvidence evidence = measure(cli, both, wanted, planner);
-        Set<String> named = named(PendingChanges.between(both.before(), both.after()));
+        Set<String> named = named(PendingChanges.between(both.before(), both.after()), evidence);
         List<String> losses = evidence.unconfirmed(named);
         if (!losses.isEmpty()) {
             throw CommandException.negative(
@@ -285,6 +289,8 @@ public final class DeclarationOptions {
                                                                 .isPresent()))
                         .orElse(SampleEvidence.NONE);
         evidence.applyTo(planner).forEach(cli.err()::println);
+        // Otherwise these lines would follow the result on standard output.
+        cli.err().flush();
         return evidence;
     }
 

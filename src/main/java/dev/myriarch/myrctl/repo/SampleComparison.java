@@ -9,6 +9,7 @@ import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.collector.CollectorProgram;
 import dev.myriarch.myrctl.collector.CollectorSource;
 import dev.myriarch.myrctl.collector.ParallelRuns;
+import dev.myriarch.myrctl.declare.EffectNotes;
 import dev.myriarch.myrctl.declare.MeasuredEffect;
 import dev.myriarch.myrctl.declare.SampleEvidence;
 import dev.myriarch.myrctl.pipeline.EstimateReport;
@@ -55,11 +56,15 @@ record SampleComparison(List<PipelineCaseFiles> directories, PipelineRuns runs) 
         }
     }
 
-    private record Measurement(Map<ComponentSignal, MeasuredEffect> effects, SampleDrops drops) {
+    /**
+     * @param fleet where the samples are from
+     */
+    private record Measurement(
+            String fleet, Map<ComponentSignal, MeasuredEffect> effects, SampleDrops drops) {
         Measurement plus(Measurement other) {
             Map<ComponentSignal, MeasuredEffect> all = new TreeMap<>(effects);
             other.effects.forEach((key, each) -> all.merge(key, each, MeasuredEffect::plus));
-            return new Measurement(all, drops.plus(other.drops));
+            return new Measurement(fleet, all, drops.plus(other.drops));
         }
     }
 
@@ -100,23 +105,26 @@ record SampleComparison(List<PipelineCaseFiles> directories, PipelineRuns runs) 
         }
         if (jobs.isEmpty()) {
             notes.add(
-                    "no saved sample is from a changed fleet, so what is dropped is not checked; save one with myrctl tap --before-processors --save");
+                    "no saved sample is from a changed fleet, so what is dropped is not checked; "
+                            + EffectNotes.SAVE_A_SAMPLE);
         }
-        assumed(both, byFleet)
-                .forEach((fleet, each) -> {
-                    if (wanted.test(fleet) && byFleet.putIfAbsent(fleet, each) == null) {
-                        notes.add(
-                                "%s has no saved sample, so it uses that of a fleet with the same change"
-                                        .formatted(fleet));
-                    }
-                });
-        byFleet.keySet().removeIf(wanted.negate());
         Map<DeclarationPlanner.Subject, MeasuredEffect> effects = new LinkedHashMap<>();
         Map<String, List<Drop>> drops = new TreeMap<>();
-        byFleet.forEach((fleet, own) -> {
+        Map<String, Measurement> used = assumed(both, byFleet);
+        used.putAll(byFleet);
+        used.keySet().removeIf(wanted.negate());
+        used.forEach((fleet, own) -> {
             own.effects.forEach(
                     (key, each) -> effects.put(new DeclarationPlanner.Subject(fleet, key), each));
-            drops.put(fleet, own.drops.list());
+            // Drops stay with the sampled fleet, because another one has other sources and
+            // services.
+            drops.put(own.fleet, own.drops.list());
+            if (!fleet.equals(own.fleet)) {
+                drops.put(fleet, List.of());
+                notes.add(
+                        "%s has no saved sample, so it gets the range of %s, and what it drops is not checked"
+                                .formatted(fleet, own.fleet));
+            }
         });
         return new SampleEvidence(effects, drops, notes);
     }
@@ -143,7 +151,8 @@ record SampleComparison(List<PipelineCaseFiles> directories, PipelineRuns runs) 
                                                 next.get().config()));
                 if (same.values().stream().anyMatch(each -> !each.before().equals(each.after()))) {
                     assumed.putIfAbsent(
-                            next.get().fleet().name(), new Measurement(same, other.drops));
+                            next.get().fleet().name(),
+                            new Measurement(other.fleet, same, other.drops));
                 }
             }
         }
@@ -196,7 +205,11 @@ record SampleComparison(List<PipelineCaseFiles> directories, PipelineRuns runs) 
         Map<ComponentSignal, MeasuredEffect> effects =
                 new TreeMap<>(MeasuredEffect.all(before, after, sample.sample().passed().keySet()));
         effects.keySet().removeIf(each -> sample.needsSourceMark(each.component().id()));
-        return Optional.of(new Measurement(effects, SampleDrops.of(before, after, redactor)));
+        return Optional.of(
+                new Measurement(
+                        job.after().fleet().name(),
+                        effects,
+                        SampleDrops.of(before, after, redactor)));
     }
 
     private List<Job> jobs(DiffSides.Snapshots both, Predicate<SampleAgent> wanted) {

@@ -62,7 +62,11 @@ public record ChangeDraft(String path, List<String> fleets, String yaml) {
                                             .map(ChangeDraft::scalar)
                                             .collect(Collectors.joining(", ")))
                     + list("expect", effects.stream().map(DeclaredEffect::yaml))
-                    + list("drops", own.stream().limit(ChangeObject.MAX_DROPS).map(this::row))
+                    + list(
+                            "drops",
+                            own.stream()
+                                    .limit(ChangeObject.MAX_DROPS)
+                                    .map(each -> row(each, isConfirmed(each))))
                     + (omitted > 0 ? "    # and %d more\n".formatted(omitted) : "");
         }
 
@@ -75,17 +79,18 @@ public record ChangeDraft(String path, List<String> fleets, String yaml) {
         private boolean isConfirmed(Drop drop) {
             return drop.losesEverything() && named.contains(nameOf(drop));
         }
+    }
 
-        private String row(Drop drop) {
-            return "{%s%s: '%s', dropped: %d, of: %d%s}"
-                    .formatted(
-                            drop.signal().map(each -> "signal: " + each.text() + ", ").orElse(""),
-                            kindOf(drop),
-                            nameOf(drop).replace("'", "''"),
-                            drop.dropped(),
-                            drop.of(),
-                            isConfirmed(drop) ? ", all: true" : "");
-        }
+    /** An entry of {@code drops}. */
+    public static String row(Drop drop, boolean isConfirmed) {
+        return "{%s%s: '%s', dropped: %d, of: %d%s}"
+                .formatted(
+                        drop.signal().map(each -> "signal: " + each.text() + ", ").orElse(""),
+                        kindOf(drop),
+                        nameOf(drop).replace("'", "''"),
+                        drop.dropped(),
+                        drop.of(),
+                        isConfirmed ? ", all: true" : "");
     }
 
     /** Returns "source" or "service". */
