@@ -93,7 +93,8 @@ final class RestoreServerTest {
                     .contains(
                             "collector of stolen: revoked",
                             "updater of retired: decommissioned",
-                            "payments: cleared the connection request");
+                            "payments: cleared the connection request",
+                            "ended the hold");
             server.await(
                     "the replica has left the hold",
                     () -> host("unchanged").secretsStatus(server) == 401);
