@@ -32,6 +32,9 @@ final class RenderingValidator {
             Pattern.compile(
                     "no such file or directory|permission denied|cannot find the (file|path)|executable file not found|KUBERNETES_SERVICE_HOST");
 
+    /** How the collector quotes a statement, a value or a pattern of the configuration. */
+    private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*+`");
+
     private final CollectorProgram collector;
     private final Value config;
     private final HostSystem system;
@@ -154,9 +157,7 @@ final class RenderingValidator {
                                 .or(() -> Optional.of(TELEMETRY).filter(error.path()::startsWith))
                                 .filter(standIns::leavesOutBelow)
                                 .isPresent();
-        if (incomplete
-                || NEEDS_HOST.matcher(error.message()).find()
-                || confinement.explains(error.message())) {
+        if (incomplete || needsHost(error.message()) || confinement.explains(error.message())) {
             return new Verdict(
                     false,
                     error.path(),
@@ -304,5 +305,10 @@ final class RenderingValidator {
             root.put(section, new Value.Mapping(components));
         }
         return new Value.Mapping(root);
+    }
+
+    /** Only the collector's own words count: a filter may well look for "permission denied". */
+    static boolean needsHost(String message) {
+        return NEEDS_HOST.matcher(QUOTED.matcher(message).replaceAll("")).find();
     }
 }
