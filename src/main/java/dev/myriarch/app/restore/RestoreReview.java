@@ -5,8 +5,6 @@ import dev.myriarch.platform.audit.AuditAction;
 import java.util.Map;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.platform.hold.RestoreHold;
-import java.util.concurrent.locks.LockSupport;
-import java.time.Duration;
 import dev.myriarch.platform.hold.RestoreState;
 import dev.myriarch.platform.hold.pg.RestoreStatePg;
 import dev.myriarch.platform.system.api.ReadOnlyHandlers;
@@ -24,14 +22,11 @@ import java.util.function.BiConsumer;
 import dev.myriarch.platform.system.ReadOnly;
 
 /**
- * Makes a restored database safe to use. All changes are one transaction, and the hold ends only
- * after it, so an interrupted review can be run again. Confined to one thread.
+ * Makes a restored database safe to use, and ends the hold, in one transaction. A running replica
+ * that sees the review drops its cached credentials. Confined to one thread.
  */
 public final class RestoreReview {
     static final String ACTOR = "system";
-
-    /** Twice the time for which a replica caches sessions, API tokens and host credentials. */
-    private static final Duration CACHE_EXPIRY = Duration.ofSeconds(10);
 
     private final Database database;
     private final InstantSource clock;
@@ -76,83 +71,60 @@ public final class RestoreReview {
      * @param isLogComplete false: any API token may have been revoked, so the review revokes all
      */
     public ReviewReport review(RevocationLog log, boolean isLogComplete) {
-        return run(
-                (transaction, report) -> {
-                    Instant now = clock.instant();
-                    stopChanges(transaction, now);
-                    report.changed("stopped changes");
-                    replay(transaction, log, now, report);
-                    RestoredAccessPg access = new RestoredAccessPg(transaction);
-                    if (!isLogComplete) {
-                        new TokenReplay(transaction, now, report).revokeAll();
-                    }
-                    report.changed("ended " + Plural.of(access.endSessions(), "session"));
-                    new SigningKeyReview(transaction, now, report)
-                            .apply(log.changes(), isLogComplete);
-                    askAboutAccess(access, isLogComplete, report);
-                    audit(transaction, isLogComplete ? "complete log" : "incomplete log");
-                },
-                true);
+        return run((transaction, report) -> {
+            Instant now = clock.instant();
+            stopChanges(transaction, now);
+            report.changed("stopped changes");
+            replay(transaction, log, now, report);
+            RestoredAccessPg access = new RestoredAccessPg(transaction);
+            if (!isLogComplete) {
+                new TokenReplay(transaction, now, report).revokeAll();
+            }
+            report.changed("ended " + Plural.of(access.endSessions(), "session"));
+            new SigningKeyReview(transaction, now, report).apply(log.changes(), isLogComplete);
+            askAboutAccess(access, isLogComplete, report);
+            audit(transaction, isLogComplete ? "complete log" : "incomplete log");
+        });
     }
 
     /** The review without its precautions: it repeats only what the log has. */
     public ReviewReport requireAdmission(RevocationLog log) {
-        return run(
-                (transaction, report) -> {
-                    Instant now = clock.instant();
-                    Instant _ = OldRequests.requireStopped(transaction);
-                    replay(transaction, log, now, report);
-                    SigningKeyReview keys = new SigningKeyReview(transaction, now, report);
-                    if (!keys.lostRotations(log.changes()).isEmpty()) {
-                        keys.apply(log.changes(), true);
-                    }
-                },
-                true);
+        return run((transaction, report) -> {
+            Instant now = clock.instant();
+            Instant _ = OldRequests.requireStopped(transaction);
+            replay(transaction, log, now, report);
+            SigningKeyReview keys = new SigningKeyReview(transaction, now, report);
+            if (!keys.lostRotations(log.changes()).isEmpty()) {
+                keys.apply(log.changes(), true);
+            }
+        });
     }
 
     /** For a dump that lacks nothing, because all replicas had stopped before it. */
     public ReviewReport confirmPlannedMove() {
-        return run(
-                (transaction, report) -> {
-                    audit(transaction, "planned move");
-                    report.changed(
-                            "confirmed the planned move; hosts, tokens and sessions stay valid");
-                },
-                false);
+        return run((transaction, report) -> {
+            audit(transaction, "planned move");
+            report.changed("confirmed the planned move; hosts, tokens and sessions stay valid");
+        });
     }
 
-    private ReviewReport run(BiConsumer<Database, ReviewReport> steps, boolean endsCredentials) {
-        ReviewReport report;
+    private ReviewReport run(BiConsumer<Database, ReviewReport> steps) {
         try {
-            report =
-                    database.inTransaction(transaction -> {
-                        ReviewReport attempt = new ReviewReport();
-                        steps.accept(transaction, attempt);
-                        hold().ifPresent(_ -> attempt.changed("ended the hold"));
-                        if (isDryRun) {
-                            throw new Rollback(attempt);
-                        }
-                        return attempt;
-                    });
+            return database.inTransaction(transaction -> {
+                ReviewReport report = new ReviewReport();
+                steps.accept(transaction, report);
+                if (!new RestoreStatePg(transaction).endHold(state)) {
+                    throw new StartupException(
+                            "another review finished meanwhile, so this one changed nothing; run it again if that one lacked your log");
+                }
+                hold().ifPresent(_ -> report.changed("ended the hold"));
+                if (isDryRun) {
+                    throw new Rollback(report);
+                }
+                return report;
+            });
         } catch (Rollback dryRun) {
             return dryRun.report;
-        }
-        if (endsCredentials
-                && hold().isPresent()
-                && new RestoredAccessPg(database).hasRunningReplica()) {
-            awaitCacheExpiry();
-        }
-        if (!new RestoreStatePg(database).endHold(state)) {
-            report.ask("another review ran at the same time; the changes of both apply");
-        }
-        return report;
-    }
-
-    /** Otherwise a replica could leave the hold while it still accepts a revoked credential. */
-    private static void awaitCacheExpiry() {
-        long deadline = System.nanoTime() + CACHE_EXPIRY.toNanos();
-        while (deadline - System.nanoTime() > 0) {
-            LockSupport.parkNanos(deadline - System.nanoTime());
         }
     }
 

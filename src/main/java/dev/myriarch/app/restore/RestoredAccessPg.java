@@ -57,14 +57,6 @@ final class RestoredAccessPg {
         return jdbc.update("DELETE FROM sessions", Jdbc.Binder.NONE);
     }
 
-    boolean hasRunningReplica() {
-        return jdbc.one(
-                        "SELECT id FROM replicas WHERE heartbeat_at > clock_timestamp() - interval '5 minutes' LIMIT 1",
-                        Jdbc.Binder.NONE,
-                        row -> row.text("id"))
-                .isPresent();
-    }
-
     boolean isRoleManual(UUID user) {
         return jdbc.one(
                         "SELECT role_by_hand FROM users WHERE id = ?",
