@@ -129,6 +129,8 @@ class UpgradeScenarioTest {
         open.addFirst(database);
         follow("pg_restore");
         Files.writeString(folder.resolve("dsn"), MigrateCommandPgTest.dsn(database.url()));
+        // Without admission, as after a restore that the server cannot detect.
+        command("review-restore", "--planned-move");
         start(CURRENT);
         entrance.setTarget(replicas.getFirst().url().getPort());
 

@@ -19,35 +19,16 @@ record HostRemoval(LifecycleLab life, Machine host, Machine witness) {
                 .getFirst();
     }
 
-    /** After the backup, one host is revoked, and the others get new credentials. */
-    void restoreAfterRevoking(Machine stolen) throws IOException {
-        HostLab lab = life.lab();
+    void revoke(Machine stolen) throws IOException {
         life.follow("myrctl token update previous --expire");
-        RestoreRunbook.backup(lab);
         life.follow(commands("Revoke a host").replace("web-1", stolen.name()));
-        List<Machine> hosts = List.of(host, witness);
-        List<String> before = credentials(hosts);
-        life.follow("myrctl connection change --all --credential --reason renewal --yes");
-        life.awaitRollouts(
-                "both credentials are new",
-                () -> credentials(hosts).stream().noneMatch(before::contains));
 
-        RestoreRunbook.follow(lab, hosts);
-
-        for (Machine each : hosts) {
-            lab.awaitHealthy(each);
-            life.records(each).requireNoLoss();
-        }
-        assertThat(text(RestoreRunbook.awaitRefused(lab, stolen), "cause")).isEqualTo("revoked");
+        assertThat(text(RestoreRunbook.awaitRefused(life.lab(), stolen), "cause"))
+                .isEqualTo("revoked");
         new HostDisk(stolen).requireNoAccess();
         life.awaitCount(2, 2);
         stolen.kill();
-        passed(
-                "after a restore it is admitted from the server, and a host revoked since stays out");
-    }
-
-    private static List<String> credentials(List<Machine> hosts) {
-        return hosts.stream().map(each -> each.run("cat /etc/myriarch/enrollment-token")).toList();
+        passed("a revoked host is refused, and no longer counts");
     }
 
     void revokeThenRotate() throws IOException {

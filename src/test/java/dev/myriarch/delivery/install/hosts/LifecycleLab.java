@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** What the steps of {@link LifecycleTasks} share. */
+/** What the steps of {@link LifecycleTasks} and {@link RestoreTasks} share. */
 record LifecycleLab(
         HostLab lab, LabServer server, InstallationGuide guide, KeyCheckingBackend backend) {
     static final String KEYS_PAGE = "docs/operate/rotate-a-key.md";

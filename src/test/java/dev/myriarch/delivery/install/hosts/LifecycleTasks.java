@@ -26,7 +26,7 @@ final class LifecycleTasks implements HostTasks {
             missARotation(life, host, List.of(image, old));
             new DiskRecovery(life, host).run();
             HostRemoval removal = new HostRemoval(life, host, old);
-            removal.restoreAfterRevoking(image);
+            removal.revoke(image);
             removal.revokeThenRotate();
             removal.admitAgain();
             removal.decommission();

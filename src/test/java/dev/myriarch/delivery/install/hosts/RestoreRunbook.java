@@ -1,7 +1,5 @@
 package dev.myriarch.delivery.install.hosts;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.testing.ApiClient;
 import java.io.IOException;
@@ -14,10 +12,6 @@ import java.util.stream.Stream;
  * Backs up and restores the lab's database with the manual's commands. It runs nothing on a host.
  */
 final class RestoreRunbook {
-    private static final int STEPS = 10;
-    private static final int START = 4;
-    private static final int ADMIT = 6;
-
     private RestoreRunbook() {}
 
     static void backup(HostLab lab) throws IOException {
@@ -27,36 +21,48 @@ final class RestoreRunbook {
                 ManualSection.read("docs/operate/upgrades.md", "Backup").blocks("sh").getFirst());
     }
 
+    private static ManualSection runbook() throws IOException {
+        return ManualSection.read("docs/operate/runbooks.md", "Restore a backup");
+    }
+
+    /** Stops the server, and gives it a new database with the backup. */
+    static void load(HostLab lab, String database) throws IOException {
+        run(lab.server(), "systemctl stop myriarchd");
+        String dsn = lab.createDatabase(database);
+        lab.server().putSecret("dsn", dsn);
+        runbook().commands(2).stream()
+                .filter(code -> code.contains("$DSN"))
+                .forEach(command -> onDatabaseMachine(lab, dsn, command));
+    }
+
     /**
-     * @param returning the hosts to admit; those that the backup lacks get the token {@code first}
+     * @param returning the hosts to admit, which the backup knows
      */
     static void follow(HostLab lab, List<Machine> returning) throws IOException {
-        ManualSection runbook =
-                ManualSection.read("docs/operate/runbooks.md", "Restore a backup")
-                        .replacing("-c FILE", "-c " + LabServer.SETTINGS)
-                        .replacing("host admit", "host admit --yes");
-        LabServer server = lab.server();
-        String dsn = lab.createDatabase("restored");
-        server.putSecret("dsn", dsn);
-        StringBuilder exports = new StringBuilder();
-        for (int step = 1; step <= STEPS; step++) {
-            if (step == ADMIT) {
-                admit(lab, runbook.commands(step), returning);
-                continue;
-            }
-            for (String command : runbook.commands(step)) {
-                switch (command.split(" ", 2)[0]) {
-                    case "pg_restore", "psql" -> onDatabaseMachine(lab, dsn, command);
-                    case "export" -> exports.append(command).append('\n');
-                    case "systemctl", "journalctl", "myriarchd", "myrctl" ->
-                            run(server, exports + command);
-                    default -> assertThat(command).as("a name, not a command").doesNotContain(" ");
-                }
-            }
-            if (step == START) {
-                server.awaitReady();
+        load(lab, "restored");
+        List<String> blocks =
+                runbook()
+                        .replacing("--log myriarchd.log", "--log myriarchd.log --complete yes")
+                        .replacing("host admit", "host admit --yes")
+                        .blocks("sh");
+        run(lab.server(), blocks.get(0));
+        lab.server().awaitReady();
+        returning.forEach(host -> awaitRefused(lab, host));
+        for (String command : blocks.get(1).lines().toList()) {
+            run(lab.server(), command);
+            if (command.contains("host admit")) {
+                admitTokens(lab);
+                awaitOnline(lab, returning);
+                lab.await(
+                        "the secrets are published",
+                        () ->
+                                items(lab, "/host-secrets").stream()
+                                        .allMatch(secret ->
+                                                ApiClient.text(secret, "status")
+                                                        .equals("published")));
             }
         }
+        run(lab.server(), "myriarchd audit verify");
     }
 
     /** Returns the host's entry among the refused hosts. */
@@ -71,29 +77,15 @@ final class RestoreRunbook {
         return entry.get().orElseThrow();
     }
 
-    /**
-     * @param commands to list, and to admit all, a new host and a token
-     */
-    private static void admit(HostLab lab, List<String> commands, List<Machine> hosts)
-            throws IOException {
-        LabServer server = lab.server();
-        List<Value> entries = hosts.stream().map(host -> awaitRefused(lab, host)).toList();
-        run(server, commands.get(0));
-        run(server, commands.get(1));
-        for (Value entry : entries) {
-            if (ApiClient.text(entry, "fleet").isEmpty()) {
-                run(
-                        server,
-                        commands.get(2)
-                                .replace("ID", ApiClient.text(entry, "id"))
-                                .replace("NAME", "first"));
-            }
-        }
+    private static void admitTokens(HostLab lab) throws IOException {
         for (Value token : items(lab, "/enrollment-tokens")) {
             if (ApiClient.text(token, "revokedAt").isEmpty()) {
-                run(server, commands.get(3).replace("ID", ApiClient.text(token, "id")));
+                run(lab.server(), "myrctl host admit --yes " + ApiClient.text(token, "id"));
             }
         }
+    }
+
+    private static void awaitOnline(HostLab lab, List<Machine> hosts) {
         for (Machine host : hosts) {
             lab.await(
                     host.name() + " and its updater reconnect",
