@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout;
 
+import java.util.regex.Matcher;
 import dev.myriarch.lib.base.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,11 +34,13 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
     /** Whether an operator's pause, its own or an earlier rollout's, holds the rollout now. */
     public static boolean holds(Rollout rollout) {
         String reason = rollout.state().reason();
-        // The reason of an automatic pause can quote a collector's log, so the words are not
-        // enough.
+        // Once a rollout has run, its reason can quote a collector's log, so only its start counts.
+        Matcher carried = CARRIED_REASON.matcher(reason);
         boolean isCarried =
-                rollout.annotations().entries().containsKey(CARRIED_FROM)
-                        && CARRIED_REASON.matcher(reason).find();
+                rollout.state().startedAt().isPresent()
+                        ? carried.lookingAt()
+                        : rollout.annotations().entries().containsKey(CARRIED_FROM)
+                                && carried.find();
         return rollout.state().status() == RolloutStatus.PAUSED
                 && (isCarried || REASON.matcher(reason).lookingAt());
     }

@@ -80,17 +80,15 @@ class OperatorActionsTest {
     @Test
     void aLogMessageInAFindingDoesNotPassForAnOperatorsPause() {
         Rollout paused = failedCanary().view(_ -> true).rollout();
-        String reason =
-                "logs a new error: x; "
-                        + new OperatorPause(paused.id(), "a", paused.id(), "paused")
-                                .carriedReason();
+        OperatorPause inherited = new OperatorPause(paused.id(), "a", paused.id(), "paused");
+        String reason = "logs a new error: x; " + inherited.carriedReason();
         Rollout.State state =
                 new Rollout.State(
                         RolloutStatus.PAUSED,
                         reason,
                         0,
                         Optional.empty(),
-                        Optional.empty(),
+                        Optional.of(RolloutLab.START),
                         Optional.empty(),
                         RolloutLab.START);
 
@@ -101,7 +99,7 @@ class OperatorActionsTest {
                                         paused.change(),
                                         paused.request(),
                                         paused.policy(),
-                                        paused.annotations(),
+                                        inherited.annotate(paused.annotations()),
                                         state,
                                         paused.waves(),
                                         paused.analysis())))
