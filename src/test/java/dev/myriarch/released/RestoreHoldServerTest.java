@@ -1,5 +1,6 @@
 package dev.myriarch.released;
 
+import dev.myriarch.platform.auth.token.Tokens;
 import java.time.InstantSource;
 import dev.myriarch.lib.db.Migrations;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +83,7 @@ final class RestoreHoldServerTest {
                         .contains("system.restore_hold", COMMAND);
                 review(server);
                 assertHoldWhileRunning(server, token);
+                assertReplacedTokenOfTheSettingsEnds(server);
                 execute("UPDATE restore_state SET ticks = 1234000");
                 server.await(
                         "the position is on disk",
@@ -178,6 +180,22 @@ final class RestoreHoldServerTest {
         execute("UPDATE api_tokens SET revoked_at = now() WHERE role = 'operator'");
         review(server);
         assertThat(server.api(operator).status("/agents")).isEqualTo(401);
+    }
+
+    private void assertReplacedTokenOfTheSettingsEnds(ServerProcess server) {
+        String replaced = "myra_" + "gone".repeat(8);
+        execute(
+                "UPDATE api_tokens SET created_at = 'epoch', token_hash = '%s' WHERE token_hash = '%s'"
+                        .formatted(Tokens.hash(replaced), Tokens.hash(ServerFiles.ADMIN_TOKEN)));
+        assertThat(server.api(replaced).status("/agents")).isEqualTo(200);
+
+        RestoreStatePg store = new RestoreStatePg(database.database());
+        assertThat(store.endHold(store.read())).isTrue();
+
+        server.await(
+                "the replaced token is refused",
+                () -> server.api(replaced).status("/agents") == 401);
+        assertThat(server.api().status("/agents")).isEqualTo(200);
     }
 
     private void review(ServerProcess server) {

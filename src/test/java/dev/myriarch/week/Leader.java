@@ -107,7 +107,7 @@ final class Leader implements AutoCloseable {
         issuer.ensureApiToken(API_TOKEN, "operator", Role.ADMIN);
         issuer.ensureEnrollmentToken(ENROLLMENT_TOKEN, "hosts", Map.of());
         core.repository().snapshot().reload();
-        new Server(settings, core, lifecycle)
+        new Server(settings, core, lifecycle, () -> {})
                 .start(listeners, new Scheduling(jobs, checks, new Random(clock.millis())));
         url = "http://" + Listeners.text(listeners.main());
         http = lifecycle.add("client", new HttpSession(listeners.main().getAddress()));

@@ -130,7 +130,7 @@ final class DevServer implements AutoCloseable {
         core.repository().snapshot().reload();
         // A Git server may be away, so the first look at it is the one of the job.
         options.gitops().ifPresent(folder -> firstSync(core, folder.toString()));
-        new Server(settings, core, lifecycle).start(listeners);
+        new Server(settings, core, lifecycle, () -> {}).start(listeners);
         DevFleet.start(options, hostUrl, credentials, core)
                 .ifPresent(fleet -> lifecycle.add("simulated agents", fleet));
         return new DevServer(lifecycle, url, credentials, listeners);

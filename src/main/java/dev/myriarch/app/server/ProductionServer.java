@@ -113,10 +113,12 @@ public final class ProductionServer implements AutoCloseable {
                                 lifecycle),
                         lifecycle);
         TokenIssuer issuer = AuthCapability.issuer(core);
-        token.ifPresent(text -> ensureToken(core, issuer, text));
+        Runnable storeToken = () -> token.ifPresent(text -> ensureToken(core, issuer, text));
+        storeToken.run();
         enrollmentTokens.forEach(each -> each.ensure(issuer));
         core.repository().snapshot().reload();
-        new Server(settings, core, lifecycle).start(listeners);
+        // A backup can have an earlier token of the settings as valid, and lack the current one.
+        new Server(settings, core, lifecycle, storeToken).start(listeners);
         return new ProductionServer(lifecycle, listeners, metrics);
     }
 

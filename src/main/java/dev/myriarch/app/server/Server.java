@@ -54,11 +54,16 @@ public final class Server {
     private final ServerSettings settings;
     private final Core core;
     private final Lifecycle lifecycle;
+    private final Runnable afterRestore;
 
-    public Server(ServerSettings settings, Core core, Lifecycle lifecycle) {
+    /**
+     * @param afterRestore runs after the review of a restore, before this replica ends its hold
+     */
+    public Server(ServerSettings settings, Core core, Lifecycle lifecycle, Runnable afterRestore) {
         this.settings = settings;
         this.core = core;
         this.lifecycle = lifecycle;
+        this.afterRestore = afterRestore;
     }
 
     /** Starts everything on listeners that are bound, and lets people and agents in. */
@@ -231,6 +236,7 @@ public final class Server {
                 new HoldCapability.Effects(
                         opamp.server()::disconnectAll,
                         () -> {
+                            afterRestore.run();
                             auth.reloadCredentials();
                             readOnly.readOnly().refresh();
                         },
