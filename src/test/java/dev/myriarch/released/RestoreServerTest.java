@@ -94,10 +94,17 @@ final class RestoreServerTest {
                             "collector of stolen: revoked",
                             "updater of retired: decommissioned",
                             "payments: cleared the connection request",
-                            "ended the hold");
+                            "agent of sharing: revoked",
+                            "revoked the agent " + host("late").collector().id(),
+                            "enrollment token pods has its earlier fleet limit (payments)",
+                            "myrctl agent credential " + host("unlogged").collector().id(),
+                            "ended the hold")
+                    .doesNotContain("forgiven", "agent of stolen");
             server.await(
                     "the replica has left the hold",
                     () -> host("unchanged").secretsStatus(server) == 401);
+            assertThat(myrctl(server, 0, "agent credential unlogged --fleet web"))
+                    .contains("fleet limit: web");
             assertListed(server);
             admitInBulk(server);
             admitById(server);
@@ -176,7 +183,10 @@ final class RestoreServerTest {
                 .forEach(name -> add(RestoredHost.install(server, name, first)));
         Stream.of("unchanged", "stolen", "unlogged")
                 .forEach(name -> add(RestoredHost.install(server, name, other)));
-        add(RestoredHost.onToken(server, "upgraded", other));
+        Stream.of("upgraded", "sharing", "forgiven")
+                .forEach(name -> add(RestoredHost.onToken(server, name, other)));
+        myrctl(server, 0, "agent revoke forgiven");
+        myrctl(server, 0, "agent reenroll forgiven");
         add(RestoredHost.onToken(server, "pod", token(server, "pods --fleet payments")));
         myrctl(server, 0, "connection change --all --credential --reason old --yes");
     }
@@ -191,11 +201,21 @@ final class RestoreServerTest {
         add(host("upgraded").renew(server, host("upgraded").credential()));
         add(host("pod").with(token(server, "pods-2 --replaces pods")).connect(server));
         myrctl(server, 0, "token revoke first --enrollment");
+        add(RestoredHost.onToken(server, "late", host("sharing").credential()));
+        myrctl(server, 0, "agent revoke sharing");
+        myrctl(server, 0, "agent revoke late");
+        myrctl(server, 0, "agent credential unlogged --fleet web");
+        myrctl(server, 0, "token update pods --fleet web");
         myrctl(server, 0, "agent revoke stolen");
         myrctl(server, 0, "host decommission retired --yes");
         myrctl(server, 0, "host decommission short-lived --yes");
-        String last = "decommissioned, collector " + host("short-lived").collector().id();
-        server.await("the revocations are logged", () -> server.log().toString().contains(last));
+        List<String> last =
+                Stream.of("decommissioned, collector ", "agent_revoked id=")
+                        .map(text -> text + host("short-lived").collector().id())
+                        .toList();
+        server.await(
+                "the revocations are logged",
+                () -> last.stream().allMatch(server.log().toString()::contains));
         Files.write(work.resolve("log"), server.log());
         myrctl(server, 0, "host decommission unlogged --yes");
         awaitRefused(server, "unlogged decommissioned never");

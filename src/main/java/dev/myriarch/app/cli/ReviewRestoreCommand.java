@@ -8,7 +8,6 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine;
 import dev.myriarch.app.restore.RestoreReview;
 import picocli.CommandLine.Command;
-import dev.myriarch.platform.hold.RestoreHold;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.List;
 import dev.myriarch.app.restore.ReviewReport;
-import java.time.Instant;
 import java.io.Console;
 import dev.myriarch.lib.db.Database;
 
@@ -125,14 +123,7 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
         log.coverage().lines().forEach(this::print);
         log.warning().ifPresent(this::print);
         Optional<Boolean> isComplete =
-                hasNoLog
-                        ? Optional.of(false)
-                        : isComplete(
-                                log.coverage()
-                                        .defect(
-                                                review.hold()
-                                                        .map(RestoreHold::since)
-                                                        .orElse(Instant.MAX)));
+                hasNoLog ? Optional.of(false) : isComplete(review.defectOf(log));
         if (isComplete.isEmpty()) {
             return NEEDS_ANSWER;
         }

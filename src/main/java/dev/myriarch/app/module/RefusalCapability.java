@@ -34,7 +34,11 @@ public final class RefusalCapability implements Capability {
     private final RevocationLogger revocations;
 
     public RefusalCapability(
-            Core core, RefusalRecorder recorder, BooleanSupplier readOnly, boolean isProduction) {
+            Core core,
+            RefusalRecorder recorder,
+            BooleanSupplier readOnly,
+            boolean isProduction,
+            Lifecycle lifecycle) {
         this.core = core;
         this.recorder = recorder;
         this.readOnly = readOnly;
@@ -44,6 +48,7 @@ public final class RefusalCapability implements Capability {
                         core.clock(),
                         isProduction,
                         line -> LOG.log(Level.INFO, line));
+        lifecycle.add("revocation log", revocations::writeLastCheckpoint);
     }
 
     @Override

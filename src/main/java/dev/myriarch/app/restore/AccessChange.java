@@ -1,5 +1,6 @@
 package dev.myriarch.app.restore;
 
+import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.fleet.refusal.LoggedRevocation;
 import java.time.Instant;
 import dev.myriarch.platform.auth.Identity;
@@ -8,16 +9,24 @@ import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.evidence.VerificationKey;
 
 /**
- * A change of a token, a user or the signing key, as a message of the server's log. Later releases
- * must be able to read these messages. {@link LoggedRevocation} is the same for hosts.
+ * A change of an agent, a token, a user or the signing key, as a message of the server's log. Later
+ * releases must be able to read these messages. {@link LoggedRevocation} is the same for hosts.
  */
 public sealed interface AccessChange {
     /** The time of the change's audit event. */
     Instant at();
 
-    /** Stands also for what the token created. */
-    record ApiTokenRevoked(Instant at, UUID id, boolean keepsEnrollmentTokens)
-            implements AccessChange {}
+    /** The enrollment tokens that ended with it have their own records. */
+    record ApiTokenRevoked(Instant at, UUID id) implements AccessChange {}
+
+    /** Also for a decommissioned one. */
+    record AgentRevoked(Instant at, AgentId id) implements AccessChange {}
+
+    /**
+     * @param id of an enrollment token, or of an agent with a host credential
+     * @param fleet empty for no limit
+     */
+    record FleetLimitSet(Instant at, UUID id, String fleet) implements AccessChange {}
 
     /** The token enrolls no further hosts. */
     record EnrollmentTokenExpired(Instant at, UUID id) implements AccessChange {}

@@ -1,5 +1,6 @@
 package dev.myriarch.app.restore;
 
+import dev.myriarch.platform.domain.AgentId;
 import java.time.InstantSource;
 import java.util.Set;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.UUID;
 import dev.myriarch.platform.auth.pg.UserStorePg;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 
-/** Follows the audit log for changes of tokens, users and the signing key. Confined to one job. */
+/** Follows the audit log for each {@link AccessChange}. Confined to one job. */
 final class AccessChangeFeedPg {
     /** Covers what changed while this replica was not running. */
     private static final Duration LOOK_BACK = Duration.ofDays(1);
@@ -22,10 +23,11 @@ final class AccessChangeFeedPg {
 
     private static final String EVENTS =
             """
-            SELECT id, at, action, target_id, details -> 'keepEnrollmentTokens' IS NOT NULL AS keeps FROM audit_events
+            SELECT id, at, action, target_id, details -> 'expiresAt' IS NOT NULL AS expires,
+              COALESCE(details ->> 'fleet', '') AS fleet FROM audit_events
             WHERE at > ? AND result = 'success'
-              AND action IN ('api_token.revoke', 'enrollment_token.update', 'user.update', 'signing_key.rotate')
-              AND (action <> 'enrollment_token.update' OR details -> 'expiresAt' IS NOT NULL)
+              AND action IN ('api_token.revoke', 'enrollment_token.update', 'user.update', 'signing_key.rotate',
+                'agent.revoke', 'agent.decommission', 'agent.limit')
             ORDER BY id
             """;
 
@@ -35,7 +37,7 @@ final class AccessChangeFeedPg {
     private Set<Event> seen = Set.of();
 
     private record Event(
-            long id, Instant at, String action, String target, boolean keepsEnrollmentTokens) {}
+            long id, Instant at, String action, String target, boolean expires, String fleet) {}
 
     AccessChangeFeedPg(Jdbc jdbc, InstantSource clock) {
         this.jdbc = jdbc;
@@ -55,7 +57,8 @@ final class AccessChangeFeedPg {
                                         row.instant("at"),
                                         row.text("action"),
                                         row.text("target_id"),
-                                        row.bool("keeps")));
+                                        row.bool("expires"),
+                                        row.text("fleet")));
         List<AccessChange> changes =
                 events.stream()
                         .filter(each -> !seen.contains(each))
@@ -69,12 +72,17 @@ final class AccessChangeFeedPg {
     private Optional<AccessChange> change(Event event) {
         return switch (event.action()) {
             case "api_token.revoke" ->
+                    id(event).map(id -> new AccessChange.ApiTokenRevoked(event.at(), id));
+            case "agent.revoke", "agent.decommission" ->
+                    id(event).map(id -> new AccessChange.AgentRevoked(event.at(), new AgentId(id)));
+            case "enrollment_token.update", "agent.limit" ->
                     id(event)
                             .map(id ->
-                                    new AccessChange.ApiTokenRevoked(
-                                            event.at(), id, event.keepsEnrollmentTokens()));
-            case "enrollment_token.update" ->
-                    id(event).map(id -> new AccessChange.EnrollmentTokenExpired(event.at(), id));
+                                    event.expires()
+                                            ? new AccessChange.EnrollmentTokenExpired(
+                                                    event.at(), id)
+                                            : new AccessChange.FleetLimitSet(
+                                                    event.at(), id, event.fleet()));
             case "user.update" ->
                     id(event)
                             .flatMap(new UserStorePg(jdbc)::find)

@@ -1,5 +1,6 @@
 package dev.myriarch.app.restore;
 
+import dev.myriarch.platform.domain.AgentId;
 import java.util.Map;
 import java.util.Set;
 import dev.myriarch.platform.domain.Rights;
@@ -28,9 +29,11 @@ final class AccessChangeFormat {
     static String write(AccessChange change) {
         String fields =
                 switch (change) {
-                    case AccessChange.ApiTokenRevoked token ->
-                            "api_token_revoked id=%s keepEnrollmentTokens=%s"
-                                    .formatted(token.id(), token.keepsEnrollmentTokens());
+                    case AccessChange.ApiTokenRevoked token -> "api_token_revoked id=" + token.id();
+                    case AccessChange.AgentRevoked agent -> "agent_revoked id=" + agent.id();
+                    case AccessChange.FleetLimitSet limit ->
+                            "fleet_limit_set id=%s fleet=%s"
+                                    .formatted(limit.id(), encode(limit.fleet()));
                     case AccessChange.EnrollmentTokenExpired token ->
                             "enrollment_token_expired id=" + token.id();
                     case AccessChange.SigningKeyRotated rotated ->
@@ -76,14 +79,12 @@ final class AccessChangeFormat {
         }
         Instant at = Instant.parse(field(fields, "at"));
         return switch (field(fields, "kind")) {
-            case "api_token_revoked" ->
-                    new AccessChange.ApiTokenRevoked(
-                            at,
-                            UUID.fromString(field(fields, "id")),
-                            Boolean.parseBoolean(field(fields, "keepEnrollmentTokens")));
+            case "api_token_revoked" -> new AccessChange.ApiTokenRevoked(at, id(fields));
+            case "agent_revoked" -> new AccessChange.AgentRevoked(at, new AgentId(id(fields)));
+            case "fleet_limit_set" ->
+                    new AccessChange.FleetLimitSet(at, id(fields), field(fields, "fleet"));
             case "enrollment_token_expired" ->
-                    new AccessChange.EnrollmentTokenExpired(
-                            at, UUID.fromString(field(fields, "id")));
+                    new AccessChange.EnrollmentTokenExpired(at, id(fields));
             case "signing_key_rotated" ->
                     new AccessChange.SigningKeyRotated(
                             at, VerificationKey.readAll(field(fields, "key")).getFirst());
@@ -112,6 +113,10 @@ final class AccessChangeFormat {
         return Optional.ofNullable(fields.get(name))
                 .map(names ->
                         names.isEmpty() ? Set.of() : Set.copyOf(List.of(names.split(",", -1))));
+    }
+
+    private static UUID id(Map<String, String> fields) {
+        return UUID.fromString(field(fields, "id"));
     }
 
     private static String field(Map<String, String> fields, String name) {

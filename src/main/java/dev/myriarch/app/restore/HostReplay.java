@@ -10,7 +10,6 @@ import dev.myriarch.fleet.refusal.LoggedRevocation;
 import java.util.stream.Collectors;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.refusal.pg.RestoredCredentialsPg;
-import java.util.Optional;
 import dev.myriarch.lib.base.Value;
 import java.util.List;
 import java.time.Instant;
@@ -48,11 +47,51 @@ record HostReplay(Database transaction, Instant now, ReviewReport report) {
                                     Plural.of(logged.size(), "revocation"), replay.revocations()));
         }
         replay.agents().forEach(this::revoke);
+        for (AccessChange change : log.changes()) {
+            if (change instanceof AccessChange.AgentRevoked agent) {
+                revokeAgain(agent);
+            }
+        }
+    }
+
+    /** An agent that shares a token has no credential of its own whose revocation would end it. */
+    private void revokeAgain(AccessChange.AgentRevoked agent) {
+        RestoredAccessPg access = new RestoredAccessPg(transaction);
+        if (access.isRevocationLost(agent.id(), agent.at())) {
+            access.hostName(agent.id())
+                    .ifPresentOrElse(
+                            name ->
+                                    revoke(
+                                            new RestoredCredentialsPg.RevokedAgent(
+                                                    agent.id(),
+                                                    "agent",
+                                                    name,
+                                                    "revoked or decommissioned")),
+                            () -> {
+                                access.refuseUnknownAgent(agent.id());
+                                audit(agent.id(), "", "revoked or decommissioned after the backup");
+                                report.changed(
+                                        "revoked the agent %s, which is newer than the backup"
+                                                .formatted(agent.id()));
+                            });
+        }
+    }
+
+    private void audit(AgentId agent, String hostName, String reason) {
+        new AuditLogPg(transaction)
+                .record(
+                        AuditAction.REVOKE_AGENT.event(
+                                now,
+                                RestoreReview.ACTOR,
+                                agent.toString(),
+                                true,
+                                Value.ofTexts(Map.of("hostname", hostName, "reason", reason))));
     }
 
     /**
      * Viewers can read an agent's ID, but not its credential's fingerprint. So an unverified record
-     * always ends the credential, and ends the host only if the backup links the two.
+     * always ends the credential, and ends the host only if the backup links the two. Otherwise
+     * that host is only left out of an admission in bulk.
      */
     private List<LoggedRevocation> corroborate(RevocationLog log) {
         RestoredAccessPg access = new RestoredAccessPg(transaction);
@@ -68,10 +107,18 @@ record HostReplay(Database transaction, Instant now, ReviewReport report) {
             if (verified.contains(each.fingerprint())) {
                 continue;
             }
-            Optional<AgentId> collector =
-                    each.collector().filter(id -> id.equals(collectors.get(each.fingerprint())));
-            corroborated.add(new LoggedRevocation(each.fingerprint(), each.cause(), collector));
-            if (collector.isEmpty() && each.cause().endsHost()) {
+            boolean isLinked =
+                    each.collector()
+                            .map(id -> id.equals(collectors.get(each.fingerprint())))
+                            .orElse(true);
+            corroborated.add(
+                    isLinked
+                            ? each
+                            : new LoggedRevocation(
+                                    each.fingerprint(),
+                                    LoggedRevocation.Cause.ENDED,
+                                    each.collector()));
+            if (!isLinked && each.cause().endsHost()) {
                 each.collector()
                         .ifPresent(id ->
                                 access.hostName(id)
@@ -90,15 +137,7 @@ record HostReplay(Database transaction, Instant now, ReviewReport report) {
     private void revoke(RestoredCredentialsPg.RevokedAgent agent) {
         if (new AgentStorePg(transaction).revoke(agent.id(), now)) {
             String reason = agent.cause() + " after the backup";
-            new AuditLogPg(transaction)
-                    .record(
-                            AuditAction.REVOKE_AGENT.event(
-                                    now,
-                                    RestoreReview.ACTOR,
-                                    agent.id().toString(),
-                                    true,
-                                    Value.ofTexts(
-                                            Map.of("hostname", agent.name(), "reason", reason))));
+            audit(agent.id(), agent.name(), reason);
             report.changed(
                     "revoked the %s of %s: %s".formatted(agent.kind(), agent.name(), reason));
         }

@@ -87,6 +87,18 @@ public record LogCoverage(List<Period> covered, List<Period> gaps) {
                 : Optional.of("records are missing from " + gaps.getLast().text());
     }
 
+    /** Says so if the first record is too long after the backup, as in the log of a newer pod. */
+    Optional<String> lateStart(Instant backup) {
+        Instant due = backup.plus(RevocationLogger.CHECKPOINT_INTERVAL).plusSeconds(60);
+        return covered.stream()
+                .findFirst()
+                .map(Period::from)
+                .filter(due::isBefore)
+                .map(first ->
+                        "it has no record from %s, and must start before that time"
+                                .formatted(new Period(backup, first).text()));
+    }
+
     public List<String> lines() {
         return covered.stream().map(each -> "the log covers " + each.text()).toList();
     }

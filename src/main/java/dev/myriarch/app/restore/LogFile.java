@@ -17,6 +17,9 @@ import dev.myriarch.app.settings.StartupException;
  * Reads the lines of an exported log: plain or gzip, in UTF-8 or, as PowerShell saves it, UTF-16.
  */
 final class LogFile {
+    /** By this much, the parts of a long line overlap. */
+    static final int MAX_MESSAGE_LENGTH = 1 << 13;
+
     private static final int MAX_LINE_LENGTH = 1 << 20;
     private static final char BYTE_ORDER_MARK = 0xFEFF;
     private static final char NO_BREAK_SPACE = 0xA0;
@@ -25,7 +28,7 @@ final class LogFile {
     private LogFile() {}
 
     /**
-     * Skips a line that is too long to be a revocation.
+     * Passes a very long line, such as a JSON array, in parts.
      *
      * @param file {@code -} is standard input
      */
@@ -66,9 +69,14 @@ final class LogFile {
             for (int i = 0; i < count; i++) {
                 if (buffer[i] == '\n') {
                     emit(line, lines);
-                } else if (line.length() <= MAX_LINE_LENGTH
-                        && !(line.isEmpty() && buffer[i] == BYTE_ORDER_MARK)) {
+                } else if (!line.isEmpty() || buffer[i] != BYTE_ORDER_MARK) {
                     line.append(buffer[i]);
+                }
+                if (line.length() == MAX_LINE_LENGTH) {
+                    String overlap = line.substring(MAX_LINE_LENGTH - MAX_MESSAGE_LENGTH);
+                    emit(line, lines);
+                    // With this start, the rest cannot pass for a whole record.
+                    line.append("> ").append(overlap);
                 }
             }
         }
@@ -76,7 +84,7 @@ final class LogFile {
     }
 
     private static void emit(StringBuilder line, Consumer<String> lines) {
-        if (!line.isEmpty() && line.length() <= MAX_LINE_LENGTH) {
+        if (!line.isEmpty()) {
             // Terminals and browsers add these to a copied log.
             lines.accept(
                     COLOUR.matcher(line)

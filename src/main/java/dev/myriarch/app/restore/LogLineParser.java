@@ -1,5 +1,6 @@
 package dev.myriarch.app.restore;
 
+import java.util.Optional;
 import dev.myriarch.fleet.refusal.LoggedRevocation;
 import java.util.regex.Matcher;
 import java.util.Locale;
@@ -40,8 +41,6 @@ final class LogLineParser {
     private static final Pattern TEXT_RECORD =
             Pattern.compile(
                     "\\d\\d:\\d\\d:\\d\\d\\.\\d{3} (DEBUG|INFO|WARN|ERROR) ([\\w.$]*+): ([^\\n]*+)");
-    private static final Pattern STACK_TRACE =
-            Pattern.compile("\\s*+at [\\w.$/@<>]++\\(|(?:[a-z]\\w*+\\.)++[A-Z][\\w$]*+(?::|$)");
     private static final Pattern CSV_CELL =
             Pattern.compile("\\G(?:\"((?:[^\"]++|\"\")*+)\"|([^\",]*+))(?:,|$)");
 
@@ -62,14 +61,17 @@ final class LogLineParser {
 
     private static final int MAX_DEPTH = 4;
 
+    /** A whole record of the server, without what the exporting tool put around it. */
+    record Entry(String level, String component, String message) {}
+
     private LogLineParser() {}
 
-    static ExportedLine parse(String line) {
+    static Optional<Entry> parse(String line) {
         return parse(line, 0);
     }
 
     /** For a row of a CSV file, in which one cell is the line. */
-    static ExportedLine parseRow(String row) {
+    static Optional<Entry> parseRow(String row) {
         return CSV_CELL.matcher(row)
                 .results()
                 .map(cell ->
@@ -77,35 +79,32 @@ final class LogLineParser {
                                 cell.group(1) == null
                                         ? cell.group(2)
                                         : cell.group(1).replace("\"\"", "\"")))
-                .filter(each -> !(each instanceof ExportedLine.Other))
-                .findFirst()
-                .orElseGet(ExportedLine.Other::new);
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
-    private static ExportedLine parse(String line, int depth) {
+    private static Optional<Entry> parse(String line, int depth) {
         Matcher prefix = PREFIX.matcher(line);
         String payload = line.substring(prefix.lookingAt() ? prefix.end() : 0).stripTrailing();
         if (payload.startsWith("{")) {
             try {
                 return unwrap(Json.read(payload), depth);
             } catch (JsonException notJson) {
-                return new ExportedLine.Other();
+                return Optional.empty();
             }
         }
         Matcher text = TEXT_RECORD.matcher(payload);
         if (text.matches()) {
-            return new ExportedLine.Entry(text.group(1), text.group(2), text.group(3), false);
+            return Optional.of(new Entry(text.group(1), text.group(2), text.group(3)));
         }
         if (BEGINNINGS.stream().anyMatch(payload::startsWith)) {
             // A log that was sent over OTLP has only the message as its line.
-            return new ExportedLine.Entry("INFO", "app", payload, false);
+            return Optional.of(new Entry("INFO", "app", payload));
         }
-        return STACK_TRACE.matcher(payload).lookingAt()
-                ? new ExportedLine.RawStackTrace()
-                : new ExportedLine.Other();
+        return Optional.empty();
     }
 
-    private static ExportedLine unwrap(Value object, int depth) {
+    private static Optional<Entry> unwrap(Value object, int depth) {
         if (object.at("component") instanceof Value.Text(String component)
                 && object.at("message") instanceof Value.Text(String message)) {
             // Some log stores move the level out of the record.
@@ -113,7 +112,7 @@ final class LogLineParser {
                     object.at("level") instanceof Value.Text(String text)
                             ? text.toUpperCase(Locale.ROOT)
                             : "INFO";
-            return new ExportedLine.Entry(level, component, message, true);
+            return Optional.of(new Entry(level, component, message));
         }
         return PAYLOAD_FIELDS.stream()
                 .filter(field -> depth < MAX_DEPTH && object.entriesOrEmpty().containsKey(field))
@@ -121,8 +120,7 @@ final class LogLineParser {
                         object.at(field) instanceof Value.Text(String line)
                                 ? parse(line, depth + 1)
                                 : unwrap(object.at(field), depth + 1))
-                .filter(each -> !(each instanceof ExportedLine.Other))
-                .findFirst()
-                .orElseGet(ExportedLine.Other::new);
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 }

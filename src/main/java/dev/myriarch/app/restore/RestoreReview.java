@@ -67,6 +67,16 @@ public final class RestoreReview {
         return state.hold();
     }
 
+    /** Why the log cannot be complete. During a hold, the last tick is the time of the backup. */
+    public Optional<String> defectOf(RevocationLog log) {
+        return log.coverage()
+                .defect(hold().map(RestoreHold::since).orElse(Instant.MAX))
+                .or(() ->
+                        Optional.of(state.tickedAt())
+                                .filter(Instant.EPOCH::isBefore)
+                                .flatMap(log.coverage()::lateStart));
+    }
+
     /**
      * @param isLogComplete false: any API token may have been revoked, so the review revokes all
      */
@@ -145,6 +155,7 @@ public final class RestoreReview {
         new HostReplay(transaction, now, report).apply(log);
         new TokenReplay(transaction, now, report).apply(log.changes());
         new UserReplay(transaction, now, report).apply(log.changes());
+        new FleetLimitReview(new RestoredAccessPg(transaction), report).list(log.changes());
         OldRequests.drop(transaction, now).forEach(report::changed);
     }
 

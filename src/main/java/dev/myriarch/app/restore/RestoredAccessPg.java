@@ -41,7 +41,28 @@ final class RestoredAccessPg {
             WHERE left(c.token_hash, 16) = ANY (?) AND h.collector_id IS NOT NULL
             """;
 
+    private static final String HAS_AGENT_EVENT =
+            """
+            SELECT 1 FROM audit_events WHERE target_type = 'agent' AND left(target_id, 64) = ? AND action = ANY (?)
+              AND result = 'success' AND at >= ?
+            UNION SELECT 1 WHERE ? < (SELECT min(at) FROM audit_events)
+            """;
+
+    private static final String FLEET_LIMIT =
+            """
+            SELECT name, fleet, true AS of_token FROM enrollment_tokens WHERE id = ? AND revoked_at IS NULL
+            UNION ALL
+            SELECT a.host_name, c.fleet, false FROM agents a JOIN enrollment_tokens c ON c.id = credential_id(a.credential)
+            WHERE a.id = ? LIMIT 1
+            """;
+
     private final Jdbc jdbc;
+
+    /**
+     * @param name of the enrollment token or host
+     * @param fleet empty for no limit
+     */
+    record StoredLimit(String name, String fleet, boolean isOfToken) {}
 
     /**
      * @param isByServer for an API token: whether it is that of the settings
@@ -72,6 +93,47 @@ final class RestoredAccessPg {
                         parameters -> parameters.instant(at).text(user.toString()).instant(at),
                         row -> row.bool("found"))
                 .orElseThrow();
+    }
+
+    /** False if the database has that revocation, or a later decision about the agent. */
+    boolean isRevocationLost(AgentId agent, Instant at) {
+        return !hasAgentEvent(
+                agent.uuid(), at, "agent.revoke", "agent.decommission", "agent.reenroll");
+    }
+
+    /**
+     * Whether one of the actions happened at that time or later, or retention may have deleted it.
+     */
+    boolean hasAgentEvent(UUID agent, Instant since, String... actions) {
+        return jdbc.one(
+                        HAS_AGENT_EVENT,
+                        parameters ->
+                                parameters
+                                        .text(agent.toString())
+                                        .texts(List.of(actions))
+                                        .instant(since)
+                                        .instant(since),
+                        _ -> true)
+                .isPresent();
+    }
+
+    void refuseUnknownAgent(AgentId agent) {
+        int _ =
+                jdbc.update(
+                        "INSERT INTO revoked_agents (id) VALUES (?) ON CONFLICT DO NOTHING",
+                        parameters -> parameters.uuid(agent.uuid()));
+    }
+
+    /** Empty if the token or agent is unknown or revoked. */
+    Optional<StoredLimit> fleetLimit(UUID id) {
+        return jdbc.one(
+                FLEET_LIMIT,
+                parameters -> parameters.uuid(id).uuid(id),
+                row ->
+                        new StoredLimit(
+                                row.text("name"),
+                                row.optionalText("fleet").orElse(""),
+                                row.bool("of_token")));
     }
 
     List<Token> validApiTokens(Instant now) {

@@ -1,5 +1,6 @@
 package dev.myriarch.app.restore;
 
+import java.util.ArrayList;
 import java.util.Set;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -16,16 +17,26 @@ final class RevocationLogReader {
     private static final int MAX_RECORDS = 500_000;
     private static final Pattern CSV_HEADER = Pattern.compile("[\\w\"@. -]++(?:,[\\w\"@. -]++)++");
 
+    /** A signed message, or a revocation of release 03ced3f2, anywhere in a line. */
+    private static final Pattern MESSAGE =
+            Pattern.compile(
+                    "(?:%s)[\\w .,:=%%+*-]{0,%d}+; record \\S{1,40} of \\S{1,40} hmac [0-9a-f]{32}|%s\\w{16}: \\w{1,20}, collector (?:none|[\\w-]{36})(?!; record)"
+                            .formatted(
+                                    String.join("|", LogLineParser.BEGINNINGS),
+                                    LogFile.MAX_MESSAGE_LENGTH / 2,
+                                    LoggedRevocation.PREFIX));
+
     private final RecordSigner signer;
     private final Set<LoggedRevocation> signed = new LinkedHashSet<>();
-    private final Set<LoggedRevocation> unsignedJson = new LinkedHashSet<>();
-    private final Set<LoggedRevocation> unsignedText = new LinkedHashSet<>();
+    private final Set<LoggedRevocation> unsigned = new LinkedHashSet<>();
     private final Set<AccessChange> changes = new LinkedHashSet<>();
     private final Set<RecordSigner.Position> positions = new HashSet<>();
-    private long entries;
+
+    /** The messages in the current file, as long as none of its lines has a known format. */
+    private final List<String> ofUnknownFormat = new ArrayList<>();
+
     private long ignored;
-    private boolean hasTextEntry;
-    private boolean hasRawStackTrace;
+    private boolean hasKnownFormat;
     private boolean isFirstLine;
     private boolean isCsv;
     private boolean isInsideCell;
@@ -34,28 +45,30 @@ final class RevocationLogReader {
         this.signer = signer;
     }
 
+    /**
+     * Searches a file in an unknown format, because log stores export in more formats than can be
+     * listed.
+     */
     void read(Path file) {
-        long entriesBefore = entries;
         long ignoredBefore = ignored;
+        hasKnownFormat = false;
         isFirstLine = true;
         isInsideCell = false;
         LogFile.read(file, this::add);
-        if (entries == entriesBefore && ignored > ignoredBefore) {
-            throw new StartupException(
-                    "%s mentions revocations, but no line is a whole record of the server; nothing was changed. Export the original lines, one record a line; for a JSON array, use jq -c '.[]'"
-                            .formatted(file));
+        if (!hasKnownFormat) {
+            for (String message : ofUnknownFormat) {
+                if (accept(message)) {
+                    ignored = Math.max(ignoredBefore, ignored - 1);
+                }
+            }
         }
+        ofUnknownFormat.clear();
     }
 
     RevocationLog result() {
-        Set<LoggedRevocation> verified = new LinkedHashSet<>(signed);
-        Set<LoggedRevocation> unverified = new LinkedHashSet<>(unsignedText);
-        // In a text log, an exception's message can imitate a JSON record too.
-        (hasTextEntry && hasRawStackTrace ? unverified : verified).addAll(unsignedJson);
-        unverified.removeAll(verified);
         return new RevocationLog(
-                List.copyOf(verified),
-                List.copyOf(unverified),
+                List.copyOf(signed),
+                List.copyOf(unsigned),
                 List.copyOf(changes),
                 LogCoverage.of(positions),
                 ignored);
@@ -66,15 +79,23 @@ final class RevocationLogReader {
             isFirstLine = false;
             isCsv = CSV_HEADER.matcher(line).matches();
         }
-        ExportedLine parsed = isCsv ? parseRow(line) : LogLineParser.parse(line);
-        hasRawStackTrace |= parsed instanceof ExportedLine.RawStackTrace;
-        boolean counts = parsed instanceof ExportedLine.Entry entry && accept(entry);
+        Optional<LogLineParser.Entry> entry = isCsv ? parseRow(line) : LogLineParser.parse(line);
+        hasKnownFormat |= entry.isPresent();
+        boolean counts =
+                entry.filter(each -> each.level().equals("INFO") && each.component().equals("app"))
+                        .map(each -> accept(each.message()))
+                        .orElse(false);
         if (!counts && LogLineParser.BEGINNINGS.stream().anyMatch(line::contains)) {
             ignored++;
+            if (!hasKnownFormat) {
+                // Some JSON encoders escape these characters.
+                MESSAGE.matcher(line.replace("\\/", "/").replace("\\u003d", "="))
+                        .results()
+                        .forEach(found -> ofUnknownFormat.add(found.group()));
+            }
         }
-        if (positions.size() > MAX_RECORDS
-                || signed.size() + unsignedJson.size() + unsignedText.size() + changes.size()
-                        > MAX_REVOCATIONS) {
+        if (positions.size() + ofUnknownFormat.size() > MAX_RECORDS
+                || signed.size() + unsigned.size() + changes.size() > MAX_REVOCATIONS) {
             throw new StartupException(
                     "the log has more than %d revocations or %d signed records; give only the log since the backup"
                             .formatted(MAX_REVOCATIONS, MAX_RECORDS));
@@ -82,28 +103,23 @@ final class RevocationLogReader {
     }
 
     /** A line that continues a quoted cell is part of a message. */
-    private ExportedLine parseRow(String line) {
-        ExportedLine parsed =
-                isInsideCell ? new ExportedLine.Other() : LogLineParser.parseRow(line);
+    private Optional<LogLineParser.Entry> parseRow(String line) {
+        Optional<LogLineParser.Entry> parsed =
+                isInsideCell ? Optional.empty() : LogLineParser.parseRow(line);
         isInsideCell ^= line.chars().filter(each -> each == '"').count() % 2 == 1;
         return parsed;
     }
 
-    private boolean accept(ExportedLine.Entry entry) {
-        entries++;
-        hasTextEntry |= !entry.isJson();
-        if (!entry.level().equals("INFO") || !entry.component().equals("app")) {
-            return false;
-        }
-        Optional<RecordSigner.Position> position = signer.verify(entry.message());
+    private boolean accept(String message) {
+        Optional<RecordSigner.Position> position = signer.verify(message);
         if (position.isPresent()) {
             positions.add(position.get());
-            addSigned(RecordSigner.body(entry.message()));
+            addSigned(RecordSigner.body(message));
             return true;
         }
-        Optional<LoggedRevocation> unsigned = LoggedRevocation.parse(entry.message());
-        unsigned.ifPresent((entry.isJson() ? unsignedJson : unsignedText)::add);
-        return unsigned.isPresent();
+        Optional<LoggedRevocation> revocation = LoggedRevocation.parse(message);
+        revocation.ifPresent(unsigned::add);
+        return revocation.isPresent();
     }
 
     private void addSigned(String body) {

@@ -1,5 +1,7 @@
 package dev.myriarch.app.restore;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.Optional;
 import java.util.Objects;
 import java.time.InstantSource;
 import dev.myriarch.lib.db.Jdbc;
@@ -14,14 +16,14 @@ import java.util.HexFormat;
 
 /**
  * Logs the revocations of all replicas and commands, so that they outlast the database. It reads
- * them from the database, so one replica's log is enough while that replica runs. Confined to one
- * job.
+ * them from the database, so one replica's log is enough while that replica runs. Thread-safe, with
+ * one caller of {@link #poll} at a time.
  */
 public final class RevocationLogger {
     /** Shows that the log covers a time without revocations. */
     static final String CHECKPOINT = "revocation log checkpoint";
 
-    private static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
+    static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
 
     private final Jdbc database;
     private final InstantSource clock;
@@ -30,8 +32,10 @@ public final class RevocationLogger {
     private final AccessChangeFeedPg changes;
     private final String process = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
     private @Nullable RecordSigner signer;
-    private long number;
-    private Instant nextCheckpoint;
+    private final AtomicLong number = new AtomicLong();
+    private final boolean writesCheckpoints;
+    private Instant nextCheckpoint = Instant.MIN;
+    private volatile Optional<Instant> polledAt = Optional.empty();
 
     public RevocationLogger(
             Jdbc database, InstantSource clock, boolean writesCheckpoints, Consumer<String> log) {
@@ -40,7 +44,7 @@ public final class RevocationLogger {
         this.log = log;
         credentials = new RevocationFeedPg(database);
         changes = new AccessChangeFeedPg(database, clock);
-        nextCheckpoint = writesCheckpoints ? Instant.MIN : Instant.MAX;
+        this.writesCheckpoints = writesCheckpoints;
     }
 
     /** Logs what is new since the last call. */
@@ -51,16 +55,23 @@ public final class RevocationLogger {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         credentials.next(now).forEach(each -> write(each.line(), now));
         changes.next(now).forEach(each -> write(AccessChangeFormat.write(each), now));
-        if (!now.isBefore(nextCheckpoint)) {
+        polledAt = Optional.of(now);
+        if (writesCheckpoints && !now.isBefore(nextCheckpoint)) {
             write(CHECKPOINT, now);
             nextCheckpoint = now.plus(CHECKPOINT_INTERVAL);
         }
     }
 
+    /** At shutdown, logs up to when the log is complete. It does not wait for the database. */
+    public void writeLastCheckpoint() {
+        polledAt.filter(_ -> writesCheckpoints).ifPresent(last -> write(CHECKPOINT, last));
+    }
+
     private void write(String body, Instant now) {
-        number++;
         log.accept(
                 Objects.requireNonNull(signer)
-                        .sign(body, new RecordSigner.Position(process, number, now)));
+                        .sign(
+                                body,
+                                new RecordSigner.Position(process, number.incrementAndGet(), now)));
     }
 }

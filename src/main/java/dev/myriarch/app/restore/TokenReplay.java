@@ -2,11 +2,9 @@ package dev.myriarch.app.restore;
 
 import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
 import dev.myriarch.platform.audit.AuditAction;
-import dev.myriarch.platform.auth.pg.ApiTokenStorePg;
 import java.util.Map;
 import java.util.Set;
 import dev.myriarch.platform.auth.token.TokenDependents;
-import java.util.Comparator;
 import dev.myriarch.platform.auth.pg.EnrollmentTokenStorePg;
 import java.util.List;
 import dev.myriarch.lib.base.Value;
@@ -18,12 +16,14 @@ import dev.myriarch.lib.db.Database;
 
 /** Revokes API tokens with what they created, and expires enrollment tokens. */
 record TokenReplay(Database transaction, Instant now, ReviewReport report) {
-    /** In the original order, because one revocation may have kept what a later one would end. */
     void apply(List<AccessChange> changes) {
-        for (AccessChange change :
-                changes.stream().sorted(Comparator.comparing(AccessChange::at)).toList()) {
+        for (AccessChange change : changes) {
             if (change instanceof AccessChange.ApiTokenRevoked token) {
-                revoke(token.id(), token.keepsEnrollmentTokens(), "revoked after the backup");
+                // Earlier ones have their own records: the backup does not show who used them
+                // later.
+                revoke(token.id(), "revoked after the backup").stream()
+                        .filter(created -> created.createdAt().isAfter(token.at()))
+                        .forEach(this::revokeWithHosts);
             } else if (change instanceof AccessChange.EnrollmentTokenExpired token) {
                 expire(token.id());
             }
@@ -40,45 +40,47 @@ record TokenReplay(Database transaction, Instant now, ReviewReport report) {
                 report.ask(
                         "the API token of the settings stays valid; if you had revoked it, write a new one into auth.bootstrapAdmin.apiTokenFile and restart the replicas");
             } else {
-                revoke(
-                        token.id(),
-                        true,
-                        "the log is incomplete; if you need it, use myrctl token create");
+                List<EnrollmentToken> _ =
+                        revoke(
+                                token.id(),
+                                "the log is incomplete; if you need it, use myrctl token create");
             }
         }
     }
 
-    private void revoke(UUID id, boolean keepEnrollmentTokens, String reason) {
-        if (new ApiTokenStorePg(transaction)
-                .find(id)
-                .filter(token -> token.revokedAt().isEmpty())
-                .isEmpty()) {
-            return;
-        }
+    /** Returns the enrollment tokens that it created, unchanged. */
+    private List<EnrollmentToken> revoke(UUID id, String reason) {
         TokenDependents ended =
                 ApiTokenRevocationPg.in(transaction, new AuditLogPg(transaction))
-                        .revoke(id, keepEnrollmentTokens, RestoreReview.ACTOR, now)
-                        .orElseThrow();
+                        .revoke(id, true, RestoreReview.ACTOR, now)
+                        .orElseGet(() -> new TokenDependents(List.of(), List.of(), List.of()));
         ended.apiTokens()
                 .forEach(token ->
                         report.changed(
                                 "revoked the API token %s (%s): %s"
                                         .formatted(token.name(), token.role().text(), reason)));
-        if (keepEnrollmentTokens) {
-            return;
-        }
-        for (TokenDependents.Enrollment each : ended.enrollmentTokens()) {
-            String token =
-                    "the enrollment token %s, which a revoked API token created"
-                            .formatted(each.use().token().name());
-            switch (each.effect()) {
-                case REVOKE -> report.changed("revoked " + token);
-                case EXPIRE -> report.changed("expired " + token);
-                case KEEP ->
-                        report.ask(
-                                "agents connect with %s; to end it: myrctl token revoke --enrollment %s"
-                                        .formatted(token, each.use().token().id()));
-            }
+        return ended.enrollmentTokens().stream().map(each -> each.use().token()).toList();
+    }
+
+    /** For a token that a revoked API token created after an undetected restore. */
+    private void revokeWithHosts(EnrollmentToken token) {
+        if (new EnrollmentTokenStorePg(transaction).revoke(token.id(), now)) {
+            new AuditLogPg(transaction)
+                    .record(
+                            AuditAction.REVOKE_ENROLLMENT_TOKEN.event(
+                                    now,
+                                    RestoreReview.ACTOR,
+                                    token.id().toString(),
+                                    true,
+                                    Value.ofTexts(
+                                            Map.of(
+                                                    "name",
+                                                    token.name(),
+                                                    "prefix",
+                                                    token.prefix()))));
+            report.changed(
+                    "revoked the enrollment token %s with its hosts: an API token created it after its own revocation"
+                            .formatted(token.name()));
         }
     }
 

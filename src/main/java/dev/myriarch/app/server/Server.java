@@ -205,7 +205,8 @@ public final class Server {
                                 core,
                                 auth.agents().recorder(),
                                 readOnly.readOnly()::isOn,
-                                settings.auth().developmentUsers().isEmpty()),
+                                settings.auth().developmentUsers().isEmpty(),
+                                lifecycle),
                         replicas,
                         new SystemCapability(
                                 settings,

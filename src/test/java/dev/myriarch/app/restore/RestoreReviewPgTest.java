@@ -1,5 +1,9 @@
 package dev.myriarch.app.restore;
 
+import dev.myriarch.platform.auth.token.Tokens;
+import dev.myriarch.platform.auth.token.EnrollmentToken;
+import dev.myriarch.platform.auth.pg.EnrollmentTokenStorePg;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
 import dev.myriarch.platform.auth.UserAdministration;
@@ -91,6 +95,58 @@ final class RestoreReviewPgTest {
         assertThat(validTokens()).containsExactly("kept");
         assertThat(new ReadOnlyStorePg(database, clock).read().enabled()).isTrue();
         assertThat(review(0, "--log LOG --complete yes")).doesNotContain("revoked the API token");
+    }
+
+    @Test
+    void anEnrollmentTokenEndsOnlyIfItEndedThenOrIsNewerThanTheRevocation() throws IOException {
+        UUID ci = token("ci", "test");
+        enrollmentToken("unused", ci);
+        UUID pods = enrollmentToken("pods", ci);
+        afterBackup(lost -> {
+            // As with agents that began to share it, the revocation leaves this token valid.
+            lost.update(
+                    "UPDATE enrollment_tokens SET created_by = '' WHERE id = ?",
+                    parameters -> parameters.uuid(pods));
+            ApiTokenRevocationPg.in(lost, new AuditLogPg(lost))
+                    .revoke(ci, false, "test", clock.instant());
+        });
+        clock.advance(Duration.ofHours(1));
+        enrollmentToken("late", ci);
+
+        review(0, "--log LOG --complete yes");
+
+        assertThat(new RestoredAccessPg(database).validEnrollmentTokens(START))
+                .extracting(RestoredAccessPg.Token::name)
+                .containsExactly("pods");
+    }
+
+    @Test
+    void aLogThatStartsLongAfterTheBackupIsIncomplete() throws IOException {
+        database.update(
+                "UPDATE restore_state SET ticks = 1, ticked_at = ?",
+                parameters -> parameters.instant(START));
+        clock.advance(Duration.ofMinutes(5));
+        poll(database);
+        review(0, "--log LOG --complete yes --dry-run");
+        log.clear();
+        clock.advance(Duration.ofMinutes(5));
+        poll(database);
+
+        assertThat(review(2, "--log LOG --complete yes"))
+                .contains("no record from 2026-05-01T12:00:00Z to 2026-05-01T12:10:00Z");
+    }
+
+    @Test
+    void theLogCoversTheTimeUpToTheLastPollBeforeAShutdown() throws IOException {
+        RevocationLogger logger = new RevocationLogger(database, clock, true, log::add);
+        for (int i = 0; i < 2; i++) {
+            logger.poll();
+            clock.advance(Duration.ofMinutes(1));
+        }
+
+        logger.writeLastCheckpoint();
+
+        assertThat(review(0, "--log LOG --dry-run")).contains("to 2026-05-01T12:01:00Z");
     }
 
     @Test
@@ -244,6 +300,26 @@ final class RestoreReviewPgTest {
                                 Optional.empty(),
                                 Optional.empty()),
                         name);
+        return id;
+    }
+
+    private UUID enrollmentToken(String name, UUID creator) {
+        UUID id = UuidV7.create(START);
+        new EnrollmentTokenStorePg(database)
+                .insertIfAbsent(
+                        new EnrollmentToken(
+                                id,
+                                "myre_",
+                                name,
+                                Map.of(),
+                                false,
+                                "token:" + creator,
+                                clock.instant(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                EnrollmentToken.Settings.NONE,
+                                Optional.empty()),
+                        Tokens.hash(name));
         return id;
     }
 

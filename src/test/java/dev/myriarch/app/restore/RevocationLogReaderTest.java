@@ -120,9 +120,13 @@ final class RevocationLogReaderTest {
         for (int i = 0; i < 100; i++) {
             LoggedRevocation host = revocation();
             Formatter format = any(List.of(TEXT, JSON));
+            // A filter such as grep removes the start of the stack trace.
             String log =
-                    TEXT.format(entry("sync failed"))
-                            + "java.io.IOException: fleets/\n"
+                    any(
+                                    List.of(
+                                            "",
+                                            TEXT.format(entry("sync failed"))
+                                                    + "java.io.IOException: fleets/\n"))
                             + format.format(entry(host.line()))
                             + format.format(entry(AccessChangeFormat.write(change())))
                             + ".yaml\n";
@@ -167,9 +171,44 @@ final class RevocationLogReaderTest {
     }
 
     @Test
-    void anUnknownExportFormatOrRecordIsAnError() {
-        assertThatThrownBy(() -> read("[" + JSON.format(entry(revocation().line())) + "]"))
-                .hasMessageContaining("one record a line");
+    void anUnknownExportFormatIsSearched() throws IOException {
+        for (int i = 0; i < 100; i++) {
+            LoggedRevocation host = revocation();
+            LoggedRevocation unsigned = revocation();
+            AccessChange change = change();
+            String foreign =
+                    new RecordSigner(new byte[] {2})
+                            .sign(
+                                    revocation().line(),
+                                    new RecordSigner.Position("0".repeat(16), 1, START));
+            String wrapper =
+                    any(List.of("<14>1 - host - %s\n", "  \"text\": \"%s\",\n", "[\"%s\"],"));
+            // The first message crosses the limit of a line.
+            String padding = i < 3 ? "#".repeat((1 << 20) - 50) : "";
+
+            RevocationLog read =
+                    read(
+                            padding
+                                    + Stream.of(
+                                                    sign(host.line(), 1),
+                                                    sign(AccessChangeFormat.write(change), 2),
+                                                    unsigned.line(),
+                                                    foreign)
+                                            .map(message ->
+                                                    wrapper.replace(
+                                                            "%s",
+                                                            message.replace(
+                                                                    "/", any(List.of("/", "\\/")))))
+                                            .collect(Collectors.joining()));
+
+            assertThat(read.credentials()).containsExactly(host);
+            assertThat(read.changes()).containsExactly(change);
+            assertThat(read.unverified()).containsExactly(unsigned);
+        }
+    }
+
+    @Test
+    void aRecordOfANewerReleaseIsAnError() {
         assertThatThrownBy(() ->
                         read(JSON.format(entry(sign("access change: kind=new at=" + START, 1)))))
                 .hasMessageContaining("newer release");
@@ -244,7 +283,9 @@ final class RevocationLogReaderTest {
                 List.of(Optional.empty(), Optional.of(Set.of()), Optional.of(Set.of("a", "b")));
         return any(
                 List.of(
-                        new AccessChange.ApiTokenRevoked(START, id, random.nextBoolean()),
+                        new AccessChange.ApiTokenRevoked(START, id),
+                        new AccessChange.AgentRevoked(START, new AgentId(id)),
+                        new AccessChange.FleetLimitSet(START, id, noise()),
                         new AccessChange.EnrollmentTokenExpired(START, id),
                         new AccessChange.UserChanged(
                                 START,
