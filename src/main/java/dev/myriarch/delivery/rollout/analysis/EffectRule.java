@@ -12,6 +12,7 @@ import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
 import dev.myriarch.delivery.rollout.analysis.series.StepSum;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
@@ -179,9 +180,23 @@ final class EffectRule {
                 .filter(each ->
                         expected.step().kind() == LevelStep.Kind.SHARE
                                 || isWithin(ATTRIBUTED, each.extent().since()))
-                .filter(each -> symptoms().hasSameExpectation(each, expected))
+                .filter(each -> isBelowRange(each, expected))
                 .map(CheckFinding::subject)
                 .findFirst();
+    }
+
+    /** Whether the present declarations still exclude what the finding has measured. */
+    private boolean isBelowRange(CheckFinding finding, ExpectedStep expected) {
+        ComponentSignal name = expected.name();
+        double low = seen.expectations().factor(name, round.directionLimits()).orElseThrow().low();
+        return finding.subject().signal().equals(Optional.of(name.signal()))
+                && finding.measurement()
+                        .flatMap(Measurement::effect)
+                        .filter(each -> each.component().equals(name.component()))
+                        .filter(each ->
+                                LevelStep.distance(each.factor(), Math.max(each.factor(), low))
+                                        > expected.tolerance())
+                        .isPresent();
     }
 
     /** An open finding that the other rules would end too early. */

@@ -7,8 +7,8 @@ import dev.myriarch.delivery.rollout.analysis.series.Figures;
 import dev.myriarch.delivery.rollout.analysis.series.LevelStep;
 import dev.myriarch.delivery.rollout.analysis.series.Series.Range;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
-import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.graph.ChangedPaths;
@@ -212,7 +212,12 @@ record EffectSymptoms(
                                 && each.exporters().contains(shown.name())
                                 && each.factors().isRequired()
                                 && each.step().isMeasured()
-                                && !each.reaches(each.factors().declared(), isFall))
+                                && (!each.reaches(each.factors().declared(), isFall)
+                                        || (isFall
+                                                && each.factors().isRange()
+                                                && !shown.factors().isRequired()
+                                                && shown.reaches(
+                                                        shown.factors().expected(), true))))
                 .findFirst()
                 .orElse(shown);
     }
@@ -236,14 +241,8 @@ record EffectSymptoms(
                 && seen.scope().kind() != ChangeScope.Kind.PROCESS) {
             text += "; " + declaration(expected, measured, symptom);
         }
-        return symptom.graded(symptom.grade(), text);
-    }
-
-    /** Whether a finding is about this step, and the declaration has not been corrected since. */
-    boolean hasSameExpectation(CheckFinding finding, ExpectedStep expected) {
-        Subject subject = finding.subject();
-        return subject.signal().equals(Optional.of(expected.name().signal()))
-                && finding.text().contains(expectation(expected, subject));
+        return symptom.graded(symptom.grade(), text)
+                .withEffect(new Measurement.Effect(expected.name().component(), measured));
     }
 
     private String expectation(ExpectedStep expected, Subject subject) {

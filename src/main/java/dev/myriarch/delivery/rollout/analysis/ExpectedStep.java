@@ -170,7 +170,7 @@ record ExpectedStep(
         return factors.expected.times(traffic).closestTo(step.factor());
     }
 
-    private double tolerance() {
+    double tolerance() {
         double size = declaredSize();
         if (!factors.isRequired || factors.isRange || size < DeclaredEffect.MIN_TOLERANCE) {
             return step.kind() == LevelStep.Kind.TRAFFIC ? TRAFFIC_TOLERANCE : RATIO_TOLERANCE;

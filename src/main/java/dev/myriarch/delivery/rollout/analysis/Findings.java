@@ -77,7 +77,8 @@ final class Findings {
                 chart.after(),
                 chart.factor(),
                 seen.target().startedAt(),
-                series);
+                series,
+                chart.effect());
     }
 
     /**

@@ -464,7 +464,7 @@ final class Round {
                             .filter(known -> known.subject().equals(subject))
                             .findFirst();
             if (earlier.map(CheckFinding::isOpen).orElse(each.isFinal())
-                    && !each.doubt().isDeclaredIdle()) {
+                    && !each.isDeclaredIdle()) {
                 all.add(
                         earlier.orElseGet(() ->
                                 CheckFinding.of(

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.analysis;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
 import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
@@ -36,7 +37,16 @@ record Symptom(Subject subject, Grade grade, String text, Instant since, Optiona
     /**
      * @param factor see {@link Measurement#factor}
      */
-    record Chart(SeriesKey metric, double before, double after, double factor) {
+    record Chart(
+            SeriesKey metric,
+            double before,
+            double after,
+            double factor,
+            Optional<Measurement.Effect> effect) {
+        Chart(SeriesKey metric, double before, double after, double factor) {
+            this(metric, before, after, factor, Optional.empty());
+        }
+
         /** The means of a series in the two periods of a deviation. */
         static Chart of(Observation seen, SeriesKey metric, Comparison.Deviation deviation) {
             return new Chart(
@@ -49,6 +59,21 @@ record Symptom(Subject subject, Grade grade, String text, Instant since, Optiona
 
     Symptom graded(Grade next, String why) {
         return new Symptom(subject, next, why.isEmpty() ? text : text + "; " + why, since, chart);
+    }
+
+    Symptom withEffect(Measurement.Effect effect) {
+        return new Symptom(
+                subject,
+                grade,
+                text,
+                since,
+                chart.map(each ->
+                        new Chart(
+                                each.metric,
+                                each.before,
+                                each.after,
+                                each.factor,
+                                Optional.of(effect))));
     }
 
     boolean isCertain() {

@@ -4,8 +4,8 @@ import dev.myriarch.delivery.rollout.analysis.series.LevelStep;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Measurement;
 import dev.myriarch.delivery.rollout.check.Subject;
-import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.flow.FlowFinding;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
@@ -167,12 +167,14 @@ final class Tally {
     }
 
     private static boolean needsWiderDeclaration(CheckFinding next, CheckFinding known) {
-        return !Expectations.withoutDeclaration(next.text()).equals(next.text())
-                && size(next) > size(known);
+        return size(next) > size(known);
     }
 
     private static double size(CheckFinding finding) {
-        return finding.measurement().map(each -> LevelStep.distance(each.factor(), 1)).orElse(0.0);
+        return finding.measurement()
+                .flatMap(Measurement::effect)
+                .map(each -> LevelStep.distance(each.factor(), 1))
+                .orElse(0.0);
     }
 
     void addSummary(int wave, FlowSummary summary) {

@@ -306,9 +306,21 @@ record TrialHosts(
      * @param isFinal no waiting target of any wave is going to show it; known only if the policy
      *     asks
      */
-    record Unproven(String part, String text, boolean isFinal) {
+    record Unproven(String part, String text, boolean isFinal, boolean isDeclaredIdle) {
+        Unproven(String part, String text, boolean isFinal) {
+            this(part, text, isFinal, false);
+        }
+
+        static Unproven declaredIdle(String part) {
+            return new Unproven(
+                    part,
+                    part + ": no traffic yet; its source is declared as possibly idle",
+                    false,
+                    true);
+        }
+
         Analysis.Doubt doubt() {
-            return new Analysis.Doubt(Optional.of(part), text);
+            return new Analysis.Doubt(Optional.of(part), text, isDeclaredIdle);
         }
     }
 
@@ -336,10 +348,7 @@ record TrialHosts(
                                     && isFinal(change, targets);
                     for (String part : parts) {
                         if (isIdleAsDeclared(change, part, targets, members) && !isUnheard) {
-                            idle.put(
-                                    part,
-                                    new Unproven(
-                                            part, Analysis.Doubt.declaredIdle(part).text(), false));
+                            idle.put(part, Unproven.declaredIdle(part));
                             continue;
                         }
                         String reason =
@@ -367,7 +376,10 @@ record TrialHosts(
             List<AnalyzedTarget> members) {
         boolean wasIdle =
                 members.stream().allMatch(AnalyzedTarget::isEarlier)
-                        && round.previous().doubts().contains(Analysis.Doubt.declaredIdle(part));
+                        && round.previous().doubts().stream()
+                                .anyMatch(each ->
+                                        each.isDeclaredIdle()
+                                                && each.part().equals(Optional.of(part)));
         return (wasIdle || tally.isIdleAsDeclared(key(change, part)))
                 && !hasFailed(change, targets);
     }

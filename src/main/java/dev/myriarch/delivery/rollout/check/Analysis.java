@@ -61,17 +61,11 @@ public record Analysis(
     /**
      * @param part of the change that no agent has shown to work, and the detail of its finding;
      *     empty for a regression that was closed before it had gone away
+     * @param isDeclaredIdle such a part neither pauses a rollout nor holds a promotion
      */
-    public record Doubt(Optional<String> part, String text) {
-        public static Doubt declaredIdle(String part) {
-            return new Doubt(
-                    Optional.of(part),
-                    part + ": no traffic yet; its source is declared as possibly idle");
-        }
-
-        /** Such a part neither pauses a rollout nor holds a promotion. */
-        public boolean isDeclaredIdle() {
-            return part.map(Doubt::declaredIdle).filter(this::equals).isPresent();
+    public record Doubt(Optional<String> part, String text, boolean isDeclaredIdle) {
+        public Doubt(Optional<String> part, String text) {
+            this(part, text, false);
         }
     }
 

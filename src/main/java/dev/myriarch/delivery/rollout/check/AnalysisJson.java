@@ -66,7 +66,10 @@ public final class AnalysisJson {
                 Set.copyOf(stored.texts("proven")),
                 stored.objects("doubts").stream()
                         .map(each ->
-                                new Analysis.Doubt(each.optionalText("part"), each.text("text")))
+                                new Analysis.Doubt(
+                                        each.optionalText("part"),
+                                        each.text("text"),
+                                        each.optionalFlag("declaredIdle").orElse(false)))
                         .toList(),
                 stored.value("notChecked").map(Value::textsOrEmpty).orElse(List.of()));
     }
@@ -83,6 +86,9 @@ public final class AnalysisJson {
         Map<String, Value> entries = new HashMap<>();
         doubt.part().ifPresent(each -> entries.put("part", Value.of(each)));
         entries.put("text", Value.of(doubt.text()));
+        if (doubt.isDeclaredIdle()) {
+            entries.put("declaredIdle", Value.of(true));
+        }
         return new Value.Mapping(entries);
     }
 
@@ -162,18 +168,40 @@ public final class AnalysisJson {
     }
 
     private static Value write(Measurement measurement) {
+        Map<String, Value> entries =
+                new HashMap<>(
+                        Map.of(
+                                "unit", Value.of(measurement.unit().text()),
+                                "before", Value.of(measurement.before()),
+                                "after", Value.of(measurement.after()),
+                                "factor", Value.of(measurement.factor()),
+                                "changedAt", time(measurement.changedAt()),
+                                "series",
+                                        new Value.Sequence(
+                                                measurement.series().stream()
+                                                        .map(AnalysisJson::write)
+                                                        .toList())));
+        measurement.effect().ifPresent(each -> entries.put("effect", write(each)));
+        return new Value.Mapping(entries);
+    }
+
+    private static Value write(Measurement.Effect effect) {
         return new Value.Mapping(
                 Map.of(
-                        "unit", Value.of(measurement.unit().text()),
-                        "before", Value.of(measurement.before()),
-                        "after", Value.of(measurement.after()),
-                        "factor", Value.of(measurement.factor()),
-                        "changedAt", time(measurement.changedAt()),
-                        "series",
-                                new Value.Sequence(
-                                        measurement.series().stream()
-                                                .map(AnalysisJson::write)
-                                                .toList())));
+                        "kind",
+                        Value.of(effect.component().kind().text()),
+                        "component",
+                        Value.of(effect.component().id()),
+                        "factor",
+                        Value.of(effect.factor())));
+    }
+
+    private static Measurement.Effect effect(JsonObject stored) {
+        return new Measurement.Effect(
+                new ComponentRef(
+                        FlowComponentKind.parse(stored.text("kind")).orElseThrow(),
+                        stored.text("component")),
+                stored.number("factor"));
     }
 
     private static Value write(Measurement.Point point) {
@@ -197,7 +225,8 @@ public final class AnalysisJson {
                                         time(each, "at"),
                                         each.number("changed"),
                                         each.value("control").map(_ -> each.number("control"))))
-                        .toList());
+                        .toList(),
+                stored.optionalObject("effect").map(AnalysisJson::effect));
     }
 
     private static Value write(Collection<AgentId> agents) {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.check;
 
+import dev.myriarch.fleet.dataflow.ComponentRef;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import java.util.Optional;
  *
  * @param factor by which the judged series differs from what was expected; 1 for a loss or a queue
  * @param series oldest first
+ * @param effect present if the finding compares a component with its declarations
  */
 public record Measurement(
         Unit unit,
@@ -17,13 +19,31 @@ public record Measurement(
         double after,
         double factor,
         Instant changedAt,
-        List<Point> series) {
+        List<Point> series,
+        Optional<Effect> effect) {
     /** A deviation that gets this many times worse than the accepted one is a new question. */
     private static final double ACCEPTED_RANGE = 3;
 
     public Measurement {
         series = List.copyOf(series);
     }
+
+    public Measurement(
+            Unit unit,
+            double before,
+            double after,
+            double factor,
+            Instant changedAt,
+            List<Point> series) {
+        this(unit, before, after, factor, changedAt, series, Optional.empty());
+    }
+
+    /**
+     * What a declaration has to include to match the finding.
+     *
+     * @param component the finding's own, or the processor that causes an exporter's finding
+     */
+    public record Effect(ComponentRef component, double factor) {}
 
     /** Whether an operator who has accepted these figures has accepted the other ones too. */
     boolean covers(Measurement other) {
@@ -38,7 +58,7 @@ public record Measurement(
     }
 
     Measurement withSeries(List<Point> points) {
-        return new Measurement(unit, before, after, factor, changedAt, points);
+        return new Measurement(unit, before, after, factor, changedAt, points, effect);
     }
 
     public enum Unit {

@@ -11,10 +11,12 @@ import static dev.myriarch.delivery.rollout.analysis.EffectLab.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.Configs;
+import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.gitops.model.DataFlowRules;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
+import dev.myriarch.lib.json.Json;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,10 @@ final class DeclaredRangesTest {
                 report -> report < 0 ? flow(100, 0) : filtered(report < 5 ? passed : 90, 0),
                 _ -> flow(100, 0));
         assertThat(lab.run(30, 0)).startsWith("output_fell:");
+        assertThat(AnalysisJson.readFinding(AnalysisJson.writeFinding(lab.finding())))
+                .isEqualTo(lab.finding());
+        lab.declare(FILTER, new Bounds(0.8, 1.1));
+        assertThat(lab.run(2, 0)).as("a range that still excludes it").startsWith("output_fell:");
         lab.followAdvice();
         assertThat(lab.run(2, 0)).isEqualTo("passed");
     }
@@ -165,7 +171,7 @@ final class DeclaredRangesTest {
                 flow(0, 10),
                 flow(0, 10));
         lab.run(2, 0);
-        assertThat(lab.analysis().doubts())
+        assertThat(AnalysisJson.read(Json.write(AnalysisJson.write(lab.analysis()))).doubts())
                 .isNotEmpty()
                 .allMatch(each -> each.isDeclaredIdle() == mayBeIdle);
         assertThat(lab.analysis().pausing().isEmpty()).isEqualTo(mayBeIdle);
