@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.flow.ByteChange;
 import dev.myriarch.delivery.rollout.flow.InputChange;
+import dev.myriarch.delivery.rollout.graph.GraphChange;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
@@ -32,6 +33,12 @@ final class ByteChanges {
     /** {@link ByteChange#NONE} if the reports before and after the change are not comparable. */
     static ByteChange of(Observation seen) {
         if (!seen.before().hasBytes() || !seen.after().hasBytes()) {
+            return ByteChange.NONE;
+        }
+        // Files that are sent again are no daily rate, and may all be in the report that is left
+        // out.
+        if (seen.scope().graph().changes().stream()
+                .anyMatch(each -> each.kind() == GraphChange.Kind.SENT_AGAIN)) {
             return ByteChange.NONE;
         }
         List<FlowSample> process = seen.after().samples();

@@ -383,6 +383,20 @@ class BytesAnalysisTest {
     }
 
     @Test
+    void aHostThatSendsItsFilesAgainHasNoFigure() {
+        String reading =
+                GATEWAY.replace("receivers: {", "receivers: {file_log: {start_at: beginning}, ")
+                        .replace("logs: {receivers: [otlp]", "logs: {receivers: [otlp, file_log]");
+        fleet.add(
+                0,
+                TargetStatus.VERIFYING,
+                new Configs(reading, reading.replace("otlp_http: {}", "otlp_http: {timeout: 9s}")),
+                _ -> gateway(1000, 500));
+        fleet.round(6, 0);
+        assertThat(fleet.summary(0).bytes().agents()).isZero();
+    }
+
+    @Test
     void sendersThatMoveBetweenChangedHostsAreNoLostInput() {
         for (int after : List.of(700, 1300)) {
             fleet.add(
