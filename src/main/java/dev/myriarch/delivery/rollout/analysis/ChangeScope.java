@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.analysis;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.delivery.rollout.analysis.series.Series;
 import dev.myriarch.delivery.rollout.backlog.QueueContent;
+import dev.myriarch.delivery.rollout.expectation.ConfigChange;
 import dev.myriarch.delivery.rollout.graph.ChangedPaths;
 import dev.myriarch.delivery.rollout.graph.GraphDiff;
 import dev.myriarch.fleet.dataflow.ComponentRef;
@@ -23,7 +24,6 @@ import java.util.stream.Collectors;
  * @param affected the members of the pipelines that change, and the extensions that change
  * @param parts what needs traffic to be proven; never empty
  * @param filters in the pipelines that change
- * @param withExactFactor components whose effect does not depend on the data
  */
 record ChangeScope(
         Kind kind,
@@ -33,7 +33,7 @@ record ChangeScope(
         List<Filter> filters,
         ChangedPaths paths,
         GraphDiff graph,
-        Set<ComponentSignal> withExactFactor) {
+        ConfigChange.KnownEffects known) {
 
     enum Kind {
         /** The agent had no configuration, or it is not known. */
@@ -126,8 +126,7 @@ record ChangeScope(
         }
         return all.size() == endpoints.size()
                 ? this
-                : new ChangeScope(
-                        kind, all, affected, parts, filters, paths, graph, withExactFactor);
+                : new ChangeScope(kind, all, affected, parts, filters, paths, graph, known);
     }
 
     private static Endpoint unrendered(ComponentSignal key, List<ComponentSignal> reported) {

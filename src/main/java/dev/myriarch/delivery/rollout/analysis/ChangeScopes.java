@@ -150,7 +150,7 @@ public final class ChangeScopes {
                 ChangedPaths.of(
                         before, after, names, each -> kind == Kind.PROCESS || differs(each, each)),
                 GraphDiff.of(before, after),
-                ConfigChange.withExactFactor(before, after));
+                ConfigChange.knownEffects(before, after));
     }
 
     /**

@@ -296,7 +296,7 @@ record EffectSymptoms(
     }
 
     private boolean hasExactFactor(ExpectedStep expected) {
-        Set<ComponentSignal> exact = seen.scope().withExactFactor();
+        Set<ComponentSignal> exact = seen.scope().known().exact();
         List<ChangedPaths.Feed> feeds =
                 seen.scope().paths().exporters().getOrDefault(expected.name(), List.of());
         return !expected.factors().isRange()

@@ -170,7 +170,21 @@ final class ExpectedSteps {
                 SeriesKey.of(SeriesKey.Field.PASSED, names),
                 processor.exporters(),
                 step,
-                own(name, neutral));
+                allowingOtherMix(name, own(name, neutral)));
+    }
+
+    /**
+     * A filter that has gained a condition passes on a larger share only of another mix of data.
+     */
+    private Factors allowingOtherMix(ComponentSignal filter, Factors own) {
+        return own.isRange() && !own.mustShow() && seen.scope().known().onlyFewer().contains(filter)
+                ? new Factors(
+                        own.neutral(),
+                        own.declared(),
+                        own.expected().including(limits.high()),
+                        own.isRequired(),
+                        true)
+                : own;
     }
 
     private ExpectedStep exporter(Endpoint exporter, List<Feed> feeds) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,17 +31,27 @@ public record ConfigChange(String from, ComponentFacts before, String to, Compon
         return new ConfigChange(before.hash(), before.config(), after.hash(), after.config());
     }
 
-    /** The components whose factor follows from their settings: samplers and scrape intervals. */
-    public static Set<ComponentSignal> withExactFactor(Topology before, Topology after) {
+    /**
+     * What the settings alone say about the effects of a change.
+     *
+     * @param exact components with a factor: samplers and scrape intervals
+     * @param onlyFewer components whose edit cannot add items
+     */
+    public record KnownEffects(Set<ComponentSignal> exact, Set<ComponentSignal> onlyFewer) {}
+
+    public static KnownEffects knownEffects(Topology before, Topology after) {
         var change =
                 new ConfigChange("", new ComponentFacts(before), "", new ComponentFacts(after));
-        return change.after
-                .components()
+        return new KnownEffects(
+                change.withBounds(DeclaredEffect.Bounds::isExact),
+                change.withBounds(DeclaredEffect.Bounds.FEWER::equals));
+    }
+
+    private Set<ComponentSignal> withBounds(Predicate<DeclaredEffect.Bounds> test) {
+        return after.components()
                 .filter(key ->
-                        DiffFactors.needsFactor(change, key)
-                                && DiffFactors.bounds(change, key)
-                                        .filter(DeclaredEffect.Bounds::isExact)
-                                        .isPresent())
+                        DiffFactors.needsFactor(this, key)
+                                && DiffFactors.bounds(this, key).filter(test).isPresent())
                 .collect(Collectors.toSet());
     }
 
