@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
+import dev.myriarch.delivery.rollout.analysis.series.Bursts;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
 import dev.myriarch.delivery.rollout.analysis.series.Series;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
@@ -192,6 +193,35 @@ final class ControlGroup {
                                         List.of("passed", question),
                                         () -> factor(stable(passed()), metric, own.before(), own))
                                 : Optional.empty());
+    }
+
+    /** The same without bursts, from the agents that ran one configuration in both periods. */
+    Optional<Double> factorWithoutBursts(SeriesKey metric, Comparison.Deviation own) {
+        return remembered(
+                List.of(
+                        "without bursts",
+                        metric,
+                        key(own.before()),
+                        key(own.after()),
+                        own.isFall()),
+                () ->
+                        median(
+                                Stream.of(unchanged(), untilChanged(), passed())
+                                        .flatMap(List::stream)
+                                        .flatMap(peer ->
+                                                ratioWithoutBursts(
+                                                        peer.stable().series(metric), own)
+                                                        .stream())
+                                        .toList(),
+                                own));
+    }
+
+    private Optional<Double> ratioWithoutBursts(Series series, Comparison.Deviation own) {
+        Series before = series.over(own.before());
+        Series after = series.within(own.after());
+        return before.covers(APART * grain)
+                ? ratio(Bursts.removeFrom(before, before), Bursts.removeFrom(after, before))
+                : Optional.empty();
     }
 
     /** What the agents that got the change later did between the agent's change and theirs. */

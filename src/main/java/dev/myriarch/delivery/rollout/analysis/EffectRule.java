@@ -350,9 +350,10 @@ final class EffectRule {
     }
 
     /**
-     * @param isFix the agent's baseline has an earlier fault, so its step must not count in a sum
+     * @param isDisturbed an earlier fault or an outage moves the agent's traffic, so its step must
+     *     not count in a sum
      */
-    Result result(boolean isFix) {
+    Result result(boolean isDisturbed) {
         Set<ComponentSignal> belowRange = new HashSet<>();
         Map<ComponentSignal, Double> hidden = new HashMap<>();
         Map<ComponentSignal, StepSum> summands = new HashMap<>();
@@ -371,7 +372,7 @@ final class EffectRule {
                 belowRange.add(each.name());
                 belowRange.addAll(each.exporters());
             }
-            if (!isFix && isSummed()) {
+            if (!isDisturbed && isSummed()) {
                 seen.scope()
                         .endpoint(each.name())
                         .filter(endpoint -> !endpoint.isExporter())
@@ -389,7 +390,9 @@ final class EffectRule {
                         seen.after().series(expected.metric()),
                         round.millis(1),
                         ATTRIBUTED);
-        if (!step.isMeasured()
+        // The reports of a required rise could be taken for bursts.
+        if (expected.factors().expected().low() > 1
+                || !step.isMeasured()
                 || !step.hasLasted()
                 || !Double.isFinite(step.noise())
                 || expected.step().noise() <= ExpectedStep.TRAFFIC_TOLERANCE
@@ -403,6 +406,8 @@ final class EffectRule {
         }
         return Optional.of(
                 StepSum.of(
-                        step, allowed, control.factor(seen, expected.metric(), own).orElse(1.0)));
+                        step,
+                        allowed,
+                        control.factorWithoutBursts(expected.metric(), own).orElse(1.0)));
     }
 }

@@ -144,7 +144,11 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
                 doubts,
                 isYoung,
                 summary(seen, result, symptoms, doubts.values()),
-                effects.result(isFix));
+                effects.result(
+                        isFix
+                                || symptoms.stream()
+                                        .anyMatch(each ->
+                                                isLoss(each) && each.grade() == Grade.ELSEWHERE)));
     }
 
     /** A rare source may have had no items in the baseline, and has some now. */

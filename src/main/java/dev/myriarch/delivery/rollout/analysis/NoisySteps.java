@@ -51,7 +51,7 @@ final class NoisySteps {
 
         Symptom symptom(RoundInput round) {
             String text =
-                    "%s: %s went %s in the sum of %d changed hosts"
+                    "%s: %s went %s in the sum of %d changed hosts, without bursts; their mean factor is %s"
                             .formatted(
                                     receiver.component().id(),
                                     receiver.signal().text(),
@@ -59,14 +59,15 @@ final class NoisySteps {
                                             Measurement.Unit.ITEMS_PER_SECOND,
                                             items.before(),
                                             items.after()),
-                                    items.hosts());
+                                    items.hosts(),
+                                    Figures.number(items.meanFactor()));
             if (first.scope().kind() != ChangeScope.Kind.PROCESS) {
                 text +=
                         "; "
                                 + first.expectations()
                                         .matchingRange(
                                                 receiver,
-                                                items.after() / items.before(),
+                                                items.meanFactor(),
                                                 round.directionLimits());
             }
             return new Symptom(
@@ -137,11 +138,12 @@ final class NoisySteps {
     }
 
     /**
-     * One note for each series, about its noisiest host.
+     * One note for each series, about its noisiest host. A series with an open finding has none,
+     * because its step was seen.
      *
      * @param earlier what the last round has not checked; it covers the hosts of earlier waves
      */
-    List<String> notes(List<String> earlier) {
+    List<String> notes(List<String> earlier, List<CheckFinding> findings) {
         List<String> all = new ArrayList<>(earlier);
         hidden.forEach((series, share) -> all.add(note(series, share)));
         Map<String, String> bySeries = new TreeMap<>();
@@ -152,15 +154,34 @@ final class NoisySteps {
                                 each.substring(0, each.lastIndexOf(TOO_NOISY)),
                                 each,
                                 BinaryOperator.maxBy(BY_STEP)));
+        findings.stream()
+                .filter(CheckFinding::isOpen)
+                .map(CheckFinding::subject)
+                .filter(each ->
+                        each.code().isEffect()
+                                && each.component().isPresent()
+                                && each.signal().isPresent())
+                .forEach(each ->
+                        bySeries.remove(
+                                name(
+                                        new ComponentSignal(
+                                                each.component().orElseThrow(),
+                                                each.signal().orElseThrow()))));
         return bySeries.values().stream().limit(MAX_NOTES).toList();
     }
 
-    private static String note(ComponentSignal series, double share) {
-        return "the %s of the %s %s%s%s on at least one host"
+    private static String name(ComponentSignal series) {
+        return "the %s of the %s %s"
                 .formatted(
                         series.signal().text(),
                         series.component().kind().text(),
-                        series.component().id(),
+                        series.component().id());
+    }
+
+    private static String note(ComponentSignal series, double share) {
+        return "%s%s%s on at least one host"
+                .formatted(
+                        name(series),
                         TOO_NOISY,
                         share > 1
                                 ? "within the policy's limits"

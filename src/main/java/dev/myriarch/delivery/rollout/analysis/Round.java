@@ -33,7 +33,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /**
  * One round of the analysis: judges the changed agents page by page, and sums up. Confined to it.
@@ -206,14 +205,21 @@ final class Round {
                         all,
                         proven,
                         trialHosts.doubts(unproven),
-                        Stream.concat(
-                                        changes.notChecked().stream(),
-                                        tally.noisy().notes(input.previous().notChecked()).stream())
-                                .toList()),
+                        notChecked(all)),
                 waves(all),
                 results,
                 Map.of(),
                 tally.suspected() > 0);
+    }
+
+    private List<String> notChecked(List<CheckFinding> findings) {
+        List<String> notes = new ArrayList<>(changes.notChecked());
+        if (expectations.values().stream().anyMatch(Expectations::declaresRangeOfFalls)) {
+            notes.add(
+                    "which items are dropped: a host can lose a whole service and stay within the declared range");
+        }
+        notes.addAll(tally.noisy().notes(input.previous().notChecked(), findings));
+        return notes;
     }
 
     private void addFindingOfSum(NoisySteps.Sum sum, List<CheckFinding> found) {

@@ -129,6 +129,12 @@ public record Expectations(
         return effects(required).anyMatch(each -> each.isAbout(key) && !each.bounds().isExact());
     }
 
+    public boolean declaresRangeOfFalls() {
+        return effects(required)
+                .map(DeclaredEffect::bounds)
+                .anyMatch(each -> !each.isExact() && each.low() < 1);
+    }
+
     public boolean mayBeIdle(ComponentSignal receiver) {
         return Stream.concat(effects(required), effects(possible))
                 .anyMatch(each -> each.mayBeIdle() && each.isAbout(receiver));

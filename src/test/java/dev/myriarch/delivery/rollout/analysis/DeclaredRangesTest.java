@@ -177,4 +177,27 @@ final class DeclaredRangesTest {
         assertThat(lab.analysis().pausing().isEmpty()).isEqualTo(mayBeIdle);
         assertThat(lab.analysis().hasUnprovenWithoutFinding()).isFalse();
     }
+
+    @ParameterizedTest
+    @CsvSource({"'[a, b]', passed", "'[b]', output_rose"})
+    void onlyAFilterThatCannotDropLessMayPassALargerShare(String conditions, String verdict) {
+        lab.fleet.rules = STRICT;
+        lab.declare(FILTER, Bounds.FEWER);
+        String old = NEW_FILTER.to() + "processors: {filter: {logs: {log_record: [a]}}}\n";
+        assertThat(
+                        lab.canary(
+                                new Configs(old, old.replace("[a]", conditions)),
+                                filtered(60, 0),
+                                filtered(80, 0)))
+                .startsWith(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.6, false", "1, true"})
+    void theVerdictSaysThatARangeCanHideALostService(double high, boolean says) {
+        lab.declare(FILTER, new Bounds(0.6, high));
+        assertThat(lab.canary(NEW_FILTER, flow(100, 0), filtered(60, 0))).isEqualTo("passed");
+        assertThat(lab.analysis().notChecked().toString().contains("a whole service"))
+                .isEqualTo(says);
+    }
 }

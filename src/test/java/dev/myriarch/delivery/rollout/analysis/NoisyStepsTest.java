@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** A changed receiver whose traffic comes in bursts. */
@@ -55,6 +56,8 @@ final class NoisyStepsTest {
     void theSumShowsAStepThatNoHostDoesUntilItIsDeclared() {
         EffectLab lab = changed(1, 20, 0.78);
         assertThat(lab.finding().text()).contains("in the sum of 20 changed hosts");
+        assertThat(lab.analysis().notChecked())
+                .noneMatch(each -> each.contains("file_log/app: too noisy"));
         assertThat(lab.run(30, 1)).contains(FELL);
         lab.followAdvice();
         assertThat(lab.run(2, 1)).isEqualTo("passed");
@@ -101,5 +104,31 @@ final class NoisyStepsTest {
                                 _ -> flow(100, 10)))
                 .startsWith("vanished:");
         assertThat(lab.run(15, 0)).isEqualTo("passed");
+    }
+
+    /** Three hosts have a tenfold burst in every eighth report, and the first is far larger. */
+    private static String withRareBursts(IntUnaryOperator after) {
+        EffectLab lab = strict();
+        lab.skip(28);
+        for (int host = 0; host < 3; host++) {
+            int phase = 2 * host + 1;
+            int size = host == 0 ? 50 : 1;
+            lab.start(
+                    CHANGED_RECEIVER,
+                    report ->
+                            flow(
+                                    size
+                                            * (Math.floorMod(report, 8) == phase ? 10 : 1)
+                                            * (report < 0 ? 100 : after.applyAsInt(report)),
+                                    0));
+        }
+        return lab.run(6, 1);
+    }
+
+    @Test
+    void theSumShowsAStepBetweenRareBursts() {
+        assertThat(withRareBursts(_ -> 140)).startsWith("volume_rose:");
+        assertThat(withRareBursts(_ -> 100)).isEqualTo("passed");
+        assertThat(withRareBursts(report -> report < 5 ? 500 : 100)).doesNotContain("volume_");
     }
 }

@@ -58,17 +58,19 @@ public record LevelStep(Kind kind, Series before, Series after, double noise, bo
     }
 
     /**
-     * The traffic right after the change, for a {@link StepSum}. Its noise is that of the means on
-     * both sides, so it shrinks with further reports.
+     * The traffic right after the change without bursts, for a {@link StepSum}. Its noise is that
+     * of the means on both sides, so it shrinks with further reports.
      *
      * @param reports how many count at most, after the first one
      */
     public static LevelStep ofFirstReports(
             Series baseline, Series changed, long interval, int reports) {
-        Series history = trafficHistory(baseline, interval);
+        Series whole = trafficHistory(baseline, interval);
+        Series history = Bursts.removeFrom(whole, whole);
         Series before = history.last(2L * Comparison.WINDOW * interval);
         long start = changed.isEmpty() ? 0 : changed.points().getFirst().to();
-        Series after = changed.over(new Series.Period(start, start + reports * interval));
+        Series first = changed.over(new Series.Period(start, start + reports * interval));
+        Series after = Bursts.removeFrom(first, whole);
         double noise =
                 Noise.ofPeriods(
                         history, Math.max(interval, Math.min(after.span(), history.span() / 4)));
@@ -77,7 +79,7 @@ public record LevelStep(Kind kind, Series before, Series after, double noise, bo
                 before,
                 after,
                 noise * Math.sqrt(1 + (double) after.span() / before.span()),
-                lasts(after, interval));
+                lasts(first, interval));
     }
 
     /**
