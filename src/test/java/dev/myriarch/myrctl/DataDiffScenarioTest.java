@@ -172,7 +172,7 @@ final class DataDiffScenarioTest {
                                 "--dry-run"))
                 .contains(
                         "exit code 0",
-                        "{processor: filter, signal: logs, between: [0.13, 1]}",
+                        "{processor: filter, signal: logs, between: [0.2, 1]}",
                         "{signal: logs, service: 'clinic', dropped: 20, of: 20, all: true}",
                         "{signal: logs, source: '/var/log/web.log', dropped: 20, of: 40}");
     }
@@ -196,7 +196,7 @@ final class DataDiffScenarioTest {
             List<Path> all = files.toList();
             assertThat(all).hasSize(1);
             assertThat(Files.readString(all.getFirst()))
-                    .contains("between: [0.54, 1]", "service: 'it''s', dropped: 1, of: 10")
+                    .contains("between: [0.45, 1]", "service: 'it''s', dropped: 1, of: 10")
                     .doesNotContain("fewer", "ada@");
         }
     }

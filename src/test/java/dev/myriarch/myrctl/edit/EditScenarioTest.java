@@ -114,7 +114,7 @@ final class EditScenarioTest {
         assertThat(text(plan, "findings"))
                 .contains("the test's input puts email addresses")
                 .doesNotContain("golden");
-        assertThat(text(plan, "effects.0.factor")).isEqualTo("0.074 to 1");
+        assertThat(text(plan, "effects.0.factor")).isEqualTo("0.12 to 1");
         assertThat(
                         list(plan, "files").stream()
                                 .filter(each -> text(each, "kind").equals("test"))

@@ -12,11 +12,13 @@ import org.junit.jupiter.api.Test;
 
 final class SampleRangeTest {
     @Test
-    void leavesLessRoomWhenMoreHostsAreSampled() {
+    void reachesToHalfOfTheWorstSample() {
         var host = new Counts(1000, 700);
 
-        assertThat(SampleRange.of(List.of(host))).isEqualTo(new Bounds(0.36, 1));
-        assertThat(SampleRange.of(List.of(host, host, host))).isEqualTo(new Bounds(0.5, 1));
+        assertThat(SampleRange.of(List.of(host))).isEqualTo(new Bounds(0.35, 1));
+        assertThat(SampleRange.of(List.of(host, new Counts(100, 40))))
+                .isEqualTo(new Bounds(0.2, 1));
+        assertThat(SampleRange.of(List.of(new Counts(100, 150)))).isEqualTo(new Bounds(1, 3));
     }
 
     @Test

@@ -161,8 +161,8 @@ final class SavePlannerScenarioTest {
         assertThat(saveAndTest(edit, runs, "teams/web/"))
                 .contains(
                         "fleets: [web-production, web-staging]",
-                        "{processor: filter/drop-debug-logs, signal: logs, between: [0.19, 1]}",
-                        "{processor: filter/drop-logs-by-field, signal: logs, between: [0.45, 1]}",
+                        "{processor: filter/drop-debug-logs, signal: logs, between: [0.25, 1]}",
+                        "{processor: filter/drop-logs-by-field, signal: logs, between: [0.4, 1]}",
                         "dropped: 60, of: 100}",
                         "count: 5")
                 .doesNotContain(SECRET);
