@@ -216,8 +216,8 @@ record EffectSymptoms(
                                         || (isFall
                                                 && each.factors().isRange()
                                                 && !shown.factors().isRequired()
-                                                && shown.reaches(
-                                                        shown.factors().expected(), true))))
+                                                && each.step().factor()
+                                                        < each.factors().declared().low())))
                 .findFirst()
                 .orElse(shown);
     }
@@ -234,15 +234,31 @@ record EffectSymptoms(
         }
         double measured = expected.asDeclared(expected.step().factor());
         String text = expectation(expected, symptom.subject()) + Figures.number(measured);
+        double worst = worst(expected, symptom.subject(), measured);
         // No factor declares a stop, a version or restart has no declarations, and none counts
         // after completion.
         if (!round.isWatch()
                 && symptom.subject().code() != FindingCode.VANISHED
                 && seen.scope().kind() != ChangeScope.Kind.PROCESS) {
-            text += "; " + declaration(expected, measured, symptom);
+            text += "; " + declaration(expected, worst, symptom);
         }
         return symptom.graded(symptom.grade(), text)
-                .withEffect(new Measurement.Effect(expected.name().component(), measured));
+                .withEffect(new Measurement.Effect(expected.name().component(), worst));
+    }
+
+    /** A fall below a range keeps its lowest factor, or a slow return of the share would end it. */
+    private double worst(ExpectedStep expected, Subject subject, double measured) {
+        if (!expected.factors().isRange()
+                || expected.step().kind() != LevelStep.Kind.SHARE
+                || !subject.code().isVolumeDrop()) {
+            return measured;
+        }
+        return round.previous().findings().stream()
+                .filter(each -> each.isOpen() && each.subject().equals(subject))
+                .flatMap(each -> each.measurement().flatMap(Measurement::effect).stream())
+                .filter(each -> each.component().equals(expected.name().component()))
+                .mapToDouble(Measurement.Effect::factor)
+                .reduce(measured, Math::min);
     }
 
     private String expectation(ExpectedStep expected, Subject subject) {

@@ -200,4 +200,15 @@ final class DeclaredRangesTest {
         assertThat(lab.analysis().notChecked().toString().contains("a whole service"))
                 .isEqualTo(says);
     }
+
+    @Test
+    void theAdviceKeepsTheLowestShareWhileItReturnsSlowly() {
+        lab.declare(FILTER, new Bounds(0.3, 1));
+        lab.canary(
+                NEW_FILTER,
+                report -> report < 0 ? flow(100, 0) : filtered(Math.max(20, 10 + report), 0),
+                _ -> flow(100, 0));
+        assertThat(lab.run(35, 0)).startsWith("output_fell:");
+        assertThat(lab.finding().text()).endsWith("between: [0.1, 1]}");
+    }
 }
