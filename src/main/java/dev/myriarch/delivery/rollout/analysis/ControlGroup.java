@@ -220,7 +220,7 @@ final class ControlGroup {
         Series before = series.over(own.before());
         Series after = series.within(own.after());
         return before.covers(APART * grain)
-                ? ratio(Bursts.removeFrom(before, before), Bursts.removeFrom(after, before))
+                ? ratio(Bursts.removeFrom(before), Bursts.removeFrom(after, before))
                 : Optional.empty();
     }
 

@@ -66,7 +66,7 @@ public record LevelStep(Kind kind, Series before, Series after, double noise, bo
     public static LevelStep ofFirstReports(
             Series baseline, Series changed, long interval, int reports) {
         Series whole = trafficHistory(baseline, interval);
-        Series history = Bursts.removeFrom(whole, whole);
+        Series history = Bursts.removeFrom(whole);
         Series before = history.last(2L * Comparison.WINDOW * interval);
         long start = changed.isEmpty() ? 0 : changed.points().getFirst().to();
         Series first = changed.over(new Series.Period(start, start + reports * interval));
