@@ -254,7 +254,7 @@ record EffectSymptoms(
             return measured;
         }
         return round.previous().findings().stream()
-                .filter(each -> each.isOpen() && each.subject().equals(subject))
+                .filter(each -> each.isOpen() && each.subject().signal().equals(subject.signal()))
                 .flatMap(each -> each.measurement().flatMap(Measurement::effect).stream())
                 .filter(each -> each.component().equals(expected.name().component()))
                 .mapToDouble(Measurement.Effect::factor)
