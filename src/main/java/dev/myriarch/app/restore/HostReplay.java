@@ -1,5 +1,6 @@
 package dev.myriarch.app.restore;
 
+import java.util.LinkedHashSet;
 import dev.myriarch.platform.audit.AuditAction;
 import java.util.Map;
 import dev.myriarch.lib.base.Plural;
@@ -22,6 +23,9 @@ record HostReplay(Database transaction, Instant now, ReviewReport report) {
         List<LoggedRevocation> logged = new ArrayList<>(log.credentials());
         logged.addAll(corroborate(log));
         RestoredCredentialsPg credentials = new RestoredCredentialsPg(transaction);
+        RestoredAccessPg access = new RestoredAccessPg(transaction);
+        Set<RestoredAccessPg.Token> ended =
+                new LinkedHashSet<>(access.validEnrollmentTokens(Instant.EPOCH));
         int restored = credentials.requireAdmission(now);
         RestoredCredentialsPg.Replay replay = credentials.replay(logged, now);
         new AuditLogPg(transaction)
@@ -42,10 +46,15 @@ record HostReplay(Database transaction, Instant now, ReviewReport report) {
                         .formatted(Plural.of(restored, "credential")));
         if (!logged.isEmpty()) {
             report.changed(
-                    "the log has %s, of which the backup lacked %d"
+                    "the log has %s, of which the backup lacked %d (host credentials and enrollment tokens)"
                             .formatted(
                                     Plural.of(logged.size(), "revocation"), replay.revocations()));
         }
+        access.validEnrollmentTokens(Instant.EPOCH).forEach(ended::remove);
+        ended.forEach(token ->
+                report.changed(
+                        "revoked the enrollment token %s: revoked after the backup"
+                                .formatted(token.name())));
         replay.agents().forEach(this::revoke);
         for (AccessChange change : log.changes()) {
             if (change instanceof AccessChange.AgentRevoked agent) {

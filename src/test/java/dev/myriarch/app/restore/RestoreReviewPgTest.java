@@ -113,7 +113,9 @@ final class RestoreReviewPgTest {
         clock.advance(Duration.ofHours(1));
         enrollmentToken("late", ci);
 
-        review(0, "--log LOG --complete yes");
+        assertThat(review(0, "--log LOG --complete yes"))
+                .contains(
+                        "revoked the enrollment token unused", "revoked the enrollment token late");
 
         assertThat(new RestoredAccessPg(database).validEnrollmentTokens(START))
                 .extracting(RestoredAccessPg.Token::name)
