@@ -129,16 +129,22 @@ class UpgradeScenarioTest {
         open.addFirst(database);
         follow("pg_restore");
         Files.writeString(folder.resolve("dsn"), MigrateCommandPgTest.dsn(database.url()));
-        // Without admission, as after a restore that the server cannot detect.
-        command("review-restore", "--planned-move");
         start(CURRENT);
         entrance.setTarget(replicas.getFirst().url().getPort());
+        assertThat(areChangesStopped()).isTrue();
+        // Without admission, as after a restore that the server cannot detect.
+        command("review-restore", "--planned-move");
+        Await.until("the hold ends", SOON, () -> !areChangesStopped());
 
         approve(1);
         approve(2);
         assertCompleted(begun);
         assertThat(records()).containsAll(before).anyMatch(each -> each.endsWith("audit.continue"));
         stopOldest();
+    }
+
+    private boolean areChangesStopped() {
+        return api().get("/system/info").at("readOnly").at("enabled").equals(Value.of(true));
     }
 
     private <T extends AutoCloseable> T opened(T resource) {
