@@ -161,6 +161,7 @@ final class DataDiffScenarioTest {
                 .contains(
                         "exit code 1",
                         "source /var/log/web.log loses 20 of 40 sampled logs",
+                        "source pipeline logs loses 20 of 40 sampled logs",
                         "--drops-all /var/log/db.log");
         assertThat(folder.resolve("new/changes")).doesNotExist();
         assertThat(

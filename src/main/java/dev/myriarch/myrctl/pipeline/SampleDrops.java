@@ -167,7 +167,7 @@ public final class SampleDrops {
                 signal == FlowSignal.METRICS
                         ? RecordPatterns.text(record.fields().at("scope"))
                                 .replaceFirst("^github\\.com/open-telemetry/.*/", "")
-                        : replay.sourceOf(record);
+                        : replay.sourceOf(record).replaceFirst("^the pipeline ", "pipeline ");
         return Stream.of(
                         new Group(signal, false, source.isEmpty() ? signal.text() : source),
                         new Group(signal, true, record.service()))
