@@ -2,6 +2,7 @@ import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startApi } from '../../test-support/api';
 import { markSignedOut } from '../shared/api/session';
+import type { Stats } from '../shared/api/types';
 import { App } from './App';
 
 const address = () => `${window.location.pathname}${window.location.search}`;
@@ -113,6 +114,34 @@ describe('the application', () => {
     await screen.findByRole('heading', { level: 1, name: 'Fleets' });
     fireEvent.click(screen.getByRole('button', { name: 'Allow changes again' }));
     await waitFor(() => expect(screen.queryByText(/incident 7/)).toBeNull());
+  });
+
+  async function openStoppedByServer(restoreHold: boolean) {
+    const api = await startApi();
+    const stats = (await (await fetch('/api/v1/stats')).json()) as Stats;
+    const readOnly = { enabled: true, by: 'system', reason: 'restore', restoreHold };
+    api.override('/stats', {
+      status: 200,
+      body: { ...stats, server: { ...stats.server, readOnly } },
+    });
+    open('/');
+    return api;
+  }
+
+  it('names the review during a restore hold, also as the cause of offline agents', async () => {
+    await openStoppedByServer(true);
+    await screen.findByText('myriarchd review-restore');
+    await screen.findByText(/^After a restore, the server refuses hosts/);
+    expect(screen.queryByText(/A site is cut off|Allow changes/)).toBeNull();
+  });
+
+  it('asks before it allows changes after a restore', async () => {
+    const api = await openStoppedByServer(false);
+    fireEvent.click(await screen.findByText('Allow changes again…'));
+    await screen.findByText('myriarchd drop-old-offers');
+    expect(api.bodies).toEqual([]);
+    fireEvent.click(screen.getByText('Allow changes'));
+    await waitFor(() => expect(api.bodies).toEqual([{ enabled: false }]));
   });
 
   it('goes to pages with two keys, and shows the keys', async () => {

@@ -2,6 +2,7 @@ import { Link } from 'react-router';
 import type { Stats } from '../../shared/api/types';
 import { useNow } from '../../shared/lib/clock';
 import { countText } from '../../shared/lib/numbers';
+import { mayFollowRestore } from '../../shared/lib/restore';
 import { NextStepView } from '../../shared/recovery/NextStepView';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Icon } from '../../shared/ui/Icon';
@@ -18,7 +19,7 @@ export function NeedsYou({ stats }: { stats: Stats }) {
   const now = useNow();
   const items = [
     ...certificateItems(stats.server.certificateExpiresAt, now),
-    ...itemsOf(stats),
+    ...itemsOf(stats, mayFollowRestore(stats.server.readOnly)),
     ...channelItems(stats.failingChannels ?? []),
     ...releaseItems(stats.latestRelease),
     ...tokenItems(stats.expiringTokens, now),

@@ -222,6 +222,7 @@ export function itemsOf(
     | 'flow'
     | 'revisionStatuses'
   >,
+  afterRestore = false,
 ): Item[] {
   const offline = countOf(stats.facets, 'state', 'offline');
   return [
@@ -234,9 +235,10 @@ export function itemsOf(
             id: 'offline',
             tone: 'offline' as const,
             text: `${plural(offline, 'agent')} ${offline === 1 ? 'is' : 'are'} offline`,
-            details:
-              'Agents catch up when they reconnect, unless their token or certificate has expired.',
-            runbook: 'site' as const,
+            details: afterRestore
+              ? 'After a restore, the server refuses hosts until an administrator has reviewed it and admitted them.'
+              : 'Agents catch up when they reconnect, unless their token or certificate has expired.',
+            runbook: afterRestore ? ('restore' as const) : ('site' as const),
             to: agentsLink({ state: 'offline' }),
             link: `Show ${offline}`,
           },

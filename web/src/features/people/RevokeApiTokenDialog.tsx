@@ -12,7 +12,7 @@ import { Time } from '../../shared/ui/Time';
 import link from './EnrollmentFacts.module.css';
 import styles from './People.module.css';
 
-const EFFECTS = { keep: 'stays valid', expire: 'expires', revoke: 'is revoked' };
+const EFFECTS = { keep: 'stays valid', expire: 'will expire', revoke: 'will be revoked' };
 
 /** Lists what ends with an API token and what stays. A failed preview does not block the revocation. */
 export function RevokeApiTokenDialog({ token, onClose }: { token: ApiToken; onClose: () => void }) {

@@ -45,7 +45,7 @@ describe('tokens', () => {
     fireEvent.click(await screen.findByRole('button', { name: 'Revoke deploy' }));
     const dialog = within(await screen.findByRole('dialog', { name: 'Revoke deploy?' }));
     expect(dialog.getByText(/^It stops working immediately/)).toBeDefined();
-    await dialog.findByText(/expires. 31 host credentials will stay valid/);
+    await dialog.findByText(/will expire. 31 host credentials will stay valid/);
     expect(dialog.getByRole('link', { name: 'user.update' }).getAttribute('href')).toBe(
       '/audit?actor=token%3Adeploy',
     );
