@@ -58,7 +58,7 @@ public final class SigningKeyCommand {
                                                         Value.emptyMapping()));
                                 return keys.pem();
                             }));
-            Objects.requireNonNull(spec).commandLine().getOut().print(pem);
+            pem.lines().forEach(Objects.requireNonNull(spec).commandLine().getOut()::println);
             return 0;
         }
 

@@ -1,6 +1,7 @@
 package dev.myriarch.app.cli;
 
 import dev.myriarch.app.Myriarchd;
+import java.io.BufferedWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -12,7 +13,8 @@ public record CommandRun(int code, List<String> out, String err) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine commandLine = Myriarchd.commandLine(arguments);
-        commandLine.setOut(new PrintWriter(out, true));
+        // Buffered like the real output, which loses what a command does not flush.
+        commandLine.setOut(new PrintWriter(new BufferedWriter(out), true));
         commandLine.setErr(new PrintWriter(err, true));
         int code = commandLine.execute(arguments);
         return new CommandRun(code, out.toString().lines().toList(), err.toString());
