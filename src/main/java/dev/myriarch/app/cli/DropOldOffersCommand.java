@@ -6,7 +6,6 @@ import dev.myriarch.delivery.rollout.pg.OldOffersPg;
 import dev.myriarch.fleet.gitops.pg.GitopsStorePg;
 import dev.myriarch.fleet.gitops.pg.ReconciledRevision;
 import dev.myriarch.fleet.gitops.sync.GitopsStatus;
-import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.platform.audit.AuditAction;
@@ -83,12 +82,12 @@ public final class DropOldOffersCommand implements Callable<Integer> {
                             + " myrctl gitops sync reports, and run this again before you allow changes");
         }
         lines.addFirst(result);
-        List<OldOffersPg.Ahead> ahead = offers.stillAhead();
-        ahead.forEach(fleet -> lines.addAll(warnings(fleet, onHold.contains(fleet.fleet()))));
+        List<OldOffersPg.Affected> affected = offers.affected();
+        lines.addAll(RestoreWarnings.lines(affected, onHold));
         List<String> pinned =
-                ahead.stream()
+                affected.stream()
                         .filter(each -> each.isPinned() && each.configs() > 0)
-                        .map(OldOffersPg.Ahead::fleet)
+                        .map(OldOffersPg.Affected::fleet)
                         .toList();
         if (!pinned.isEmpty()) {
             lines.add(
@@ -97,22 +96,6 @@ public final class DropOldOffersCommand implements Callable<Integer> {
             throw new StartupException(String.join("\n", lines));
         }
         return String.join("\n", lines);
-    }
-
-    /** The database cannot repeat a promotion or a version choice that the backup lacks. */
-    private static List<String> warnings(OldOffersPg.Ahead fleet, boolean isOnHold) {
-        List<String> lines = new ArrayList<>();
-        if (fleet.configs() > 0) {
-            lines.add(
-                    "warning: fleet %s: %s would get the backup's configuration; repeat a later promotion, then run this again"
-                            .formatted(fleet.fleet(), Plural.of(fleet.configs(), "collector")));
-        }
-        if (fleet.versions() > 0 && !isOnHold) {
-            lines.add(
-                    "warning: fleet %s: the fleet's version is older than that of %s; repeat a later myrctl fleet set-version"
-                            .formatted(fleet.fleet(), Plural.of(fleet.versions(), "collector")));
-        }
-        return lines;
     }
 
     /** Before that sync, agents are compared with the commit of the backup. */

@@ -123,6 +123,35 @@ final class DropOldOffersCommandPgTest {
         }
     }
 
+    @Test
+    void warnsOfACommitThatTheHostsDoNotRunUntilGitRevertsIt() {
+        try (FleetInDatabase fleet = restoredWithOneAgent()) {
+            fleet.activate("r2", "extensions: {pprof: {}}\n");
+            reconcile(fleet, "r2");
+            assertThat(drop(fleet))
+                    .contains("1 collector would get a new configuration", "revert such a commit");
+
+            fleet.activate("r3", "extensions: {}\n");
+            reconcile(fleet, "r3");
+            assertThat(drop(fleet)).hasLineCount(1);
+        }
+    }
+
+    @Test
+    void warnsOfALostPromotionOrThatAnOfflineCollectorWasNotChecked() {
+        try (FleetInDatabase fleet = restoredWithOneAgent()) {
+            fleet.database().update("UPDATE agents SET remote_config_hash = 'ab'", _ -> {});
+            assertThat(drop(fleet))
+                    .contains("1 collector would get the backup's", "promoted together")
+                    .doesNotContain("offline");
+
+            fleet.database().update("UPDATE agents SET online = false", _ -> {});
+            assertThat(drop(fleet))
+                    .contains("1 collector offline, and not checked")
+                    .doesNotContain("promote");
+        }
+    }
+
     private static FleetInDatabase restoredWithOneAgent() {
         FleetInDatabase fleet = new FleetInDatabase("{healthWait: 1s}");
         fleet.activate("r1", "extensions: {}\n");

@@ -42,17 +42,27 @@ public final class OldOffersPg {
             SELECT fleet_name, EXISTS (SELECT FROM fleet_pins WHERE fleet = fleet_name AND state <> 'released') AS pinned,
               count(*) FILTER (WHERE online AND remote_config_status = 'applied' AND remote_config_hash <> desired_config_hash) AS configs,
               count(*) FILTER (WHERE online AND ARRAY[version_major, version_minor, version_patch]::numeric[]
-                > regexp_match(target_version, '^([0-9]+)[.]([0-9]+)[.]([0-9]+)')::numeric[] AND version_major IS NOT NULL) AS versions
+                > regexp_match(target_version, '^([0-9]+)[.]([0-9]+)[.]([0-9]+)')::numeric[] AND version_major IS NOT NULL) AS versions,
+              count(*) FILTER (WHERE online AND assigned_config_hash <> desired_config_hash) AS behind,
+              count(*) FILTER (WHERE NOT online AND desired_config_hash IS NOT NULL) AS offline
             FROM agents WHERE kind = 'collector' AND fleet_name IS NOT NULL GROUP BY fleet_name ORDER BY fleet_name
             """;
 
     /**
-     * The online collectors of a fleet that allowing changes would still take back.
+     * The collectors of a fleet that allowing changes would or could change.
      *
      * @param configs how many run another configuration than they are offered
      * @param versions how many run a newer version than the fleet's
+     * @param behind how many await a rollout, which an operator may have undone after the backup
+     * @param offline how many are in no other count, because what they run is unknown
      */
-    public record Ahead(String fleet, boolean isPinned, long configs, long versions) {}
+    public record Affected(
+            String fleet,
+            boolean isPinned,
+            long configs,
+            long versions,
+            long behind,
+            long offline) {}
 
     private final Jdbc jdbc;
 
@@ -85,16 +95,18 @@ public final class OldOffersPg {
                 parameters -> parameters.instant(before));
     }
 
-    public List<Ahead> stillAhead() {
+    public List<Affected> affected() {
         return jdbc.list(
                 UNEXPLAINED,
                 Jdbc.Binder.NONE,
                 row ->
-                        new Ahead(
+                        new Affected(
                                 row.text("fleet_name"),
                                 row.bool("pinned"),
                                 row.bigint("configs"),
-                                row.bigint("versions")));
+                                row.bigint("versions"),
+                                row.bigint("behind"),
+                                row.bigint("offline")));
     }
 
     /** Returns how many there were. An updater without an offer keeps its version. */
