@@ -18,6 +18,7 @@ import dev.myriarch.app.restore.RevocationLog;
 import java.util.Objects;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import dev.myriarch.app.restore.ReviewReport;
 import java.io.Console;
@@ -56,11 +57,12 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
             """
 
             Next, with the replicas running, and after myrctl login:
-              1. Wait a few minutes, and look for hosts that should be gone: myrctl host refused
+              1. Wait until your hosts are listed, which can take minutes: myrctl host refused
+                 If one that should be gone is ready: myrctl agent revoke HOST --reason restore
               2. Admit the others, and wait until they are online: myrctl host admit --all
-              3. Repeat the pauses, aborts and fleet limits since the backup, and revert in Git what you reverted with a pin.
+              3. Revert in Git the commits that were undone, paused or aborted since the backup: myrctl get commits
               4. Wait until all secrets are published: myrctl get host-secrets
-              5. Keep hosts from going back to the backup's state: myriarchd drop-old-offers%s
+              5. Keep hosts from going back to the backup's state, and act on the warnings: myriarchd drop-old-offers%s
               6. myrctl system allow-changes
             """;
 
@@ -115,6 +117,12 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
                         .map(hold -> "the database was restored: " + hold.evidence().text())
                         .orElse(
                                 "the server is not on hold: it did not detect the restore, or the restore was reviewed before"));
+        review.hold()
+                .flatMap(_ -> review.lastUse())
+                .ifPresent(time ->
+                        print(
+                                "the backup has the server's state of about "
+                                        + time.truncatedTo(ChronoUnit.SECONDS)));
         if (isPlannedMove) {
             print(review.confirmPlannedMove());
             return 0;
@@ -168,7 +176,8 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
 
     private static Optional<Boolean> answer(String text) {
         return Optional.ofNullable(
-                Map.of("yes", true, "no", false).get(text.strip().toLowerCase(Locale.ROOT)));
+                Map.of("yes", true, "y", true, "no", false, "n", false)
+                        .get(text.strip().toLowerCase(Locale.ROOT)));
     }
 
     private void print(ReviewReport report) {

@@ -67,14 +67,16 @@ public final class RestoreReview {
         return state.hold();
     }
 
-    /** Why the log cannot be complete. During a hold, the last tick is the time of the backup. */
+    /** When a replica last recorded that it was running. During a hold, the time of the backup. */
+    public Optional<Instant> lastUse() {
+        return Optional.of(state.tickedAt()).filter(Instant.EPOCH::isBefore);
+    }
+
+    /** Why the log cannot be complete. */
     public Optional<String> defectOf(RevocationLog log) {
         return log.coverage()
                 .defect(hold().map(RestoreHold::since).orElse(Instant.MAX))
-                .or(() ->
-                        Optional.of(state.tickedAt())
-                                .filter(Instant.EPOCH::isBefore)
-                                .flatMap(log.coverage()::lateStart));
+                .or(() -> lastUse().flatMap(log.coverage()::lateStart));
     }
 
     /**
@@ -167,7 +169,7 @@ public final class RestoreReview {
         }
         if (!isLogComplete) {
             report.ask(
-                    "hosts that you revoked or decommissioned after the backup can be listed as ready; before you admit hosts, run myrctl agent revoke HOST for each");
+                    "hosts that you revoked or decommissioned after the backup can be listed as ready; before you admit hosts, run myrctl agent revoke HOST for each, and repeat later changes of fleet limits");
             report.ask(
                     "users that you disabled or demoted after the backup can sign in as before; repeat that on the Users page now");
         }
@@ -179,7 +181,7 @@ public final class RestoreReview {
                                 + String.join(", ", administrators));
         for (RestoredAccessPg.Token token : access.validEnrollmentTokens(clock.instant())) {
             report.ask(
-                    "if you still use the enrollment token %s and never revoked it: myrctl host admit %s"
+                    "if you still use the enrollment token %s, and revoked neither it nor an API token that created it: myrctl host admit %s"
                             .formatted(token.name(), token.id()));
         }
     }

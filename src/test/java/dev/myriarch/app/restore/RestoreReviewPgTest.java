@@ -94,7 +94,7 @@ final class RestoreReviewPgTest {
                 .contains("rotate the secrets", "myriarchd drop-old-offers -c ");
         assertThat(validTokens()).containsExactly("kept");
         assertThat(new ReadOnlyStorePg(database, clock).read().enabled()).isTrue();
-        assertThat(review(0, "--log LOG --complete yes")).doesNotContain("revoked the API token");
+        assertThat(review(0, "--log LOG --complete y")).doesNotContain("revoked the API token");
     }
 
     @Test
