@@ -28,7 +28,11 @@ export default function RunbookPage() {
               <p>{withCode(intro)}</p>
               <ol className={styles.steps}>
                 {steps.map((step) => (
-                  <li key={step}>{withCode(step)}</li>
+                  <li key={step[0]?.text}>
+                    {step.map(({ isCode, text }) =>
+                      isCode ? <pre key={text}>{text}</pre> : <p key={text}>{withCode(text)}</p>,
+                    )}
+                  </li>
                 ))}
               </ol>
             </Panel>

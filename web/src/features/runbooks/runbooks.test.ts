@@ -6,11 +6,18 @@ it('has a runbook for every link', () => {
   expect(runbooks.map(({ title }) => title)).toEqual(Object.values(RUNBOOKS));
 });
 
+it('keeps each command of a code block on its own line', () => {
+  const code = runbooks.flatMap(({ steps }) => steps.flat()).filter(({ isCode }) => isCode);
+  expect(code.flatMap(({ text }) => text.split('\n'))).toContain('myrctl system allow-changes');
+});
+
 it.each(runbooks)(
   '$title is short and has no Markdown that the page cannot show',
   ({ intro, steps }) => {
     expect(steps.length).toBeGreaterThan(3);
     expect(steps.length).toBeLessThanOrEqual(10);
-    expect([intro, ...steps].join(' ')).not.toMatch(/```|\*\*|]\(|\.\.\//);
+    expect([intro, ...steps.flat().map(({ text }) => text)].join(' ')).not.toMatch(
+      /```|\*\*|]\(|\.\.\//,
+    );
   },
 );
