@@ -43,9 +43,11 @@ final class CaseAuthor {
         Value tap = change.fields().at("tap");
         for (Value number : tap.at("hosts").elementsOrEmpty()) {
             String host = change.name() + "-" + (int) Case.number(number, 1);
+            // Without --force, one queued request prevents the tap. Losses count only from the
+            // commit.
             CommandRun run =
                     myrctl(
-                            "tap %s --save %s --for 40s --summary --yes %s"
+                            "tap %s --save %s --for 40s --summary --yes --force %s"
                                     .formatted(host, host, Case.text(tap.at("options"))),
                             List.of());
             if (run.exitCode() != 0) {

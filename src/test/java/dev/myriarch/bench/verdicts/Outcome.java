@@ -70,7 +70,7 @@ record Outcome(
         }
         return (!harm.isEmpty() || change.group() == Case.Group.CANNOT_START)
                 && harm.keySet().stream()
-                        .map(host -> host.replace("-senders-", "-"))
+                        .map(host -> host.replace(change.name() + "-senders-", change.name() + "-"))
                         .allMatch(changed::contains);
     }
 }
