@@ -25,7 +25,7 @@ read_program_options() {
 # Only a released updater knows a signer of its successors. A dry run has not verified the updater, so it does not ask.
 warn_without_updater_key() {
   is_allowed updater && [ -z "$updater_key$updater_repository" ] && [ "$dry_run" = 0 ] || return 0
-  [ "$("$work/myriarch-updater/bin/myriarch-updater" default-signer 2>/dev/null)" = none ] || return 0
+  [ "$("$updater_home/bin/myriarch-updater" default-signer 2>/dev/null)" = none ] || return 0
   warn "this host has no key to verify updaters, so the server cannot upgrade its updater: build the server's package with MYRIARCH_UPDATER_KEY and run a new command from Add a host, or pass --updater-key"
 }
 

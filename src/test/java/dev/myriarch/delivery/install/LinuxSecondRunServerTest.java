@@ -379,6 +379,7 @@ class LinuxSecondRunServerTest {
                 "#!/bin/sh\n[ $1 = default-signer ] && echo none || echo 'verified: any'\n");
         String warning = "no key to verify updaters";
 
+        assertThat(succeeded(install("--allow updater"))).contains("install the updater", warning);
         assertThat(succeeded(install("--allow supervisor"))).doesNotContain(warning);
         assertThat(succeeded(install("--allow updater"))).contains(warning);
         assertThat(succeeded(install("--updater-key base64:UEVN"))).doesNotContain(warning);
