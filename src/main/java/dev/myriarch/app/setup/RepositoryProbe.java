@@ -43,9 +43,25 @@ final class RepositoryProbe {
                     "outbound.allowedCidrs", "--allow-cidr",
                     "outbound.proxyUrl", "--proxy");
 
+    /** On a terminal, the user corrects these settings in the next questions. */
+    private static final Map<String, String> QUESTIONS =
+            Map.of(
+                    "gitops.repoUrl", "\"Git repository\"",
+                    "gitops.branch", "\"Branch\"",
+                    "gitops.path", "\"Directory in the repository\"",
+                    "gitops.auth", "\"Read-only token\"",
+                    "gitops.auth.tokenFile",
+                            "\"Read-only token\" (some Git servers also need \"User of the token\")",
+                    "gitops.auth.sshKeyFile", "\"File with a read-only deploy key\"",
+                    "gitops.auth.knownHostsFile", "\"known_hosts file\"",
+                    "outbound.caFile", "\"Certificate file of the Git server's private CA\"");
+
+    private final SetupDialog dialog;
     private final Config config;
 
-    RepositoryProbe(RepositorySetup.Remote remote, SettingsDirectory directory) {
+    RepositoryProbe(
+            RepositorySetup.Remote remote, SettingsDirectory directory, SetupDialog dialog) {
+        this.dialog = dialog;
         try {
             // The production mode would require all other sections too.
             config =
@@ -54,7 +70,7 @@ final class RepositoryProbe {
                                     new InitialSettings(directory, remote.files().keySet())
                                             .repository(remote));
         } catch (ConfigException e) {
-            throw new StartupException(withOptions(SetupDialog.describe(e)), e);
+            throw new StartupException(inUsersTerms(SetupDialog.describe(e), dialog), e);
         }
     }
 
@@ -88,14 +104,14 @@ final class RepositoryProbe {
     }
 
     /** Missing access is an error. Missing content is a warning, because a push repairs it. */
-    void fetch(GitSettings.Access access, SetupDialog dialog) {
+    void fetch(GitSettings.Access access) {
         GitSettings settings =
                 RepositorySources.settings(
                         config.gitops(), new SettingsResolver(config).repositoryLimits(), access);
         try (GitSource source = new GitSource(settings, outbound())) {
             Optional<String> problem = source.accessProblem();
             if (problem.isPresent()) {
-                throw new StartupException(withOptions(problem.get()));
+                throw new StartupException(inUsersTerms(problem.get(), dialog));
             }
             dialog.passed("the server has access to " + settings.url());
             if (source.fetch(Optional.empty())
@@ -109,8 +125,12 @@ final class RepositoryProbe {
         return new Outbound(new SettingsResolver(config).outbound());
     }
 
-    private static String withOptions(String message) {
+    private static String inUsersTerms(String message, SetupDialog dialog) {
+        return rename(dialog.isInteractive() ? rename(message, QUESTIONS) : message, OPTIONS);
+    }
+
+    private static String rename(String message, Map<String, String> names) {
         return SETTING.matcher(message)
-                .replaceAll(name -> OPTIONS.getOrDefault(name.group(), name.group()));
+                .replaceAll(name -> names.getOrDefault(name.group(), name.group()));
     }
 }

@@ -112,7 +112,7 @@ final class RepositorySetup {
                         address, name, folder, access.username(), List.of(), proxy, files(access));
         directory.requireNoConflict(remote.files());
 
-        String blocked = new RepositoryProbe(remote, directory).blockedNetworks();
+        String blocked = new RepositoryProbe(remote, directory, dialog).blockedNetworks();
         if (networks != null || !blocked.isEmpty()) {
             remote =
                     remote.allowing(
@@ -123,7 +123,7 @@ final class RepositorySetup {
                                     "the Git server's address is not public: to let the server call it, pass --allow-cidr "
                                             + blocked));
         }
-        new RepositoryProbe(remote, directory).fetch(access, dialog);
+        new RepositoryProbe(remote, directory, dialog).fetch(access);
         return remote;
     }
 

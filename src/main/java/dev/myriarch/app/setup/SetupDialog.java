@@ -27,6 +27,7 @@ final class SetupDialog {
     private final Optional<Prompt> prompt;
     private final PrintWriter out;
     private final Map<String, String> answers = new HashMap<>();
+    private final Map<String, Optional<Secret>> secrets = new HashMap<>();
     private boolean isRetry;
     private boolean isInputClosed;
 
@@ -76,6 +77,10 @@ final class SetupDialog {
                 : String.valueOf(failure.getMessage());
     }
 
+    boolean isInteractive() {
+        return prompt.isPresent();
+    }
+
     boolean isRetry() {
         return isRetry;
     }
@@ -117,16 +122,29 @@ final class SetupDialog {
         return switch (required(question, option, "yes", ifMissing).toLowerCase(Locale.ROOT)) {
             case "y", "yes" -> true;
             case "n", "no" -> false;
-            default -> throw new StartupException("answer yes or no");
+            default -> {
+                answers.remove(question);
+                throw new StartupException("answer yes or no");
+            }
         };
     }
 
-    /** From the option's file, or typed without echo. */
+    /**
+     * From the option's file, or typed without echo. As in other questions, Enter keeps the
+     * previous answer.
+     */
     Optional<Secret> secret(String question, String optionName, @Nullable Path file) {
         if (prompt.isPresent() && (file == null || isRetry)) {
-            String typed = read(question + (file == null ? "" : " [from " + file + "]"), true);
+            String typed = read(question + secretDefault(question, file), true);
             if (!typed.isEmpty()) {
-                return Optional.of(SecretText.read(typed));
+                secrets.put(
+                        question,
+                        typed.equals(NONE)
+                                ? Optional.empty()
+                                : Optional.of(SecretText.read(typed)));
+            }
+            if (secrets.containsKey(question)) {
+                return secrets.get(question);
             }
         }
         if (file != null && !Files.exists(file)) {
@@ -134,6 +152,14 @@ final class SetupDialog {
             throw new StartupException(optionName + " must name an existing file with the secret");
         }
         return Optional.ofNullable(file).map(path -> new SecretFile(optionName, path).read());
+    }
+
+    private String secretDefault(String question, @Nullable Path file) {
+        if (secrets.containsKey(question)) {
+            return secrets.get(question).isPresent() ? " [as before; or type none]" : " [none]";
+        }
+        // A path that does not exist may be the secret itself.
+        return file != null && Files.exists(file) ? " [from " + file + "]" : "";
     }
 
     private String read(String question, boolean hidden) {

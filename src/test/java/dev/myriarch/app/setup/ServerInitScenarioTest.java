@@ -303,7 +303,7 @@ final class ServerInitScenarioTest {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         Deque<String> answers = new ArrayDeque<>(List.of(url, ""));
         answers.addAll(List.of(git.url("fleet"), "", "", git.token(), ""));
-        answers.addAll(List.of("", "", "", git.token(), "myriarch", input(COMPANY.pem()), ""));
+        answers.addAll(List.of("", "", "", "", "myriarch", input(COMPANY.pem()), ""));
         answers.addAll(List.of("hunter2", "hunter2-Zq81x", ""));
         StringWriter screen = new StringWriter();
         SetupDialog.Prompt user =
@@ -323,7 +323,7 @@ final class ServerInitScenarioTest {
                 .containsOnlyOnce("ERROR: repository")
                 .contains(
                         "ERROR: backend: the token has a value", "systemctl enable --now myriarchd")
-                .doesNotContain(git.token(), "hunter2");
+                .doesNotContain(git.token(), "hunter2", "--git-");
         assertThat(read("myriarch.yaml"))
                 .contains("/run/credentials/myriarchd.service/secrets_dsn")
                 .doesNotContain("/secrets/");

@@ -7,6 +7,7 @@ import dev.myriarch.app.serverconfig.Config;
 import dev.myriarch.app.serverconfig.ConfigLoader;
 import dev.myriarch.app.serverconfig.Mode;
 import dev.myriarch.app.settings.StartupException;
+import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.settings.ListenAddress;
 import dev.myriarch.testing.Seeds;
 import java.io.IOException;
@@ -15,18 +16,22 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class SetupRulesTest {
+    private final StringWriter screen = new StringWriter();
+
     @ParameterizedTest
     @CsvSource({
         "Fleet.Example.com, https://fleet.example.com",
@@ -105,6 +110,46 @@ final class SetupRulesTest {
 
         assertThatThrownBy(() -> dialog.step("URL", () -> dialog.text("URL", null, "a")))
                 .hasMessage("URL: canceled");
+    }
+
+    @Test
+    void enterKeepsATypedSecretAndNoneRemovesIt() {
+        SetupDialog dialog = answering("hunter2", "", "none", "");
+
+        assertThat(
+                        Stream.generate(() -> dialog.secret("Token", "--file", null))
+                                .limit(4)
+                                .map(secret -> secret.map(Secret::reveal).orElse("")))
+                .containsExactly("hunter2", "hunter2", "", "");
+        assertThat(screen.toString()).contains("[as before").doesNotContain("hunter2");
+    }
+
+    @Test
+    void questionDoesNotShowASecretThatWasPassedInsteadOfItsFile() {
+        SetupDialog dialog = answering("typed");
+
+        assertThat(dialog.step("Git", () -> dialog.secret("Token", "--file", Path.of("hunter2"))))
+                .isPresent();
+        assertThat(screen.toString()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void answerOtherThanYesOrNoDoesNotBecomeTheDefault() {
+        SetupDialog dialog = answering("maybe", "");
+
+        boolean answer = dialog.step("CA", () -> dialog.confirm("Create?", false, false, ""));
+
+        assertThat(answer).isTrue();
+    }
+
+    private SetupDialog answering(String... answers) {
+        Iterator<String> remaining = List.of(answers).iterator();
+        return new SetupDialog(
+                Optional.of((question, _) -> {
+                    screen.write(question);
+                    return Optional.of(remaining.next());
+                }),
+                new PrintWriter(screen));
     }
 
     private static Config settings(String branch) {
