@@ -1,31 +1,32 @@
 // Adds a host as a person does: fills in the page, copies the command, and watches the host arrive.
 // What the clipboard holds goes to COMMAND_FILE, and whoever started this pastes it.
-// A server with TLS needs SERVER_CERTIFICATE, and TOKEN_FILE for the token that its command asks for.
+// A server with TLS needs CA_FILE, and TOKEN_FILE for the token that its command asks for.
 import assert from 'node:assert/strict';
-import { createHash, X509Certificate } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { examine, openBrowser, problems, settings } from './browser.mjs';
 
 const { COMMAND_FILE: file, HOST_NAME: hostName } = process.env;
 assert(file && hostName, 'set COMMAND_FILE and HOST_NAME in the environment');
 
-const { SERVER_CERTIFICATE: certificate, TOKEN_FILE: tokenFile, FLEET: fleet } = process.env;
+const { CA_FILE: caFile, TOKEN_FILE: tokenFile, FLEET: fleet } = process.env;
 
 /**
- * Makes Chromium find the server on this machine, and trust its certificate.
+ * Imports the CA for Chromium in a new home directory, and makes it find the server on this machine.
  * @param {string} path
  */
 function trusting(path) {
-  const { publicKey } = new X509Certificate(readFileSync(path));
-  const hash = createHash('sha256').update(publicKey.export({ type: 'spki', format: 'der' }));
+  process.env.HOME = mkdtempSync(`${file}-home-`);
+  const store = `${process.env.HOME}/.pki/nssdb`;
+  mkdirSync(store, { recursive: true });
+  execFileSync('certutil', ['-d', `sql:${store}`, '-A', '-t', 'C,,', '-n', 'myriarch', '-i', path]);
   return [
-    `--ignore-certificate-errors-spki-list=${hash.digest('base64')}`,
     `--host-resolver-rules=MAP ${new URL(settings.baseUrl).hostname} 127.0.0.1`,
     '--no-proxy-server',
   ];
 }
 
-const { browser, page } = await openBrowser(certificate ? trusting(certificate) : []);
+const { browser, page } = await openBrowser(caFile ? trusting(caFile) : []);
 page.setDefaultTimeout(300_000);
 await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
 await page.goto(`${settings.baseUrl}/install`);
@@ -38,7 +39,7 @@ page.on('request', (request) => {
     problems.push(`the token was sent to ${new URL(request.url()).pathname}`);
   }
 });
-if (fleet) await page.getByLabel('Expected fleet').selectOption(fleet);
+if (fleet) await page.getByLabel('Expected fleet', { exact: true }).selectOption(fleet);
 await page.getByLabel('Site type').fill('edge');
 await page.getByLabel('Site ID').fill('0042');
 await page.getByRole('button', { name: 'New token' }).click();

@@ -98,6 +98,12 @@ final class HostLab implements AutoCloseable {
         return work.resolve("shared");
     }
 
+    /** Closes it with the lab, so that it still runs during CHECK_HOSTS_WAIT. */
+    <T extends AutoCloseable> T closeLater(T resource) {
+        started.push(resource);
+        return resource;
+    }
+
     HostReleases releases() {
         return releases;
     }

@@ -93,13 +93,18 @@ final class Machine implements AutoCloseable {
     }
 
     Shell.Result attempt(String script) {
+        return Shell.attempt(commandLine(script));
+    }
+
+    /** The command that runs a script on it as root. */
+    List<String> commandLine(String script) {
         List<String> line =
                 new ArrayList<>(
                         List.of("nsenter", "--target", Long.toString(init), "--mount", "--uts"));
         line.addAll(List.of("--ipc", "--net", "--pid", "--root", "--wd", "env", "-i"));
         line.add("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
         line.addAll(List.of("HOME=/root", "sh", "-ec", "cd; " + script));
-        return Shell.attempt(line);
+        return line;
     }
 
     /** The path of one of its files for this process; also while it is off. */
