@@ -215,7 +215,8 @@ ensure_built() {
       started=$(mktemp)
       # Windows gets only the updater, which has no UI.
       is_windows || build_step "building the web UI" "$root/scripts/tools/build-web"
-      # Maven would leave the former version of an updated library there.
+      # Maven would keep the files of earlier UI builds, and the former version of an updated library.
+      rm -rf "$root"/target/classes/{META-INF/ui,dev/myriarch/myrctl/edit/page}
       for library in "$root"/target/lib/*.jar; do
         grep -qF "/${library##*/}" "$root/src/build/third-party-jars.sha256" || rm -f "$library"
       done
