@@ -94,6 +94,11 @@ final class InstallationGuide implements AutoCloseable {
     }
 
     void selectForSecondFleet(String hostNames) throws IOException {
+        lab.awaitCommit(commitSecondFleet(hostNames));
+    }
+
+    /** Returns the commit, without waiting for the server. */
+    String commitSecondFleet(String hostNames) throws IOException {
         String fleet =
                 """
                 apiVersion: myriarch.dev/v1alpha1
@@ -107,7 +112,7 @@ final class InstallationGuide implements AutoCloseable {
                   selfTelemetry: {enabled: true, interval: 5s}
                 """
                         .formatted(hostNames, KeyCheckingBackend.URL);
-        lab.awaitCommit(lab.repository().commit("fleets/payments.yaml", fleet));
+        return lab.repository().commit("fleets/payments.yaml", fleet);
     }
 
     void editPolicy(String old, String now) throws IOException {

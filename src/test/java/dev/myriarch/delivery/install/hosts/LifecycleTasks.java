@@ -53,11 +53,16 @@ final class LifecycleTasks implements HostTasks {
 
     private static void move(LifecycleLab life, Machine host) throws IOException {
         life.backend().accept(key(1), key(2));
-        life.follow(
+        List<String> steps =
                 ManualSection.read(LifecycleLab.KEYS_PAGE, "Move a host to another fleet")
-                        .blocks("sh")
-                        .getFirst());
-        life.guide().selectForSecondFleet("web-1, web-2, web-3");
+                        .blocks("sh");
+        life.follow(steps.getFirst());
+        String commit = life.guide().commitSecondFleet("web-1, web-2, web-3");
+        HostLab lab = life.lab();
+        lab.await(
+                "the move awaits approval",
+                () -> lab.api().get("/gitops/status").toString().contains("move_approval_needed"));
+        life.follow(steps.get(1).replace("$(git rev-parse HEAD)", commit));
 
         life.finishRotation(2, List.of(host));
 

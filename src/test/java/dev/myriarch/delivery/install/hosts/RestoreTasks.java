@@ -1,11 +1,12 @@
 package dev.myriarch.delivery.install.hosts;
 
-import java.io.IOException;
-import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.myriarch.delivery.install.hosts.HostTasks.passed;
 import static dev.myriarch.delivery.install.hosts.LifecycleLab.key;
 import static dev.myriarch.testing.ApiClient.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
 
 /**
  * Restores one backup twice, without and with the review. After the backup, web-3 was
