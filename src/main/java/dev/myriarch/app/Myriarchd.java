@@ -1,11 +1,11 @@
 package dev.myriarch.app;
 
-import dev.myriarch.app.cli.ReviewRestoreCommand;
 import dev.myriarch.app.cli.AuthCommand;
 import dev.myriarch.app.cli.DropOldOffersCommand;
 import dev.myriarch.app.cli.HealthcheckCommand;
 import dev.myriarch.app.cli.MigrateCommand;
 import dev.myriarch.app.cli.RequireAdmissionCommand;
+import dev.myriarch.app.cli.ReviewRestoreCommand;
 import dev.myriarch.app.cli.ServeCommand;
 import dev.myriarch.app.cli.ServerAuditCommand;
 import dev.myriarch.app.cli.ServerConfigCommand;

@@ -1,12 +1,12 @@
 package dev.myriarch.updater;
 
-import java.io.File;
-import dev.myriarch.lib.base.output.ControlCharacters;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.output.ControlCharacters;
 import dev.myriarch.updater.install.IoErrors;
 import dev.myriarch.updater.storage.DamagedFiles;
 import dev.myriarch.updater.storage.StorageCheck;
 import dev.myriarch.updater.storage.StorageDirectories;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,35 +1,36 @@
 package dev.myriarch.released;
 
-import dev.myriarch.platform.auth.token.Tokens;
-import java.time.InstantSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Migrations;
-import org.junit.jupiter.api.AfterEach;
-import dev.myriarch.testing.ApiClient;
+import dev.myriarch.lib.http.rest.Route;
+import dev.myriarch.platform.auth.token.Tokens;
+import dev.myriarch.platform.hold.pg.RestoreStatePg;
 import dev.myriarch.platform.system.api.ApiRoutes;
+import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import java.nio.file.Files;
+import dev.myriarch.testing.TestDatabase;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import com.sun.net.httpserver.HttpServer;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import dev.myriarch.lib.db.Jdbc;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import dev.myriarch.platform.hold.pg.RestoreStatePg;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import dev.myriarch.testing.TestDatabase;
-import java.net.URI;
-import dev.myriarch.lib.base.Value;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.net.http.WebSocket;
-import dev.myriarch.lib.http.rest.Route;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A production server on the last release's dump, which was loaded without the runbook. */
 final class RestoreHoldServerTest {

@@ -1,6 +1,5 @@
 package dev.myriarch.released;
 
-import dev.myriarch.platform.auth.token.Tokens;
 import static dev.myriarch.testing.ApiClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.pg.RolloutStorePg;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.platform.auth.token.Tokens;
 import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.myriarch.released;
 
-import dev.myriarch.platform.hold.pg.RestoreStatePg;
 import static dev.myriarch.released.ServerRecording.GATEWAYS;
 import static dev.myriarch.released.ServerRecording.STORES;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import dev.myriarch.app.cli.CommandRun;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Migrations;
+import dev.myriarch.platform.hold.pg.RestoreStatePg;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.TestDatabase;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.myriarch.app.cli;
 
 import dev.myriarch.app.restore.RestoreReview;
-import dev.myriarch.app.restore.RevocationLog;
 import dev.myriarch.app.restore.ReviewReport;
+import dev.myriarch.app.restore.RevocationLog;
 import dev.myriarch.lib.db.Database;
 import java.nio.file.Path;
 import java.time.InstantSource;

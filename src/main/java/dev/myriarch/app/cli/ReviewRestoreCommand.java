@@ -1,28 +1,28 @@
 package dev.myriarch.app.cli;
 
+import dev.myriarch.app.restore.RestoreReview;
+import dev.myriarch.app.restore.ReviewReport;
+import dev.myriarch.app.restore.RevocationLog;
+import dev.myriarch.lib.db.Database;
+import java.io.Console;
+import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.stream.Stream;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine;
-import dev.myriarch.app.restore.RestoreReview;
-import picocli.CommandLine.Command;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import java.util.ArrayList;
-import picocli.CommandLine.Mixin;
-import java.util.Locale;
-import dev.myriarch.app.restore.RevocationLog;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.time.temporal.ChronoUnit;
-import java.util.List;
-import dev.myriarch.app.restore.ReviewReport;
-import java.io.Console;
-import dev.myriarch.lib.db.Database;
 
 /** The command line of {@link RestoreReview}. Its output must be enough without the manual. */
 @Command(

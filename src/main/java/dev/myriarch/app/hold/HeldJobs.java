@@ -1,11 +1,11 @@
 package dev.myriarch.app.hold;
 
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Skips the leader's jobs during a hold. The jobs of every replica only keep that replica's own

@@ -1,21 +1,21 @@
 package dev.myriarch.app.hold;
 
+import dev.myriarch.lib.base.ErrorCode;
+import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.http.rest.ApiFilter;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.lib.http.rest.ApiRequest;
 import dev.myriarch.lib.http.rest.ApiResponse;
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import dev.myriarch.lib.base.ErrorCode;
-import java.io.IOException;
-import java.util.Map;
-import dev.myriarch.lib.base.MyriarchException;
-import java.util.Objects;
 import dev.myriarch.platform.gen.Operation;
-import java.util.Optional;
 import dev.myriarch.platform.hold.RestoreHold;
 import dev.myriarch.platform.hold.pg.RestoreMonitor;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * During a hold, lets users sign in and read, and refuses every other operation. It wraps

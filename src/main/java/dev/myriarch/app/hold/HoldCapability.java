@@ -1,18 +1,18 @@
 package dev.myriarch.app.hold;
 
-import java.util.function.Consumer;
 import dev.myriarch.app.module.Core;
-import java.time.Duration;
-import java.time.Instant;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
-import java.lang.System.Logger.Level;
-import java.lang.System.Logger;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.myriarch.platform.hold.RestoreHold;
 import dev.myriarch.platform.hold.pg.RestoreMonitor;
 import dev.myriarch.platform.hold.pg.RestoreStatePg;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Detects a restore before the replica serves or plans anything, and follows the hold until it

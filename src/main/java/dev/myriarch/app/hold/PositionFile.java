@@ -1,18 +1,18 @@
 package dev.myriarch.app.hold;
 
+import dev.myriarch.lib.base.FailureLog;
 import dev.myriarch.lib.files.AtomicFile;
 import dev.myriarch.platform.hold.DatabasePosition;
-import java.time.format.DateTimeParseException;
-import dev.myriarch.lib.base.FailureLog;
-import java.nio.file.Files;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
 import java.lang.System.Logger;
-import java.nio.file.NoSuchFileException;
-import java.util.Optional;
-import java.nio.file.Path;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
 import java.util.UUID;
 
 /**

@@ -1,6 +1,5 @@
 package dev.myriarch.app.module;
 
-import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
 import dev.myriarch.app.observe.CountedAuthenticator;
 import dev.myriarch.app.observe.CountedLogins;
 import dev.myriarch.app.settings.ServerSettings;
@@ -27,6 +26,7 @@ import dev.myriarch.platform.auth.oidc.OidcClient;
 import dev.myriarch.platform.auth.oidc.OidcException;
 import dev.myriarch.platform.auth.oidc.OutboundProviderHttp;
 import dev.myriarch.platform.auth.oidc.Provider;
+import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
 import dev.myriarch.platform.auth.pg.ApiTokenStorePg;
 import dev.myriarch.platform.auth.pg.EnrollmentTokenStorePg;
 import dev.myriarch.platform.auth.pg.SessionStorePg;

@@ -1,6 +1,5 @@
 package dev.myriarch.app.module;
 
-import dev.myriarch.platform.hold.RestoreHold;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.notify.Notices;
@@ -34,6 +33,7 @@ import dev.myriarch.platform.cluster.JobRunner;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.gen.ChannelInfoDto;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.hold.RestoreHold;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,5 @@
 package dev.myriarch.app.module;
 
-import dev.myriarch.platform.system.ReadOnly;
-import dev.myriarch.platform.hold.pg.RestoreMonitor;
 import dev.myriarch.lib.http.rest.ApiHandler;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.auth.pg.PrincipalNamesPg;
@@ -10,6 +8,8 @@ import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.ReadOnlyDto;
+import dev.myriarch.platform.hold.pg.RestoreMonitor;
+import dev.myriarch.platform.system.ReadOnly;
 import dev.myriarch.platform.system.ReadOnlySwitch;
 import dev.myriarch.platform.system.api.ReadOnlyHandlers;
 import dev.myriarch.platform.system.pg.ReadOnlyStorePg;

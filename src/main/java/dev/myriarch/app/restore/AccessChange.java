@@ -1,12 +1,12 @@
 package dev.myriarch.app.restore;
 
-import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.fleet.refusal.LoggedRevocation;
-import java.time.Instant;
 import dev.myriarch.platform.auth.Identity;
-import java.util.UUID;
+import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.evidence.VerificationKey;
+import java.time.Instant;
+import java.util.UUID;
 
 /**
  * A change of an agent, a token, a user or the signing key, as a message of the server's log. Later

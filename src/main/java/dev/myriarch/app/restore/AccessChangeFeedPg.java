@@ -1,17 +1,17 @@
 package dev.myriarch.app.restore;
 
-import dev.myriarch.platform.domain.AgentId;
-import java.time.InstantSource;
-import java.util.Set;
-import java.time.Duration;
-import dev.myriarch.platform.evidence.SigningKeys;
-import java.util.Optional;
-import java.util.List;
-import java.time.Instant;
 import dev.myriarch.lib.db.Jdbc;
-import java.util.UUID;
 import dev.myriarch.platform.auth.pg.UserStorePg;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.evidence.SigningKeys;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 
 /** Follows the audit log for each {@link AccessChange}. Confined to one job. */
 final class AccessChangeFeedPg {

@@ -1,21 +1,21 @@
 package dev.myriarch.app.restore;
 
+import dev.myriarch.platform.auth.Identity;
 import dev.myriarch.platform.domain.AgentId;
-import java.util.Map;
-import java.util.Set;
+import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.Rights;
+import dev.myriarch.platform.domain.Role;
+import dev.myriarch.platform.evidence.VerificationKey;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import dev.myriarch.platform.evidence.VerificationKey;
-import java.util.Optional;
-import java.util.List;
-import dev.myriarch.platform.domain.Role;
 import java.time.Instant;
-import java.net.URLDecoder;
-import dev.myriarch.platform.auth.Identity;
-import java.util.UUID;
 import java.util.HashMap;
-import dev.myriarch.platform.domain.FleetScope;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 
 /**
  * Writes and reads {@code access change: kind=KIND NAME=VALUE... at=TIME}. Values are URL-encoded,

@@ -1,21 +1,21 @@
 package dev.myriarch.app.restore;
 
-import java.util.LinkedHashSet;
-import dev.myriarch.platform.audit.AuditAction;
-import java.util.Map;
-import dev.myriarch.lib.base.Plural;
-import java.util.Set;
-import dev.myriarch.platform.domain.AgentId;
-import java.util.ArrayList;
-import dev.myriarch.fleet.refusal.LoggedRevocation;
-import java.util.stream.Collectors;
 import dev.myriarch.fleet.agent.pg.AgentStorePg;
+import dev.myriarch.fleet.refusal.LoggedRevocation;
 import dev.myriarch.fleet.refusal.pg.RestoredCredentialsPg;
+import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
-import java.util.List;
-import java.time.Instant;
-import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.lib.db.Database;
+import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Requires admission for all hosts and enrollment tokens, and revokes those that the log names. */
 record HostReplay(Database transaction, Instant now, ReviewReport report) {

@@ -1,12 +1,12 @@
 package dev.myriarch.app.restore;
 
-import java.util.Collection;
-import java.util.Comparator;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The times for which a log has every revocation. It can prove that a log is incomplete, but never

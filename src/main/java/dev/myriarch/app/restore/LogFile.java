@@ -1,17 +1,17 @@
 package dev.myriarch.app.restore;
 
-import java.util.regex.Pattern;
-import java.io.InputStreamReader;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.io.InputStream;
+import dev.myriarch.app.settings.StartupException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.util.zip.GZIPInputStream;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.function.Consumer;
-import dev.myriarch.app.settings.StartupException;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 
 /**
  * Reads the lines of an exported log: plain or gzip, in UTF-8 or, as PowerShell saves it, UTF-16.

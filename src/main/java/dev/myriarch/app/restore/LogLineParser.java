@@ -1,14 +1,14 @@
 package dev.myriarch.app.restore;
 
-import java.util.Optional;
 import dev.myriarch.fleet.refusal.LoggedRevocation;
-import java.util.regex.Matcher;
-import java.util.Locale;
-import java.util.List;
 import dev.myriarch.lib.base.Value;
-import java.util.regex.Pattern;
-import dev.myriarch.lib.json.JsonException;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.lib.json.JsonException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Finds the server's record in a line as journalctl, kubectl, container runtimes and log stores

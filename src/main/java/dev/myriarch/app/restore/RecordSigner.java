@@ -1,17 +1,17 @@
 package dev.myriarch.app.restore;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.HexFormat;
-import java.time.Instant;
-import java.time.InstantSource;
+import dev.myriarch.app.settings.StartupException;
+import dev.myriarch.lib.base.HmacSha256;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HexFormat;
 import java.util.Optional;
-import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
-import dev.myriarch.lib.base.HmacSha256;
-import dev.myriarch.app.settings.StartupException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Appends a sequence number, the time and an HMAC to a log message, and verifies them. Text that a

@@ -1,25 +1,25 @@
 package dev.myriarch.app.restore;
 
-import java.time.InstantSource;
-import dev.myriarch.platform.audit.AuditAction;
-import java.util.Map;
+import dev.myriarch.app.settings.StartupException;
+import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Database;
+import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.auth.pg.HostCredentialStorePg;
 import dev.myriarch.platform.hold.RestoreHold;
 import dev.myriarch.platform.hold.RestoreState;
 import dev.myriarch.platform.hold.pg.RestoreStatePg;
+import dev.myriarch.platform.system.ReadOnly;
 import dev.myriarch.platform.system.api.ReadOnlyHandlers;
 import dev.myriarch.platform.system.pg.ReadOnlyStorePg;
-import java.util.Optional;
-import java.util.List;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.app.settings.StartupException;
 import java.time.Instant;
-import dev.myriarch.platform.audit.pg.AuditLogPg;
-import dev.myriarch.lib.base.MyriarchException;
-import dev.myriarch.platform.auth.pg.HostCredentialStorePg;
-import dev.myriarch.lib.db.Database;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
-import dev.myriarch.platform.system.ReadOnly;
 
 /**
  * Makes a restored database safe to use, and ends the hold, in one transaction. A running replica

@@ -1,14 +1,14 @@
 package dev.myriarch.app.restore;
 
-import java.util.stream.Collectors;
-import java.time.Instant;
 import dev.myriarch.lib.db.Jdbc;
-import java.util.UUID;
-import dev.myriarch.platform.domain.AgentId;
-import java.util.Optional;
-import java.util.Map;
 import dev.myriarch.lib.db.Row;
+import dev.myriarch.platform.domain.AgentId;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Who has access according to a restored database. Works in the caller's transaction. */
 final class RestoredAccessPg {

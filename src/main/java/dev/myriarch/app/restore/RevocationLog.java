@@ -1,12 +1,12 @@
 package dev.myriarch.app.restore;
 
 import dev.myriarch.fleet.refusal.LoggedRevocation;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.db.Jdbc;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import dev.myriarch.lib.db.Jdbc;
-import java.util.Optional;
-import dev.myriarch.lib.base.Plural;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The server's own records in exported logs.

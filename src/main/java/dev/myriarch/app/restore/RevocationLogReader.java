@@ -1,14 +1,14 @@
 package dev.myriarch.app.restore;
 
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.fleet.refusal.LoggedRevocation;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import dev.myriarch.app.settings.StartupException;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Decides which lines of exported logs count. Confined to one thread. */

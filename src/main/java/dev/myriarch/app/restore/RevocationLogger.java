@@ -1,18 +1,18 @@
 package dev.myriarch.app.restore;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Optional;
-import java.util.Objects;
-import java.time.InstantSource;
-import dev.myriarch.lib.db.Jdbc;
-import java.time.Instant;
-import java.security.SecureRandom;
-import java.time.temporal.ChronoUnit;
-import org.jspecify.annotations.Nullable;
 import dev.myriarch.fleet.refusal.pg.RevocationFeedPg;
+import dev.myriarch.lib.db.Jdbc;
+import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.function.Consumer;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs the revocations of all replicas and commands, so that they outlast the database. It reads

@@ -1,17 +1,17 @@
 package dev.myriarch.app.restore;
 
-import java.util.stream.Collectors;
-import java.time.Instant;
-import dev.myriarch.platform.evidence.SigningKeys;
-import java.time.InstantSource;
-import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.lib.base.Value;
-import dev.myriarch.platform.audit.pg.AuditLogPg;
-import java.util.Optional;
-import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.lib.db.Database;
-import java.util.List;
+import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.platform.evidence.SigningKeys;
 import dev.myriarch.platform.evidence.VerificationKey;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Replaces the backup's signing key, which may have been retired since. Keys from the log are only

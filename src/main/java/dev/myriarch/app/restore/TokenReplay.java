@@ -1,18 +1,18 @@
 package dev.myriarch.app.restore;
 
-import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Database;
 import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
+import dev.myriarch.platform.auth.pg.EnrollmentTokenStorePg;
+import dev.myriarch.platform.auth.token.EnrollmentToken;
+import dev.myriarch.platform.auth.token.TokenDependents;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import dev.myriarch.platform.auth.token.TokenDependents;
-import dev.myriarch.platform.auth.pg.EnrollmentTokenStorePg;
-import java.util.List;
-import dev.myriarch.lib.base.Value;
-import java.time.Instant;
 import java.util.UUID;
-import dev.myriarch.platform.audit.pg.AuditLogPg;
-import dev.myriarch.platform.auth.token.EnrollmentToken;
-import dev.myriarch.lib.db.Database;
 
 /** Revokes API tokens with what they created, and expires enrollment tokens. */
 record TokenReplay(Database transaction, Instant now, ReviewReport report) {

@@ -1,20 +1,20 @@
 package dev.myriarch.app.restore;
 
-import dev.myriarch.platform.audit.AuditAction;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import dev.myriarch.platform.domain.Rights;
-import dev.myriarch.platform.auth.User;
 import dev.myriarch.lib.base.UuidV7;
-import java.util.Optional;
-import java.util.List;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Database;
+import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.auth.Identity;
+import dev.myriarch.platform.auth.User;
+import dev.myriarch.platform.auth.pg.UserStorePg;
+import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.domain.Role;
 import java.time.Instant;
-import dev.myriarch.platform.auth.Identity;
-import dev.myriarch.platform.audit.pg.AuditLogPg;
-import dev.myriarch.platform.auth.pg.UserStorePg;
-import dev.myriarch.lib.db.Database;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Limits each user to what both the backup and the log's last change allow. It never grants access.

@@ -1,12 +1,10 @@
 package dev.myriarch.app.server;
 
-import dev.myriarch.app.hold.HoldApiFilter;
-import dev.myriarch.platform.auth.token.HostRoute;
-import dev.myriarch.platform.hold.pg.RestoreMonitor;
 import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.myriarch.app.alias.api.ApiAliases;
+import dev.myriarch.app.hold.HoldApiFilter;
 import dev.myriarch.app.module.Capability;
 import dev.myriarch.app.module.Core;
 import dev.myriarch.app.module.EvidenceCapability;
@@ -36,8 +34,10 @@ import dev.myriarch.platform.audit.pg.AuditLogPg;
 import dev.myriarch.platform.auth.api.AuthFilter;
 import dev.myriarch.platform.auth.api.HostRoutes;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
+import dev.myriarch.platform.auth.token.HostRoute;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.hold.pg.RestoreMonitor;
 import dev.myriarch.platform.system.api.ApiRoutes;
 import dev.myriarch.platform.system.api.DeprecationFilter;
 import dev.myriarch.platform.system.api.IdempotencyFilter;

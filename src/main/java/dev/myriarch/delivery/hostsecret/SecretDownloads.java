@@ -1,25 +1,25 @@
 package dev.myriarch.delivery.hostsecret;
 
-import java.util.UUID;
-import java.time.InstantSource;
-import dev.myriarch.platform.audit.AuditAction;
-import dev.myriarch.platform.audit.AuditLog;
-import dev.myriarch.fleet.agent.Agent;
-import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.myriarch.delivery.hostpackage.HostPackageContent;
+import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.HostPackage;
+import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.audit.AuditLog;
+import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.platform.auth.token.HostRoute;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * The only place where values of host secrets leave the server. The caller's credential must be

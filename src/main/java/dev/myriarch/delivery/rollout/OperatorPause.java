@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.rollout;
 
-import java.util.regex.Matcher;
 import dev.myriarch.lib.base.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**

@@ -1,8 +1,8 @@
 package dev.myriarch.fleet.agent;
 
-import java.util.stream.Stream;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /**
  * Why a configuration is marked as failed. It is kept apart from the agent's last status, which a

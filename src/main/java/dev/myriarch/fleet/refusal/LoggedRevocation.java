@@ -1,9 +1,9 @@
 package dev.myriarch.fleet.refusal;
 
-import java.util.regex.Matcher;
 import dev.myriarch.platform.domain.AgentId;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**

@@ -1,6 +1,5 @@
 package dev.myriarch.lib.db;
 
-import java.util.function.Consumer;
 import dev.myriarch.lib.metrics.MetricRegistry;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 

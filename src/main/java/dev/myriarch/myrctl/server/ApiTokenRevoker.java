@@ -1,16 +1,16 @@
 package dev.myriarch.myrctl.server;
 
-import java.util.Optional;
+import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.remote.RemoteException;
+import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.platform.gen.Operation;
 import java.util.List;
 import java.util.Map;
-import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.lib.base.Plural;
-import dev.myriarch.myrctl.remote.ResponseFields;
-import dev.myriarch.myrctl.remote.RemoteException;
-import dev.myriarch.platform.gen.Operation;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.myrctl.remote.RestClient;
-import dev.myriarch.myrctl.cli.CliContext;
+import java.util.Optional;
 
 /** Revokes an API token, and prints what ended with it and what an administrator has to decide. */
 record ApiTokenRevoker(CliContext cli, RestClient server, boolean keepEnrollmentTokens) {

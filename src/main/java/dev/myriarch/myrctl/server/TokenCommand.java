@@ -1,6 +1,5 @@
 package dev.myriarch.myrctl.server;
 
-import java.util.Optional;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
@@ -14,6 +13,7 @@ import dev.myriarch.platform.gen.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

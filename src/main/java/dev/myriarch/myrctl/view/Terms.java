@@ -1,8 +1,8 @@
 package dev.myriarch.myrctl.view;
 
-import java.util.StringJoiner;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.remote.ResponseFields;
+import java.util.StringJoiner;
 
 /** The web UI's terms for the API's codes. A code that a newer server adds is shown as words. */
 public final class Terms {

@@ -1,11 +1,11 @@
 package dev.myriarch.platform.system;
 
-import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * This replica's copy of the read-only switch, cheap enough to ask before each message. It is

@@ -1,8 +1,7 @@
 package dev.myriarch.updater.storage;
 
-import java.util.stream.Collectors;
-import dev.myriarch.lib.base.output.ShellWords;
 import dev.myriarch.lib.base.output.ByteRates;
+import dev.myriarch.lib.base.output.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

@@ -1,9 +1,5 @@
 package dev.myriarch.app.dev;
 
-import java.net.http.HttpResponse;
-import java.net.http.HttpRequest;
-import dev.myriarch.lib.db.Jdbc;
-import dev.myriarch.lib.json.Json;
 import static dev.myriarch.testing.ApiClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import dev.myriarch.app.cli.MigrateCommandPgTest;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.HostSecretNames;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
@@ -19,6 +17,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

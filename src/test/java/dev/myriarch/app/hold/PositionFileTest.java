@@ -1,16 +1,17 @@
 package dev.myriarch.app.hold;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.platform.hold.DatabasePosition;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import java.util.UUID;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 final class PositionFileTest {
     @TempDir private Path directory;

@@ -1,7 +1,5 @@
 package dev.myriarch.delivery.hostsecret;
 
-import java.time.InstantSource;
-import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +11,7 @@ import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
+import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -24,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,9 @@
 package dev.myriarch.myrctl.collector;
 
-import org.junit.jupiter.api.Test;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 final class RenderingValidatorTest {
     @Test

@@ -1,9 +1,8 @@
 package dev.myriarch.updater.storage;
 
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.testing.Skip;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,8 +60,11 @@ final class CollectorWatchTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
     void textInTheLogRestartsNothingWhileTheCollectorRuns() throws IOException {
+        Skip.unless(
+                Files.isDirectory(Path.of("/proc/self")),
+                CollectorWatchTest.class,
+                "the watcher needs Linux");
         Files.writeString(
                 directory.resolve("agent.log"), "Body: Str(x\ngo.etcd.io/bbolt.(*Tx).page()\n)\n");
         // This shell is the supervisor, and sleep is its collector.

@@ -1,7 +1,5 @@
 package dev.myriarch.updater.storage;
 
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.agent.CrashLog;
@@ -15,6 +13,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,17 +1,17 @@
 package dev.myriarch.myrctl.server.host;
 
-import dev.myriarch.myrctl.cli.OutputText;
-import dev.myriarch.myrctl.view.Terms;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
+import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.server.ActionOptions;
 import dev.myriarch.myrctl.server.ReasonOption;
 import dev.myriarch.myrctl.server.TokenCommand;
+import dev.myriarch.myrctl.view.Terms;
 import dev.myriarch.platform.gen.Operation;
 import java.util.ArrayList;
 import java.util.List;

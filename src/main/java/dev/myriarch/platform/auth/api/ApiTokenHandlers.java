@@ -1,16 +1,5 @@
 package dev.myriarch.platform.auth.api;
 
-import java.util.stream.Stream;
-import java.util.function.Function;
-import java.util.Locale;
-import java.util.UUID;
-import java.util.List;
-import dev.myriarch.platform.gen.TokenRevocationRequestDto;
-import dev.myriarch.platform.gen.TokenRevocationDto;
-import dev.myriarch.platform.gen.DependentEnrollmentTokenDto;
-import dev.myriarch.platform.gen.TokenChangesDto;
-import dev.myriarch.platform.auth.token.TokenDependents;
-import dev.myriarch.platform.gen.Query;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.http.rest.ApiHandler;
@@ -19,6 +8,7 @@ import dev.myriarch.lib.http.rest.ApiResponse;
 import dev.myriarch.platform.auth.token.ApiToken;
 import dev.myriarch.platform.auth.token.ApiTokenAdministration;
 import dev.myriarch.platform.auth.token.ApiTokenUse;
+import dev.myriarch.platform.auth.token.TokenDependents;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.domain.Rights;
@@ -27,10 +17,20 @@ import dev.myriarch.platform.gen.ApiTokenDto;
 import dev.myriarch.platform.gen.ApiTokenListDto;
 import dev.myriarch.platform.gen.ApiTokenRequestDto;
 import dev.myriarch.platform.gen.CreatedApiTokenDto;
+import dev.myriarch.platform.gen.DependentEnrollmentTokenDto;
 import dev.myriarch.platform.gen.Operation;
+import dev.myriarch.platform.gen.Query;
+import dev.myriarch.platform.gen.TokenChangesDto;
+import dev.myriarch.platform.gen.TokenRevocationDto;
+import dev.myriarch.platform.gen.TokenRevocationRequestDto;
 import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The tokens with which programs call the API. Thread-safe. */
 public final class ApiTokenHandlers {

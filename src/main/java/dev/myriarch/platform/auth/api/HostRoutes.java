@@ -1,15 +1,15 @@
 package dev.myriarch.platform.auth.api;
 
-import dev.myriarch.platform.audit.AuditedRequest;
-import dev.myriarch.lib.http.filter.RequestInfo;
-import dev.myriarch.lib.http.filter.ClientAddress;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.myriarch.lib.base.FailureLog;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Secret;
+import dev.myriarch.lib.http.filter.ClientAddress;
+import dev.myriarch.lib.http.filter.RequestInfo;
 import dev.myriarch.lib.http.net.RateLimiter;
 import dev.myriarch.lib.http.rest.QueryParameters;
+import dev.myriarch.platform.audit.AuditedRequest;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.platform.auth.token.HostRoute;
 import java.io.IOException;

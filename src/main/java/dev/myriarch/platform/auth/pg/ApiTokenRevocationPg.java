@@ -1,13 +1,13 @@
 package dev.myriarch.platform.auth.pg;
 
-import java.util.UUID;
-import java.util.List;
-import dev.myriarch.platform.auth.token.TokenDependents;
-import dev.myriarch.platform.auth.token.ApiTokenRevocation;
-import dev.myriarch.platform.auth.token.ApiToken;
-import dev.myriarch.platform.audit.AuditLog;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.platform.audit.AuditLog;
+import dev.myriarch.platform.auth.token.ApiToken;
+import dev.myriarch.platform.auth.token.ApiTokenRevocation;
+import dev.myriarch.platform.auth.token.TokenDependents;
 import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
 
 /** Finds what an API token created, in the tables of tokens and in the audit log. */
 public final class ApiTokenRevocationPg implements ApiTokenRevocation.Store {

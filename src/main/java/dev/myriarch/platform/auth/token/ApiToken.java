@@ -1,10 +1,10 @@
 package dev.myriarch.platform.auth.token;
 
-import java.util.Map;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.domain.Role;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,15 +1,15 @@
 package dev.myriarch.platform.auth.token;
 
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.List;
-import dev.myriarch.platform.audit.AuditLog;
-import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.platform.audit.AuditAction;
+import dev.myriarch.platform.audit.AuditLog;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Revokes an API token with the tokens that it created, and disconnects no agent. Confined to one

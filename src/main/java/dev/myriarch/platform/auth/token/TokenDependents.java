@@ -1,7 +1,7 @@
 package dev.myriarch.platform.auth.token;
 
-import java.util.List;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * What an API token has created or changed, itself or through the API tokens that it created.

@@ -1,18 +1,18 @@
 package dev.myriarch.platform.hold.pg;
 
-import java.util.concurrent.atomic.AtomicReference;
 import dev.myriarch.lib.db.DatabaseException;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.PooledDatabase;
 import dev.myriarch.platform.hold.DatabasePosition;
 import dev.myriarch.platform.hold.DatabaseServer;
-import java.time.Duration;
-import java.time.InstantSource;
-import dev.myriarch.lib.db.Jdbc;
-import java.util.Objects;
-import java.util.Optional;
-import dev.myriarch.lib.db.PooledDatabase;
 import dev.myriarch.platform.hold.RestoreDetection;
 import dev.myriarch.platform.hold.RestoreHold;
 import dev.myriarch.platform.hold.RestoreState;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * This replica's knowledge of the hold. Any check can start the hold in memory; only {@link #poll}

@@ -1,9 +1,8 @@
 package dev.myriarch.platform.hold.pg;
 
-import dev.myriarch.lib.db.DatabaseException;
-import java.util.Optional;
 import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
+import dev.myriarch.lib.db.DatabaseException;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
 import dev.myriarch.platform.hold.DatabasePosition;
@@ -11,6 +10,7 @@ import dev.myriarch.platform.hold.DatabaseServer;
 import dev.myriarch.platform.hold.RestoreHold;
 import dev.myriarch.platform.hold.RestoreState;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The one row of {@code restore_state}. An update of {@code ticks} makes a trigger store the row's

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;

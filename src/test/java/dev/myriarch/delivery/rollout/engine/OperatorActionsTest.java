@@ -1,7 +1,5 @@
 package dev.myriarch.delivery.rollout.engine;
 
-import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.OperatorPause;
 import static dev.myriarch.delivery.rollout.OperatorAction.ABORT;
 import static dev.myriarch.delivery.rollout.OperatorAction.APPROVE;
 import static dev.myriarch.delivery.rollout.OperatorAction.PAUSE;
@@ -13,8 +11,10 @@ import static dev.myriarch.delivery.rollout.Policies.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.Policies;
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutLab;
 import dev.myriarch.delivery.rollout.RolloutStatus;

@@ -1,12 +1,7 @@
 package dev.myriarch.platform.auth.api;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.myriarch.platform.auth.pg.HostCredentialStorePg;
-import dev.myriarch.platform.auth.pg.EnrollmentTokenStorePg;
-import dev.myriarch.platform.auth.token.EnrollmentTokenRequest;
-import dev.myriarch.platform.auth.token.EnrollmentTokens;
-import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.http.rest.ApiHandler;
@@ -16,12 +11,17 @@ import dev.myriarch.platform.auth.Samples;
 import dev.myriarch.platform.auth.StoredCredentials;
 import dev.myriarch.platform.auth.User;
 import dev.myriarch.platform.auth.UserAdministration;
+import dev.myriarch.platform.auth.pg.ApiTokenRevocationPg;
 import dev.myriarch.platform.auth.pg.ApiTokenStorePg;
+import dev.myriarch.platform.auth.pg.EnrollmentTokenStorePg;
+import dev.myriarch.platform.auth.pg.HostCredentialStorePg;
 import dev.myriarch.platform.auth.pg.SessionStorePg;
 import dev.myriarch.platform.auth.pg.UserStorePg;
 import dev.myriarch.platform.auth.token.ApiToken;
 import dev.myriarch.platform.auth.token.ApiTokenAdministration;
 import dev.myriarch.platform.auth.token.EnrollmentAuthenticator;
+import dev.myriarch.platform.auth.token.EnrollmentTokenRequest;
+import dev.myriarch.platform.auth.token.EnrollmentTokens;
 import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.domain.Role;
 import dev.myriarch.platform.gen.Operation;

@@ -1,10 +1,10 @@
 package dev.myriarch.platform.auth.api;
 
-import dev.myriarch.lib.http.filter.ClientAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.myriarch.lib.http.filter.ClientAddress;
 import dev.myriarch.platform.auth.token.AgentAuthenticator.AgentAuthentication;
 import dev.myriarch.platform.auth.token.HostRoute;
 import java.io.IOException;

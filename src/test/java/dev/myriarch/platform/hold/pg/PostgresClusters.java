@@ -1,17 +1,18 @@
 package dev.myriarch.platform.hold.pg;
 
-import java.util.ArrayList;
-import dev.myriarch.testing.Await;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import dev.myriarch.testing.ListenPorts;
-import java.util.Map;
-import java.nio.file.Path;
-import dev.myriarch.testing.ProcessUnderTest;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.testing.Await;
+import dev.myriarch.testing.ListenPorts;
+import dev.myriarch.testing.ProcessUnderTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Data directories of the system's PostgreSQL, with its own programs for backups and upgrades. */
 final class PostgresClusters implements AutoCloseable {

@@ -1,31 +1,32 @@
 package dev.myriarch.platform.hold.pg;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import dev.myriarch.testing.Await;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.myriarch.lib.db.DatabaseUrl;
-import java.time.Duration;
-import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.stream.IntStream;
 import dev.myriarch.lib.db.Jdbc;
-import java.util.List;
-import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.lib.db.Migrations;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.myriarch.lib.db.PoolOptions;
 import dev.myriarch.lib.db.PooledDatabase;
-import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.platform.hold.RestoreHold;
+import dev.myriarch.platform.hold.RestoreHold.Evidence;
 import dev.myriarch.platform.hold.RestoreState;
+import dev.myriarch.platform.system.pg.ReplicasPg;
+import dev.myriarch.testing.Await;
+import dev.myriarch.testing.ListenPorts;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.TcpProxy;
-import org.junit.jupiter.api.io.TempDir;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.myriarch.platform.hold.RestoreHold.Evidence;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Takes one database through PostgreSQL's own procedures, behind one address. */
 final class RestoreMonitorPgTest {
