@@ -81,7 +81,7 @@ public record ChangeDraft(String path, List<String> fleets, String yaml) {
         }
     }
 
-    /** An entry of {@code drops}. */
+    /** One entry in the list of what a change drops. */
     public static String row(Drop drop, boolean isConfirmed) {
         return "{%s%s: '%s', dropped: %d, of: %d%s}"
                 .formatted(
