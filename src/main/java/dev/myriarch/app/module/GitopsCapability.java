@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /** Follows the repository and shows what is in it. */
 public final class GitopsCapability implements Capability {
@@ -46,7 +47,8 @@ public final class GitopsCapability implements Capability {
     private final SyncMetrics metrics;
     private final Optional<String> commitUrl;
 
-    public GitopsCapability(ServerSettings settings, Core core, Lifecycle lifecycle) {
+    public GitopsCapability(
+            ServerSettings settings, Core core, BooleanSupplier isOnHold, Lifecycle lifecycle) {
         this.settings = settings.gitops();
         this.core = core;
         this.lifecycle = lifecycle;
@@ -71,7 +73,8 @@ public final class GitopsCapability implements Capability {
                                 settings.gitops().branch(),
                                 settings.gitops().path(),
                                 fileUrl,
-                                settings.gitops().longestPause()),
+                                settings.gitops().longestPause(),
+                                isOnHold),
                         core.bus(),
                         core.database()
                                 .transactions(transaction ->

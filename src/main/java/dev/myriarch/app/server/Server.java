@@ -88,7 +88,9 @@ public final class Server {
         AuthCapability auth = new AuthCapability(settings, core, lifecycle);
         lifecycle.add("listeners", () -> listeners.stop(settings.timings().stopLimit()));
         ReadOnlyCapability readOnly = new ReadOnlyCapability(core, hold.monitor(), lifecycle);
-        GitopsCapability gitops = new GitopsCapability(settings, core, lifecycle);
+        GitopsCapability gitops =
+                new GitopsCapability(
+                        settings, core, () -> hold.monitor().current().isPresent(), lifecycle);
         LiveCapability live = new LiveCapability(core, lifecycle);
         AgentCertificates certificates =
                 AgentCertificates.of(settings.agents(), clients, core.clock());

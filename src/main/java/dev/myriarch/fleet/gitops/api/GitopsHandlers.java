@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -73,13 +74,15 @@ public final class GitopsHandlers {
      * @param fileUrl where people see a file of it; see {@link FileUrlTemplate}
      * @param longestPause from the end of a sync to that of the next, when all is well; empty: the
      *     settings want no syncs
+     * @param isOnHold whether syncs wait for the review of a restore, so that none is overdue
      */
     public record Source(
             String description,
             Optional<String> branch,
             Optional<String> path,
             Optional<String> fileUrl,
-            Optional<Duration> longestPause) {}
+            Optional<Duration> longestPause,
+            BooleanSupplier isOnHold) {}
 
     /**
      * @param active the snapshot that rules now
@@ -142,6 +145,7 @@ public final class GitopsHandlers {
                 scope.seesAll() ? all : all.of(known(scope), commit -> shown.apply(scope, commit));
         return GitopsBodies.status(
                 source.longestPause()
+                        .filter(_ -> !source.isOnHold().getAsBoolean())
                         .map(allowed -> status.at(clock.instant(), allowed))
                         .orElse(status),
                 source,

@@ -191,7 +191,8 @@ final class GitFaultsServerTest {
                                 Optional.of("main"),
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.of(ENOUGH)),
+                                Optional.of(ENOUGH),
+                                () -> false),
                         bus,
                         database.database()
                                 .transactions(transaction ->

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,7 @@ final class GitopsServerTest {
     private final GitopsStore store = new GitopsStorePg(database.database());
     private final ActiveSnapshot active = new ActiveSnapshot(store, "https://myriarch.test");
     private final DirectBus bus = new DirectBus();
+    private final AtomicBoolean isOnHold = new AtomicBoolean();
     private final GitopsHandlers handlers =
             new GitopsHandlers(
                     active::current,
@@ -77,7 +79,8 @@ final class GitopsServerTest {
                             Optional.of("main"),
                             Optional.empty(),
                             Optional.of("https://git.example/{commit}/{path}"),
-                            Optional.of(Duration.ofMinutes(10))),
+                            Optional.of(Duration.ofMinutes(10)),
+                            isOnHold::get),
                     bus,
                     database.database()
                             .transactions(transaction ->
@@ -293,6 +296,9 @@ final class GitopsServerTest {
 
         assertThat(server.get("/gitops/status").body())
                 .contains("\"state\":\"error\"", "no sync has finished in 11 minutes");
+
+        isOnHold.set(true);
+        assertThat(server.get("/gitops/status").body()).contains("\"state\":\"ok\"");
     }
 
     @Test
