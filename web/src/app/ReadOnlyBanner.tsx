@@ -48,8 +48,8 @@ export function ReadOnlyBanner() {
           run={allow}
         >
           <p>
-            After a restore, hosts can return to the backup's configuration at once, and undone
-            commits can roll out again.
+            After a restore, hosts can return to the backup's collector version, and undone commits
+            can roll out again.
           </p>
           <p>
             First admit the hosts on the Tokens page. Then run{' '}

@@ -59,6 +59,7 @@ public final class DropOldOffersCommand implements Callable<Integer> {
         boolean synced = awaitSync(open, since, syncTimeout);
         OldOffersPg offers = new OldOffersPg(open);
         int configs = offers.dropConfigs(clock.instant());
+        offers.markUnconfirmedConfigs(since);
         int packages = offers.dropPackages();
         List<String> onHold = offers.holdSelections(since, clock.instant());
         onHold.forEach(fleet ->
@@ -78,7 +79,7 @@ public final class DropOldOffersCommand implements Callable<Integer> {
             throw new StartupException(
                     result
                             + "; but the server has not applied the newest commit since changes were stopped,"
-                            + " so hosts would return to the backup's configurations. Fix what"
+                            + " so hosts were compared with the backup's commit. Fix what"
                             + " myrctl gitops sync reports, and run this again before you allow changes");
         }
         lines.addFirst(result);
@@ -91,7 +92,7 @@ public final class DropOldOffersCommand implements Callable<Integer> {
                         .toList();
         if (!pinned.isEmpty()) {
             lines.add(
-                    "the backup's pin would revert hosts of %s; unless you want that, run myrctl fleet unpin, then this again"
+                    "the backup's pin keeps new commits from %s, whose hosts run another configuration; unless you want that, run myrctl fleet unpin, then this again"
                             .formatted(String.join(", ", pinned)));
             throw new StartupException(String.join("\n", lines));
         }

@@ -11,24 +11,10 @@ import java.util.function.ToLongFunction;
  * undos, promotions and version choices that the backup lacks. Pure.
  */
 final class RestoreWarnings {
-    private static final String OFFLINE =
-            """
-            An offline collector returns to the backup's configuration if it connects after you allow changes.
-            Admit the hosts in myrctl host refused, and wait until myrctl get agents shows them online.
-            """;
-
     private static final String BEHIND =
             """
             The backup lacks later undos, pauses and aborts, so a bad commit would roll out again.
             Read myrctl get commits, and revert such a commit in Git.
-            """;
-
-    private static final String AHEAD =
-            """
-            That happens without waves. If you had undone a commit there, revert it in Git.
-            If the fleet waits for another, repeat its promotions: myrctl fleet promote FLEET --reason restore
-            Try --dry-run first, because the commits since the backup are promoted together. If one has not soaked,
-            revert it in Git, promote once the dry run no longer lists it, and commit it again.
             """;
 
     private static final String NEWER_VERSION = "Repeat a later myrctl fleet set-version.";
@@ -44,12 +30,7 @@ final class RestoreWarnings {
         List<String> lines = new ArrayList<>();
         for (Warning warning :
                 List.of(
-                        new Warning(Affected::offline, "%s offline, and not checked", OFFLINE),
                         new Warning(Affected::behind, "%s would get a new configuration", BEHIND),
-                        new Warning(
-                                Affected::configs,
-                                "%s would get the backup's configuration",
-                                AHEAD),
                         new Warning(
                                 fleet -> suspended.contains(fleet.fleet()) ? 0 : fleet.versions(),
                                 "the fleet's version is older than that of %s",
@@ -59,6 +40,13 @@ final class RestoreWarnings {
         if (!lines.isEmpty()) {
             lines.add(
                     "before you allow changes, correct what you do not want, run myrctl gitops sync, and run this again");
+        }
+        for (Affected fleet : fleets) {
+            if (fleet.configs() > 0) {
+                lines.add(
+                        "fleet %s: %s will keep another configuration than the backup's until a new commit rolls out"
+                                .formatted(fleet.fleet(), Plural.of(fleet.configs(), "collector")));
+            }
         }
         return lines;
     }

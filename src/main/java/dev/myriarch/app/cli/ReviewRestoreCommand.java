@@ -59,10 +59,10 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
             Next, with the replicas running, and after myrctl login:
               1. Wait until your hosts are listed, which can take minutes: myrctl host refused
                  If one that should be gone is ready: myrctl agent revoke HOST --reason restore
-              2. Admit the others, and wait until they are online: myrctl host admit --all
+              2. Admit the others: myrctl host admit --all
               3. Revert in Git the commits that were undone, paused or aborted since the backup: myrctl get commits
               4. Wait until all secrets are published: myrctl get host-secrets
-              5. Keep hosts from going back to the backup's state, and act on the warnings: myriarchd drop-old-offers%s
+              5. When the hosts are online, drop the backup's version offers, and act on any warning: myriarchd drop-old-offers%s
               6. myrctl system allow-changes
             """;
 

@@ -1,6 +1,7 @@
 package dev.myriarch.app.restore;
 
 import dev.myriarch.app.settings.StartupException;
+import dev.myriarch.delivery.rollout.pg.OldOffersPg;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
@@ -159,6 +160,9 @@ public final class RestoreReview {
         new UserReplay(transaction, now, report).apply(log.changes());
         new FleetLimitReview(new RestoredAccessPg(transaction), report).list(log.changes());
         OldRequests.drop(transaction, now).forEach(report::changed);
+        new OldOffersPg(transaction).markConfigs(now);
+        report.changed(
+                "hosts that run another configuration than the backup's keep it until a new commit rolls out");
     }
 
     private void askAboutAccess(

@@ -34,15 +34,18 @@ public record Assignment(
      *     far in the future until it is offered once more, when an operator asked for that; empty
      *     when all do
      * @param failure why it is marked as failed; empty when it is not
+     * @param isRestored it comes from a restored backup, and is not sent to an agent that reports
+     *     another
      */
     public record Offer(
             Optional<String> fleet,
             Optional<Instant> failuresFrom,
-            Optional<ConfigFailure> failure) {
+            Optional<ConfigFailure> failure,
+            boolean isRestored) {
         public static final Offer NONE = new Offer(Optional.empty(), Optional.empty());
 
         public Offer(Optional<String> fleet, Optional<Instant> failuresFrom) {
-            this(fleet, failuresFrom, Optional.empty());
+            this(fleet, failuresFrom, Optional.empty(), false);
         }
     }
 

@@ -52,5 +52,10 @@ public record Reported(
      * @param at when this status was stored
      */
     public record RemoteConfig(
-            Optional<ConfigHash> hash, RemoteConfigStatus status, String error, Instant at) {}
+            Optional<ConfigHash> hash, RemoteConfigStatus status, String error, Instant at) {
+        /** False if the agent has no configuration, or none is desired. */
+        public boolean differsFrom(Optional<ConfigHash> desired) {
+            return hash.isPresent() && desired.isPresent() && !hash.equals(desired);
+        }
+    }
 }

@@ -106,7 +106,7 @@ final class DropOldOffersCommandPgTest {
     }
 
     @Test
-    void itFailsWhileAPinOfTheBackupWouldRevertHosts() {
+    void itFailsWhileHostsHaveLeftAPinOfTheBackup() {
         try (FleetInDatabase fleet = restoredWithOneAgent()) {
             fleet.database()
                     .update(
@@ -138,17 +138,13 @@ final class DropOldOffersCommandPgTest {
     }
 
     @Test
-    void warnsOfALostPromotionOrThatAnOfflineCollectorWasNotChecked() {
+    void aCollectorKeepsALostPromotionAlsoWithoutAReview() {
         try (FleetInDatabase fleet = restoredWithOneAgent()) {
             fleet.database().update("UPDATE agents SET remote_config_hash = 'ab'", _ -> {});
             assertThat(drop(fleet))
-                    .contains("1 collector would get the backup's", "promoted together")
-                    .doesNotContain("offline");
-
-            fleet.database().update("UPDATE agents SET online = false", _ -> {});
-            assertThat(drop(fleet))
-                    .contains("1 collector offline, and not checked")
-                    .doesNotContain("promote");
+                    .contains("1 collector will keep another")
+                    .doesNotContain("warning");
+            assertThat(fleet.assignment(1).offer().isRestored()).isTrue();
         }
     }
 
@@ -157,6 +153,8 @@ final class DropOldOffersCommandPgTest {
         fleet.activate("r1", "extensions: {}\n");
         fleet.connect(1, Map.of());
         fleet.applied(1);
+        // The offer is older than the stop.
+        fleet.database().update("UPDATE agents SET failures_count_from = 'epoch'", _ -> {});
         stopChanges(fleet, BEFORE_SYNC);
         reconcile(fleet, "r1");
         return fleet;

@@ -36,7 +36,7 @@ public record TestAgent(AgentView view) {
                         new AgentId(new UUID(7, number)),
                         Optional.of(FLEET),
                         new Link(true, connectedAt, Optional.empty(), Optional.empty()),
-                        new Wanted(Optional.of(NEW), Optional.of(OLD), Optional.empty(), ""),
+                        new Wanted(Optional.of(NEW), Optional.of(OLD), Optional.empty(), "", false),
                         new Running(
                                 "0.162.0",
                                 Optional.of(
@@ -158,12 +158,14 @@ public record TestAgent(AgentView view) {
                         Optional.of(hash),
                         view.wanted().desired(),
                         view.wanted().failed(),
-                        view.wanted().error()));
+                        view.wanted().error(),
+                        false));
     }
 
     /** It turned out to be a Bridge that its fleet may not configure. */
     public TestAgent locked(String reason) {
-        return with(new Wanted(Optional.empty(), Optional.empty(), Optional.empty(), reason));
+        return with(
+                new Wanted(Optional.empty(), Optional.empty(), Optional.empty(), reason, false));
     }
 
     /** What {@code Change.OfferConfig} does. */
@@ -173,7 +175,8 @@ public record TestAgent(AgentView view) {
                         view.wanted().assigned(),
                         Optional.of(hash),
                         Optional.empty(),
-                        view.wanted().error()));
+                        view.wanted().error(),
+                        false));
     }
 
     /** It reports that it runs what it is offered. */
@@ -209,7 +212,8 @@ public record TestAgent(AgentView view) {
                                 view.wanted().assigned(),
                                 view.wanted().desired(),
                                 Optional.of(hash),
-                                view.wanted().error()));
+                                view.wanted().error(),
+                                false));
     }
 
     public TestAgent healthy(Instant at) {

@@ -37,22 +37,24 @@ public record KnownAgent(
      *
      * @param failuresFrom only failures that were reported after this time count
      * @param packages what an updater is offered
+     * @param isRestored {@code desired} comes from a restored backup
      */
     public record Wanted(
             Optional<String> fleet,
             Optional<ConfigHash> desired,
             Optional<ConfigHash> failed,
             Optional<Instant> failuresFrom,
-            Optional<UpdaterOffer> packages) {
+            Optional<UpdaterOffer> packages,
+            boolean isRestored) {
         static final Wanted NOTHING =
                 new Wanted(Optional.empty(), Optional.empty(), Optional.empty());
 
         Wanted(Optional<String> fleet, Optional<ConfigHash> desired, Optional<ConfigHash> failed) {
-            this(fleet, desired, failed, Optional.empty(), Optional.empty());
+            this(fleet, desired, failed, Optional.empty(), Optional.empty(), false);
         }
 
         Wanted withFailed(Optional<ConfigHash> hash) {
-            return new Wanted(fleet, desired, hash, failuresFrom, packages);
+            return new Wanted(fleet, desired, hash, failuresFrom, packages, isRestored);
         }
 
         /** An operator asked for another try, and the agent was not offered it yet. */
@@ -61,7 +63,7 @@ public record KnownAgent(
         }
 
         public Wanted withOffer(Instant now) {
-            return new Wanted(fleet, desired, failed, Optional.of(now), packages);
+            return new Wanted(fleet, desired, failed, Optional.of(now), packages, isRestored);
         }
 
         public boolean isFailed(ConfigHash hash) {
@@ -158,6 +160,12 @@ public record KnownAgent(
                 .flatMap(Reported.RemoteConfig::hash);
     }
 
+    /** Whether the agent keeps its configuration, which can be newer than a restored backup's. */
+    public boolean keepsConfig() {
+        return wanted.isRestored()
+                && remoteConfig.filter(status -> status.differsFrom(wanted.desired())).isPresent();
+    }
+
     static KnownAgent unknown() {
         return new KnownAgent(
                 false,
@@ -182,7 +190,8 @@ public record KnownAgent(
                         agent.assignment().desired(),
                         agent.assignment().failed(),
                         agent.assignment().offer().failuresFrom(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        agent.assignment().offer().isRestored()),
                 agent.reported().remoteConfig(),
                 new Contents(
                         AnnouncedHealth.stored(agent.reported()),
@@ -234,7 +243,8 @@ public record KnownAgent(
                         wanted.desired(),
                         wanted.failed(),
                         wanted.failuresFrom(),
-                        offer));
+                        offer,
+                        wanted.isRestored()));
     }
 
     KnownAgent withRemoteConfig(Reported.RemoteConfig status) {

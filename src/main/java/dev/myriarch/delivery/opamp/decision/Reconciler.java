@@ -69,6 +69,7 @@ public final class Reconciler {
         Optional<ConfigHash> desired = agent.wanted().desired();
         if (desired.isEmpty()
                 || !agent.acceptsRemoteConfig()
+                || agent.keepsConfig()
                 || !state.offers().mayOffer(desired.get(), view.now())) {
             return Reconciliation.Owed.NOTHING;
         }

@@ -38,7 +38,7 @@ final class FleetEvaluation {
         try {
             Optional<AgentAssigner.Assigned> assigned = assigner.assign(read.get());
             session.owesAssignment(false);
-            if (assigned.isPresent()) {
+            if (assigned.isPresent() && !mayChangeRestoreMark(read.get(), assigned.get())) {
                 session.state(session.state().withAgent(wanted(session, assigned.get())));
                 return;
             }
@@ -46,6 +46,15 @@ final class FleetEvaluation {
             failures.warn("agent " + session.id(), "the assignment failed", e);
         }
         Optional<Agent> _ = refresh.read(session, now);
+    }
+
+    /** The store decides whether a new offer counts as one from a restored backup. */
+    private static boolean mayChangeRestoreMark(Agent before, AgentAssigner.Assigned assigned) {
+        return !assigned.desired().equals(before.assignment().desired())
+                && before.reported()
+                        .remoteConfig()
+                        .filter(status -> status.differsFrom(assigned.desired()))
+                        .isPresent();
     }
 
     private static KnownAgent wanted(AgentSession session, AgentAssigner.Assigned assigned) {
@@ -57,6 +66,7 @@ final class FleetEvaluation {
                                 assigned.desired(),
                                 assigned.failed(),
                                 assigned.failuresFrom(),
-                                Optional.empty()));
+                                Optional.empty(),
+                                session.state().agent().wanted().isRestored()));
     }
 }

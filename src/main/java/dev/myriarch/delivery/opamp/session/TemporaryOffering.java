@@ -107,7 +107,7 @@ record TemporaryOffering(TemporaryChangeReports changes, RenderedConfigs rendere
         KnownAgent agent = session.state().agent();
         Optional<TemporaryChange> found =
                 agent.upkeep().temporaryChange().flatMap(changes.store()::find);
-        if (found.isEmpty()) {
+        if (found.isEmpty() || agent.keepsConfig()) {
             return false;
         }
         TemporaryChange change = found.get();

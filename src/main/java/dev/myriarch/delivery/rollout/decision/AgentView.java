@@ -71,12 +71,14 @@ public record AgentView(
      * @param desired what it is offered now
      * @param failed the desired configuration that it refused; not offered again until cleared
      * @param error why there is no current rendering, empty for none
+     * @param isRestored {@code desired} comes from a restored backup
      */
     public record Wanted(
             Optional<ConfigHash> assigned,
             Optional<ConfigHash> desired,
             Optional<ConfigHash> failed,
-            String error) {
+            String error,
+            boolean isRestored) {
         public Wanted {
             Objects.requireNonNull(error, "error");
         }

@@ -209,9 +209,13 @@ public final class TargetStarter {
 
     private void offer(TargetView view, AgentView agent) {
         DecisionContext context = draft.context();
+        String from = view.target().refs().from();
+        // A restored backup's configuration can lack changes that the agent has long had.
+        boolean isOutdated =
+                agent.wanted().isRestored() && !TargetRefMatcher.has(context.kind(), agent, from);
         // Since the planning, the agent may have refused the configuration to go back to.
         RolloutTarget target =
-                TargetRefMatcher.is(agent.wanted().failed(), view.target().refs().from())
+                isOutdated || TargetRefMatcher.is(agent.wanted().failed(), from)
                         ? view.target().withoutWayBack()
                         : view.target();
         draft.offer(agent, target.refs().to());

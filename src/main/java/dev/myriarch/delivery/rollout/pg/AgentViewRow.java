@@ -53,7 +53,7 @@ public final class AgentViewRow {
             a.fault_cause AS a_fault_cause, a.fault_at AS a_fault_at,
             CASE WHEN a.failed_config_hash IS NULL THEN '' ELSE a.failed_config_error END AS a_rejection,
             a.long_gap_ended_at AS a_long_gap_ended_at, a.process_changed_at AS a_process_changed_at,
-            NULLIF(a.restarted_at, 'infinity') AS a_restarted_at,
+            NULLIF(a.restarted_at, 'infinity') AS a_restarted_at, a.offer_restored_at IS NOT NULL AS a_restored,
             CASE WHEN a.config_proof_offer = a.desired_config_hash
               AND a.config_proof_report = a.effective_config_hash THEN a.config_proof END AS a_proof,
             CASE WHEN a.config_proof = 'differs' THEN a.config_proof_paths::text END AS a_proof_paths,
@@ -117,7 +117,8 @@ public final class AgentViewRow {
                         hash(row, "a_assigned"),
                         hash(row, "a_desired"),
                         hash(row, "a_failed"),
-                        row.text("a_error")),
+                        row.text("a_error"),
+                        row.bool("a_restored")),
                 new AgentView.Running(
                         row.text("a_version"),
                         row.optionalInstant("a_config_at").map(at -> config(row, at)),

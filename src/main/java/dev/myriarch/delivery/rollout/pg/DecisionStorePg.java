@@ -17,6 +17,7 @@ import dev.myriarch.distribution.artifact.HostPackageOffer;
 import dev.myriarch.distribution.artifact.pg.PackageOfferStorePg;
 import dev.myriarch.fleet.agent.AgentEvent;
 import dev.myriarch.fleet.agent.pg.EventWrites;
+import dev.myriarch.fleet.agent.pg.RestoredOfferSql;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
@@ -56,11 +57,13 @@ public final class DecisionStorePg implements DecisionStore {
             """
             UPDATE agents SET desired_config_hash = offer.next, desired_fleet = fleet_name,
               failed_config_hash = NULL, updated_at = ?, failures_count_from = CASE
-                WHEN desired_config_hash = offer.next THEN 'infinity' ELSE ?::timestamptz END
+                WHEN desired_config_hash = offer.next THEN 'infinity' ELSE ?::timestamptz END,
+              offer_restored_at = %s
             FROM unnest(?::uuid[], ?::text[], ?::text[], ?::text[]) AS offer (id, fleet, expected, next)
             WHERE agents.id = offer.id
               AND (fleet_name, desired_config_hash) IS NOT DISTINCT FROM (offer.fleet, offer.expected)
-            """;
+            """
+                    .formatted(RestoredOfferSql.afterRollout("offer.next"));
 
     private static final String RESTART =
             "UPDATE agents SET restart_requested_at = ?, restarted_at = 'infinity' WHERE id = ANY (?)";

@@ -26,6 +26,23 @@ public final class OldOffersPg {
             """
                     .formatted(AHEAD);
 
+    private static final String OFFERED =
+            "SELECT id FROM agents WHERE desired_config_hash IS NOT NULL";
+
+    /** A resync or an offer since the given time is not from the backup. */
+    private static final String UNMARKED =
+            OFFERED
+                    + """
+                     AND offer_restored_at IS NULL AND (failures_count_from >= ?) IS NOT TRUE
+                      AND (NOT online OR remote_config_hash <> desired_config_hash)
+                    """;
+
+    private static final String MARK =
+            """
+            UPDATE agents SET offer_restored_at = ?
+            WHERE id = ANY (ARRAY(SELECT id FROM agents WHERE id = ANY (?) ORDER BY id FOR NO KEY UPDATE))
+            """;
+
     /** The collectors keep their version until an operator chooses again. */
     private static final String HOLD_SELECTIONS =
             """
@@ -40,34 +57,44 @@ public final class OldOffersPg {
     private static final String UNEXPLAINED =
             """
             SELECT fleet_name, EXISTS (SELECT FROM fleet_pins WHERE fleet = fleet_name AND state <> 'released') AS pinned,
-              count(*) FILTER (WHERE online AND remote_config_status = 'applied' AND remote_config_hash <> desired_config_hash) AS configs,
+              count(*) FILTER (WHERE online AND offer_restored_at IS NOT NULL AND remote_config_hash <> desired_config_hash) AS configs,
               count(*) FILTER (WHERE online AND ARRAY[version_major, version_minor, version_patch]::numeric[]
                 > regexp_match(target_version, '^([0-9]+)[.]([0-9]+)[.]([0-9]+)')::numeric[] AND version_major IS NOT NULL) AS versions,
-              count(*) FILTER (WHERE online AND assigned_config_hash <> desired_config_hash) AS behind,
-              count(*) FILTER (WHERE NOT online AND desired_config_hash IS NOT NULL) AS offline
+              count(*) FILTER (WHERE assigned_config_hash <> desired_config_hash) AS behind
             FROM agents WHERE kind = 'collector' AND fleet_name IS NOT NULL GROUP BY fleet_name ORDER BY fleet_name
             """;
 
     /**
-     * The collectors of a fleet that allowing changes would or could change.
+     * The collectors of a fleet that differ from the restored database.
      *
-     * @param configs how many run another configuration than they are offered
+     * @param configs how many keep another configuration than the backup's
      * @param versions how many run a newer version than the fleet's
      * @param behind how many await a rollout, which an operator may have undone after the backup
-     * @param offline how many are in no other count, because what they run is unknown
      */
     public record Affected(
-            String fleet,
-            boolean isPinned,
-            long configs,
-            long versions,
-            long behind,
-            long offline) {}
+            String fleet, boolean isPinned, long configs, long versions, long behind) {}
 
     private final Jdbc jdbc;
 
     public OldOffersPg(Jdbc jdbc) {
         this.jdbc = jdbc;
+    }
+
+    /** Marks every desired configuration as coming from the backup. */
+    public void markConfigs(Instant now) {
+        mark(OFFERED, Jdbc.Binder.NONE, now);
+    }
+
+    /** For a restore without a review, once the agents have reconnected. */
+    public void markUnconfirmedConfigs(Instant before) {
+        mark(UNMARKED, parameters -> parameters.instant(before), before);
+    }
+
+    private void mark(String query, Jdbc.Binder binder, Instant at) {
+        jdbc.list(query + " ORDER BY id", binder, row -> row.uuid("id")).stream()
+                .gather(Gatherers.windowFixed(AT_ONCE))
+                .forEach(piece ->
+                        jdbc.update(MARK, parameters -> parameters.instant(at).uuids(piece)));
     }
 
     /** Returns how many agents keep a newer configuration than the backup knows. */
@@ -105,8 +132,7 @@ public final class OldOffersPg {
                                 row.bool("pinned"),
                                 row.bigint("configs"),
                                 row.bigint("versions"),
-                                row.bigint("behind"),
-                                row.bigint("offline")));
+                                row.bigint("behind")));
     }
 
     /** Returns how many there were. An updater without an offer keeps its version. */

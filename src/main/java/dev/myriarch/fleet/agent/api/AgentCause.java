@@ -57,6 +57,7 @@ final class AgentCause {
                 .or(() -> update(standing))
                 .or(() -> refusedLink(agent))
                 .or(() -> differs(agent))
+                .or(() -> restored(agent).filter(_ -> stopped.isEmpty()))
                 .or(() -> drift(agent.assignment(), stopped))
                 .or(() -> pending(agent))
                 .or(() ->
@@ -198,6 +199,16 @@ final class AgentCause {
                 .filter(proof -> proof.result() == ConfigProof.Result.DIFFERS)
                 .map(proof -> proof.differences().getFirst().path())
                 .map(path -> "running configuration differs at " + path);
+    }
+
+    private static Optional<String> restored(Agent agent) {
+        Assignment assignment = agent.assignment();
+        return agent.reported()
+                .remoteConfig()
+                .filter(status ->
+                        assignment.offer().isRestored() && status.differsFrom(assignment.desired()))
+                .map(_ ->
+                        "keeps its configuration after a restore, until a new commit rolls out; a resync sends the backup's, which can be older");
     }
 
     private static Optional<String> drift(Assignment assignment, Optional<StoppedRollout> stopped) {

@@ -31,7 +31,7 @@ final class AgentRow {
             effective_config_at, components_reported, components_hash, remote_config_hash,
             remote_config_status, remote_config_error, remote_config_at, fleet_name, assigned_config_hash,
             desired_config_hash, failed_config_hash, target_version, assignment_error, assigned_at,
-            failed_config_error, failed_config_at,
+            failed_config_error, failed_config_at, offer_restored_at,
             failures_count_from, desired_fleet, config_sync, created_at, restart_requested_at,
             resync_requested_at, temporary_change, conflict_at,
             conflict_count, conflict_reason, config_proof, config_proof_offer, config_proof_report,
@@ -157,7 +157,8 @@ final class AgentRow {
                 new Assignment.Offer(
                         row.optionalText("desired_fleet"),
                         row.optionalInstant("failures_count_from"),
-                        hash(row, "failed_config_hash").flatMap(hash -> failure(row, hash))));
+                        hash(row, "failed_config_hash").flatMap(hash -> failure(row, hash)),
+                        row.optionalInstant("offer_restored_at").isPresent()));
     }
 
     /** A replica of an earlier version stores the error only with the last status. */

@@ -259,7 +259,7 @@ final class AgentSql {
     static final String REQUEST_RESYNC =
             """
             UPDATE agents SET resync_requested_at = ?, failed_config_hash = NULL,
-              failures_count_from = 'infinity'
+              failures_count_from = 'infinity', offer_restored_at = NULL
             WHERE id = ?
             """;
 

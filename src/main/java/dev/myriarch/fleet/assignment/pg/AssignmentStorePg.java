@@ -3,6 +3,7 @@ package dev.myriarch.fleet.assignment.pg;
 import dev.myriarch.fleet.agent.AgentEvent;
 import dev.myriarch.fleet.agent.Assignment;
 import dev.myriarch.fleet.agent.pg.EventWrites;
+import dev.myriarch.fleet.agent.pg.RestoredOfferSql;
 import dev.myriarch.fleet.assignment.AssignmentChange;
 import dev.myriarch.fleet.assignment.AssignmentStore;
 import dev.myriarch.fleet.gitops.model.AffectedAgents;
@@ -54,6 +55,7 @@ public final class AssignmentStorePg implements AssignmentStore {
                 WHEN desired_config_hash IS NOT DISTINCT FROM given.desired THEN failures_count_from
                 ELSE given.at
               END,
+              offer_restored_at = %s,
               target_version = given.version,
               assignment_error = given.error,
               assigned_at = given.at,
@@ -65,6 +67,8 @@ public final class AssignmentStorePg implements AssignmentStore {
             RETURNING agents.id
             """
                     .formatted(
+                            RestoredOfferSql.afterAssignment(
+                                    "given.desired", "given.fleet", "given.at"),
                             BatchRow.table(
                                     """
                                     labels jsonb, fleet text, assigned text, desired text, desired_fleet text,

@@ -44,7 +44,8 @@ class FailedMarkTest {
                         agent.wanted().desired(),
                         c.marked() ? Optional.of(NEW) : Optional.empty(),
                         c.failuresFrom(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
     }
 
     @Test

@@ -208,7 +208,8 @@ class PackageMatrixTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                c.offered() ? Optional.of(offer()) : Optional.empty()),
+                                c.offered() ? Optional.of(offer()) : Optional.empty(),
+                                false),
                         Optional.empty(),
                         c.report()
                                 .report()

@@ -275,6 +275,31 @@ class ReconcileMatrixTest {
     }
 
     @Test
+    void aRestoredOfferIsNotSentToAnAgentThatReportsAnotherConfiguration() {
+        Optional<ConfigHash> desired = Optional.of(DecisionFixtures.NEW);
+        var restored =
+                new KnownAgent.Wanted(
+                        Optional.of("edge"),
+                        desired,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        true);
+        var view = new Reconciler.View(false, true, STALE, Duration.ZERO, NOW);
+        for (Status status : Status.values()) {
+            KnownAgent agent = DecisionFixtures.collector(desired, status.reported());
+            assertThat(
+                            Reconciler.decide(
+                                    DecisionFixtures.session(agent.withWanted(restored)), view))
+                    .as(status.name())
+                    .isEqualTo(
+                            status.name().endsWith("_OLD")
+                                    ? Reconciliation.Owed.NOTHING
+                                    : Reconciler.decide(DecisionFixtures.session(agent), view));
+        }
+    }
+
+    @Test
     void theMatrixHasOffersAndEveryReasonAgainstOne() {
         List<Case> all = cases().toList();
         assertThat(all).hasSize(2 * 11 * 2 * 2 * 5 * 2 * 2 * 5);

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 final class NewsColumnsPgTest {
     /**
      * Only the statements that set {@code failed_config_hash}, {@code health} or {@code
-     * connected_at} write these.
+     * connected_at} write these. A restore sets {@code offer_restored_at} alone, which matters only
+     * when a target starts.
      */
     private static final List<String> WRITTEN_WITH_OTHERS =
             List.of(
@@ -22,6 +23,7 @@ final class NewsColumnsPgTest {
                     "process_changed_at",
                     "restarted_at",
                     "replica",
+                    "offer_restored_at",
                     "long_gap_ended_at");
 
     @Test

@@ -35,7 +35,7 @@ record AgentRow(TestAgent agent, int offer, Optional<String> desiredFleet, Enrol
         return new AgentRow(
                 agent.with(
                         new AgentView.Wanted(
-                                Optional.empty(), Optional.empty(), Optional.empty(), "")),
+                                Optional.empty(), Optional.empty(), Optional.empty(), "", false)),
                 0,
                 Optional.empty(),
                 enrollment);

@@ -54,6 +54,32 @@ final class AgentCauseTest {
                 .contains("configuration failed and the supervisor rolled back: bad exporter");
     }
 
+    @Test
+    void saysThatAnAgentKeepsItsConfigurationAfterARestore() {
+        Agent agent =
+                with(
+                        healthy(),
+                        new Assignment(
+                                Optional.of("edge"),
+                                Optional.of(OLD),
+                                Optional.of(OLD),
+                                Optional.empty(),
+                                Optional.empty(),
+                                "",
+                                Optional.empty(),
+                                "pending",
+                                new Assignment.Offer(
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        true)));
+
+        assertThat(cause(with(agent, remote(RemoteConfigStatus.APPLIED, NEW, ""))).orElseThrow())
+                .startsWith("keeps its configuration after a restore");
+        assertThat(cause(with(agent, remote(RemoteConfigStatus.APPLYING, OLD, ""))))
+                .contains("applying a new configuration");
+    }
+
     private static Agent failed(String error) {
         return with(
                 with(healthy(), remote(RemoteConfigStatus.FAILED, NEW, error)),
@@ -69,7 +95,8 @@ final class AgentCauseTest {
                         new Assignment.Offer(
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.of(new ConfigFailure(NEW, error, SampleAgents.NOW)))));
+                                Optional.of(new ConfigFailure(NEW, error, SampleAgents.NOW)),
+                                false)));
     }
 
     @Test

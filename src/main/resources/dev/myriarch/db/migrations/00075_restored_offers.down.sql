@@ -1,0 +1,1 @@
+ALTER TABLE agents DROP COLUMN offer_restored_at;
