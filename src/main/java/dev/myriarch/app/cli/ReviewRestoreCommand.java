@@ -35,36 +35,8 @@ import picocli.CommandLine.Spec;
 public final class ReviewRestoreCommand implements Callable<Integer> {
     private static final int NEEDS_ANSWER = 2;
 
-    private static final String CHOICES =
-            """
-            myriarchd: nothing was changed. A backup lacks later revocations, which the server's log has. Choose one:
-
-            You have the log since the backup (for pods, export it from your log store):
-              journalctl -u myriarchd >myriarchd.log
-              myriarchd review-restore%1$s --log myriarchd.log
-            The log is lost. This revokes all API tokens:
-              myriarchd review-restore%1$s --no-log
-            You stopped all replicas before you made the dump, so it lacks nothing:
-              myriarchd review-restore%1$s --planned-move
-
-            Add --dry-run to see the result first.
-            """;
-
     private static final String QUESTION =
             "Does the log cover all the time since the backup in which a replica ran? With no, all API tokens are revoked.";
-
-    private static final String NEXT_STEPS =
-            """
-
-            Next, with the replicas running, and after myrctl login:
-              1. Wait until your hosts are listed, which can take minutes: myrctl host refused
-                 If one that should be gone is ready: myrctl agent revoke HOST --reason restore
-              2. Admit the others: myrctl host admit --all
-              3. Revert in Git the commits that were undone, paused or aborted since the backup: myrctl get commits
-              4. Wait until all secrets are published: myrctl get host-secrets
-              5. When the hosts are online, drop the backup's version offers, and act on any warning: myriarchd drop-old-offers%s
-              6. myrctl system allow-changes
-            """;
 
     @Mixin private SettingsDatabase database = new SettingsDatabase();
 
@@ -98,7 +70,7 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
     public Integer call() {
         if (Stream.of(!logs.isEmpty(), hasNoLog, isPlannedMove).filter(given -> given).count()
                 != 1) {
-            CHOICES.formatted(database.option()).lines().forEach(commandLine().getErr()::println);
+            choices().lines().forEach(commandLine().getErr()::println);
             return NEEDS_ANSWER;
         }
         if (complete != null && (logs.isEmpty() || answer(complete).isEmpty())) {
@@ -137,7 +109,7 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
         }
         print(review.review(log, isComplete.get()));
         if (!isDryRun) {
-            NEXT_STEPS.formatted(database.option()).lines().forEach(this::print);
+            nextSteps().lines().forEach(this::print);
         }
         return 0;
     }
@@ -178,6 +150,38 @@ public final class ReviewRestoreCommand implements Callable<Integer> {
         return Optional.ofNullable(
                 Map.of("yes", true, "y", true, "no", false, "n", false)
                         .get(text.strip().toLowerCase(Locale.ROOT)));
+    }
+
+    private String choices() {
+        return """
+        myriarchd: nothing was changed. A backup lacks later revocations, which the server's log has. Choose one:
+
+        You have the log since the backup (for pods, export it from your log store):
+          journalctl -u myriarchd >myriarchd.log
+          myriarchd review-restore%1$s --log myriarchd.log
+        The log is lost. This revokes all API tokens:
+          myriarchd review-restore%1$s --no-log
+        You stopped all replicas before you made the dump, so it lacks nothing:
+          myriarchd review-restore%1$s --planned-move
+
+        Add --dry-run to see the result first.
+        """
+                .formatted(database.option());
+    }
+
+    private String nextSteps() {
+        return """
+
+        Next, with the replicas running, and after myrctl login:
+          1. Wait until your hosts are listed, which can take minutes: myrctl host refused
+             If one that should be gone is ready: myrctl agent revoke HOST --reason restore
+          2. Admit the others: myrctl host admit --all
+          3. Revert in Git the commits that were undone, paused or aborted since the backup: myrctl get commits
+          4. Wait until all secrets are published: myrctl get host-secrets
+          5. When the hosts are online, drop the backup's version offers, and act on any warning: myriarchd drop-old-offers%s
+          6. myrctl system allow-changes
+        """
+                .formatted(database.option());
     }
 
     private void print(ReviewReport report) {
