@@ -8210,7 +8210,7 @@ components:
       properties:
         actor: {type: string, description: Principal reference}
         action: {type: string, description: Audit action}
-        count: {type: integer, format: int64}
+        count: {type: integer, format: int64, description: Number of audit entries}
         lastAt: {type: string, format: date-time}
     ApiTokenList:
       type: object

@@ -40,6 +40,7 @@ record ServerEnvironment(Environment environment) implements SettingsUpgrade.Var
                     "MYRIARCH_POSTGRES_IMAGE",
                     "MYRIARCH_REPOSITORY",
                     "MYRIARCH_TEST_",
+                    "MYRIARCH_VERSION",
                     // Read by the server itself.
                     "MYRIARCH_DEV_CACHE",
                     "MYRIARCH_DEV_POSTGRES_ARCHIVE",

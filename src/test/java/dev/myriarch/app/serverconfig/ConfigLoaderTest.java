@@ -63,6 +63,8 @@ class ConfigLoaderTest {
                 }
             }
         }
+        // The end of a here-document in the install command.
+        variables.remove("MYRIARCH_TOKEN_END");
         // The Compose file reads it. On a server it is a mistake for server.listenAddr.
         variables.remove("MYRIARCH_PORT");
 
