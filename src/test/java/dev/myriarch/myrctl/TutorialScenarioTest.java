@@ -144,7 +144,9 @@ class TutorialScenarioTest {
         return Pattern.compile(
                 expected.stream()
                         .map(line -> line.equals("…") ? "(?s:.*)" : linePattern(line))
-                        .collect(joining("\n")));
+                        .collect(joining("\n"))
+                        // The omitted lines may be none.
+                        .replace("(?s:.*)\n", "(?s:.*\n)?"));
     }
 
     private static String linePattern(String line) {
