@@ -96,7 +96,7 @@ record ApiTokenRevoker(CliContext cli, RestClient server, boolean keepEnrollment
                                         ? ""
                                         : ", with access to the secrets of fleet " + fleet));
         if (!keepEnrollmentTokens) {
-            // By ID, because whoever held the API token chose the name.
+            // By ID, because the name is untrusted input from the API token's user.
             line(
                     "  to lock them all out: myrctl token revoke %s --enrollment"
                             .formatted(ResponseFields.text(token, "id")));
