@@ -51,13 +51,10 @@ public final class HoldApiFilter implements ApiFilter {
 
     @Override
     public ApiResponse filter(ApiRequest request, ApiHandler next) throws IOException {
-        if (isAllowed(request)) {
-            return authentication.filter(request, next);
-        }
         // Read first: the review that ends the hold may revoke a caller who was just authenticated.
         Optional<RestoreHold> before = monitor.current();
         if (request.route().isOpen()) {
-            if (before.isPresent()) {
+            if (before.isPresent() && !isAllowed(request)) {
                 throw new MyriarchException(ErrorCode.UNAVAILABLE, UNAVAILABLE);
             }
             return authentication.filter(request, next);
@@ -65,6 +62,10 @@ public final class HoldApiFilter implements ApiFilter {
         return authentication.filter(
                 request,
                 authenticated -> {
+                    // Reading the query can fail with 400, which must not precede a 401.
+                    if (isAllowed(authenticated)) {
+                        return next.handle(authenticated);
+                    }
                     Optional<RestoreHold> hold = before.or(monitor::check);
                     if (hold.isPresent()) {
                         throw new MyriarchException(ErrorCode.CONFLICT, hold.get().message());
