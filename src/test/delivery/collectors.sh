@@ -7,7 +7,7 @@ server=https://myriarch.example.com:8443
 endpoint=wss://myriarch.example.com:8443/v1/opamp
 repository=git/platform/fleet.git
 release=myriarch-collector
-last_release=3dc3a5e9
+last_release=$(tail -n 1 "$root/.previous-release")
 
 myrctl() { java -XX:TieredStopAtLevel=1 -cp "$root/target/myriarch.jar" dev.myriarch.myrctl.Myrctl "$@"; }
 myriarchd() { java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$root/target/myriarch.jar" "$@" --config myriarch.yaml; }
@@ -327,7 +327,7 @@ upgrade_beside_a_broken_gateway() {
 upgrade_last_release() {
   local before
   mkdir released
-  git -C "$root" archive $last_release deploy/charts/myriarch-collector | tar -C released -x
+  git -C "$root" archive "$last_release" deploy/charts/myriarch-collector | tar -C released -x
   install_gateway released released/deploy/charts/myriarch-collector --wait >/dev/null
   await "the released gateway has its configuration" mentions released-collector-0 agents '?configSync=in_sync' '.items[].hostname'
   before=$(agents '' .total)
