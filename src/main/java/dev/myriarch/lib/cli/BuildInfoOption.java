@@ -5,7 +5,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Prints a program's commit. Scripts parse the line of {@code --version}, so that has none. */
+/**
+ * The option {@code --build-info}, which prints a program's commit. {@code --version} omits the
+ * commit, because scripts parse its output.
+ */
 public final class BuildInfoOption {
     private static final String NAME = "--build-info";
 

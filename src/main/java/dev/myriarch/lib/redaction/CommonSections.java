@@ -23,8 +23,8 @@ final class CommonSections {
     private static final String OTHER_LINE_ENDS = "\r\u0085\u2028\u2029";
 
     /**
-     * Below the limits for a whole configuration, which its sections do not share. The statements
-     * of one mask take about 75 kB.
+     * The longest configuration that is read in sections. It is below the limits for a whole
+     * configuration, which are not summed over sections. One mask's statements take about 75 kB.
      */
     private static final int LONGEST_TEXT = 256 << 10;
 

@@ -15,7 +15,7 @@ final class HarmlessTexts {
 
     private final AtomicReferenceArray<String> names = new AtomicReferenceArray<>(PLACES);
 
-    /** Such as the statements of a mask. They give way when memory is short. */
+    /** Long texts, such as a mask's statements, which the JVM may drop when memory is short. */
     private final AtomicReferenceArray<SoftReference<String>> longTexts =
             new AtomicReferenceArray<>(PLACES);
 

@@ -116,7 +116,10 @@ final class MaskingRules {
                 .collect(Collectors.joining());
     }
 
-    /** In a processor that is named after a secret, such a value may be that secret. */
+    /**
+     * Whether the rule has a literal value instead of a pattern. In a processor that is named after
+     * a secret, that value may be the secret.
+     */
     private static boolean hasLiteralValue(String key, String rule) {
         if (key.endsWith("_values")) {
             return !EXPRESSION.matcher(rule).find();

@@ -101,7 +101,10 @@ public final class AvailabilityMonitor {
         }
     }
 
-    /** The server refuses agents now, so their silence until the next poll is not their failure. */
+    /**
+     * Records that the server is refusing agents, so that their silence until the next poll does
+     * not count as their failure.
+     */
     public void recordOutage() {
         assumeOutageFrom(Instant.MIN);
     }

@@ -5,7 +5,10 @@ import java.util.Optional;
 
 /** Decides whether the database was restored. No input comes from a host or a user. */
 public final class RestoreDetection {
-    /** A standby runs before its primary fails, or is restarted within this time. */
+    /**
+     * The longest gap that counts as a failover instead of a restore. A standby is already running
+     * when its primary fails, or restarts within this time.
+     */
     static final Duration MAX_FAILOVER_GAP = Duration.ofMinutes(5);
 
     private RestoreDetection() {}

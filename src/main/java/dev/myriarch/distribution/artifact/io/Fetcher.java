@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Fetches a file and checks it, the cheap checks first: a release whose signature is wrong is not
- * even loaded. What is not in order never gets among the files of the cache. Thread-safe.
+ * Downloads and verifies a file, the cheap checks first: a release with a wrong signature is not
+ * downloaded. A file that fails a check never enters the cache. Thread-safe.
  */
 public final class Fetcher {
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");

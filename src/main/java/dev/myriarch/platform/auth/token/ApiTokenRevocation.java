@@ -18,13 +18,15 @@ import java.util.UUID;
 public record ApiTokenRevocation(Store store, EnrollmentTokenStore enrollment, AuditLog audit) {
     /** Follows {@code created_by}, which every release has recorded. */
     public interface Store {
-        /** Until the transaction ends, nobody creates an enrollment token or a host credential. */
+        /**
+         * Blocks the creation of enrollment tokens and host credentials until the transaction ends.
+         */
         void lock();
 
         /** The token and its descendants, also revoked ones; empty for an unknown ID. */
         List<ApiToken> withDescendants(UUID id);
 
-        /** Without revoked ones. */
+        /** The unrevoked enrollment tokens of these creators. */
         List<TokenDependents.Use> enrollmentTokensBy(List<String> creators);
 
         /** Newest first, without the creation of tokens. */

@@ -27,7 +27,7 @@ public final class RestoreMonitor {
     private volatile DatabaseServer server;
 
     /**
-     * @param seen by an earlier process of this replica
+     * @param seen the last position that an earlier process of this replica saw
      */
     public RestoreMonitor(
             PooledDatabase database, Optional<DatabasePosition> seen, InstantSource clock) {

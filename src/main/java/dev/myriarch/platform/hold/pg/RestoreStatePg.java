@@ -17,7 +17,10 @@ import java.util.Optional;
  * identity, after which the row no longer shows that it came from a dump. Thread-safe.
  */
 public final class RestoreStatePg {
-    /** {@code pg_restore --clean} of a dump that is older than this table leaves the row alone. */
+    /**
+     * Also true if migration 74 is missing, because {@code pg_restore --clean} of a dump from
+     * before this table leaves the row unchanged.
+     */
     private static final String IS_FROM_DUMP =
             """
             (coalesce(row_identity <> tableoid::text || '/' || xmin::text, false)

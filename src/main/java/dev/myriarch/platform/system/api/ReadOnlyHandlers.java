@@ -82,7 +82,9 @@ public final class ReadOnlyHandlers {
         return ApiResponse.json(state.toValue());
     }
 
-    /** The switch as it is now: whoever asks just heard that it changed. */
+    /**
+     * Reads the switch from the database, because the caller may be reacting to its change event.
+     */
     public ReadOnlyDto current() {
         ReadOnly state = readOnly.refresh();
         boolean isKnown = !state.equals(ReadOnly.NEVER);
