@@ -19,7 +19,8 @@ public record ConfigFailure(ConfigHash hash, String error, Instant at) {
      * nothing about the configuration.
      */
     public static boolean isValidationTimeout(String error) {
-        // The collector's output follows the supervisor's words, and can quote the configuration.
+        // Ignore a match in the collector's output, which follows the supervisor's message and can
+        // quote the configuration.
         int killed = error.indexOf(VALIDATION_KILLED);
         return killed >= 0
                 && Stream.of("config validation failed: ", CrashLog.SEPARATOR)

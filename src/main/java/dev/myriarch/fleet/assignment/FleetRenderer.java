@@ -259,7 +259,7 @@ public final class FleetRenderer {
         }
         List<FleetSource> withheld = new ArrayList<>(List.of(bad.get()));
         for (FleetRevisions.Entry earlier : history.of(membersOf).revertedBefore(pin)) {
-            // The upstream fleet may have nothing against this change, so only the pin holds it.
+            // Keep the pin: the upstream fleet may not block this reverted change.
             if (pin.holds() && isWithdrawn.test(pin.fleet(), earlier.revision())) {
                 return new Verdict.Stays(List.of());
             }

@@ -36,7 +36,7 @@ public final class MovedAgents {
     private final RevisionCache revisions;
     private final RenderedConfigs configs;
 
-    /** The planner asks about the same agents until the pin ends. */
+    /** Caches the results, because the planner checks the same agents until the pin ends. */
     private final Map<Question, Boolean> answers = new ConcurrentHashMap<>();
 
     private record Question(UUID pin, AgentId agent, ConfigOrigin origin) {}
@@ -185,8 +185,9 @@ public final class MovedAgents {
     }
 
     /**
-     * Fleets can render the same bytes, as staging and production do. If another fleet made the
-     * offer, revisions before the pinned one do not count: the revert does not take them back.
+     * Whether a revision of this fleet renders the agent's configuration; two fleets can render the
+     * same bytes. If another fleet made the offer, revisions before the pinned one do not count,
+     * because the revert does not take them back.
      */
     private boolean isOwnConfig(Revert revert, Agent agent, ConfigOrigin origin) {
         String pinned = revert.to().revision().revision();
@@ -203,8 +204,8 @@ public final class MovedAgents {
     }
 
     /**
-     * The other fleet must have got the change too, as through a shared blueprint. It does not
-     * count if that fleet always had the added value, or never had the removed one.
+     * Whether the agent got the reverted change in its previous fleet, as through a shared
+     * blueprint. False if that fleet always had the added value, or never had the removed one.
      */
     private boolean hasRevertedChange(Revert revert, Agent agent, ConfigOrigin origin) {
         Optional<Value> good = tree(revert.to(), agent);

@@ -84,7 +84,9 @@ public record RevisionChoice(
         return getsGood ? lastGood(origin, why) : none(why);
     }
 
-    /** The same while the fleet's rollout is paused, whose change no further agent gets. */
+    /**
+     * Adjusts this choice for a paused rollout, so that a joining agent does not get its change.
+     */
     RevisionChoice whilePaused(Membership agent, String fleet, FleetRevisions origin) {
         if (source != Source.ACTIVE || agent == Membership.CURRENT) {
             return this;

@@ -45,7 +45,7 @@ public final class TextPattern {
         }
     }
 
-    /** RE2 reads a lookbehind as a named group. */
+    /** Explains lookaround itself, because RE2 reports a lookbehind as an invalid named group. */
     private static String problem(PatternSyntaxException e) {
         return Stream.of("(?<=", "(?<!", "(?=", "(?!").anyMatch(e.getPattern()::startsWith)
                 ? "lookahead and lookbehind are not supported"

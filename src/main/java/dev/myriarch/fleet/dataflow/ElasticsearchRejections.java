@@ -12,8 +12,8 @@ import java.util.TreeMap;
  */
 public final class ElasticsearchRejections {
     /**
-     * Holds the metric as {@code failed} in the {@link MetricsReport} of a collector with such an
-     * exporter, and is in no sample. No component's ID has a space. The key is stored.
+     * A pseudo-component under which a {@link MetricsReport} holds the exporter's metric, as {@code
+     * failed}. It is in no sample. The space keeps it distinct from real IDs. The key is stored.
      */
     public static final ComponentSignal COUNTER =
             new ComponentSignal(

@@ -23,7 +23,7 @@ public final class ErrorCause {
             Pattern.compile(
                     "HTTP Status Code (?!408|429)4\\d\\d" + "|code = (?:" + GRPC_REJECTIONS + ")");
 
-    /** The same statuses as {@link #of} words them, after the name of a component. */
+    /** The statuses of {@link #REJECTION} as {@link #of} formats them, after a component's name. */
     private static final Pattern WORDED_REJECTION =
             Pattern.compile(": (?:HTTP )?(?!408|429)4\\d\\d[ ,]|\\b(?:" + GRPC_REJECTIONS + ")\\b");
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * with the whole path, and so reads the file. Pure.
  */
 final class FileExcludeCheck {
-    /** Without a directory, and without a reference that could hold one. */
+    /** A glob without a directory, and without a variable that could hold one. */
     private static final Pattern FILE_NAME = Pattern.compile("(?!\\*\\*$)[^/\\\\$]++");
 
     private static final Pattern WINDOWS_ROOT = Pattern.compile("[A-Za-z]:[\\\\/]|\\\\\\\\");

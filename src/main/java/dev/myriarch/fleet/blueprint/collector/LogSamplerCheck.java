@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 final class LogSamplerCheck {
     private static final String SAMPLER = "probabilistic_sampler";
 
-    /** Without underscores, in which the old and new names differ. */
+    /** Receiver types without underscores, so that both filelog and file_log match. */
     private static final Set<String> LINE_RECEIVERS =
             Set.of(
                     "filelog",

@@ -77,7 +77,9 @@ final class WeakMaskingCheck {
                 : Optional.empty();
     }
 
-    /** All that is left to recognize with another name and other patterns. */
+    /**
+     * Recognizes the processor of {@code remove-secrets} even if its name and patterns were edited.
+     */
     private static boolean hasSettingsOfEntry(Value settings) {
         return settings.entriesOrEmpty()
                         .keySet()
@@ -102,7 +104,10 @@ final class WeakMaskingCheck {
         return pipeline.value().toValue().at("processors").textsOrEmpty();
     }
 
-    /** The default pattern replaces the whole text, which leaves nothing to miss. */
+    /**
+     * Whether the statement converts a field to a string even if it is a map. With the default
+     * pattern that is harmless, because the whole string is replaced.
+     */
     private static boolean turnsFieldsIntoText(String statement) {
         return statement.startsWith("set(")
                 && statement.contains(", String(log.")

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 public final class FlowYaml {
     private FlowYaml() {}
 
-    /** On one line. */
     public static String yaml(Value value) {
         if (value instanceof Value.Sequence(var elements)) {
             return elements.stream()

@@ -77,7 +77,10 @@ public record InstanceName(String text, boolean usesHostSecrets) {
         return value instanceof Value.Text(String template) ? Value.of(expand(template)) : value;
     }
 
-    /** A step's ID starts with its entry after the slash, which tells later additions its stage. */
+    /**
+     * The part of a step's ID after the slash. It starts with the entry's name, from which later
+     * additions derive the step's stage.
+     */
     public String idName(CatalogueEntry entry) {
         return text.equals(entry.name()) ? entry.name() : entry.name() + "." + text;
     }

@@ -22,7 +22,9 @@ public final class MaskMatcher {
     private static final java.util.regex.Pattern GROUP =
             java.util.regex.Pattern.compile("\\$(\\d++)");
 
-    /** The rules also match what a step or an application has written in place of a secret. */
+    /**
+     * A value that a step or an application has masked already, which the rules would match too.
+     */
     private static final java.util.regex.Pattern PLACEHOLDER =
             java.util.regex.Pattern.compile(
                     "(?i)[\\s\"'\\\\<(\\[]*+(?:basic |bearer )?\\[?(?:\\*{3}|%s|(?:redacted|masked|hidden|filtered|x{4,}+)\\b)"
@@ -81,7 +83,7 @@ public final class MaskMatcher {
         return hasHint(text) && !apply(textRules, text, true, cost).equals(text);
     }
 
-    /** With stars in place of that. The caller limits the length. */
+    /** Replaces the sensitive values with stars. The caller limits the text's length. */
     public String mask(String text) {
         return hasHint(text) ? apply(textRules, text, false, _ -> {}) : text;
     }
@@ -102,7 +104,7 @@ public final class MaskMatcher {
         return result.contains(MASK) ? result.replace(MASK, STARS) : text;
     }
 
-    /** Each search is linear, but can read to the end of the text. */
+    /** Reports a cost for every search, because each can read to the end of the text. */
     private String apply(Rule rule, String text, boolean firstOnly, LongConsumer cost) {
         long size = Math.max(MIN_PATTERN_COST, rule.pattern().pattern().length());
         Matcher match = rule.pattern().matcher(text);

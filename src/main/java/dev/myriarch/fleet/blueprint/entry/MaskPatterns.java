@@ -61,7 +61,7 @@ public record MaskPatterns(List<String> find, List<String> fields) {
                 .toList();
     }
 
-    /** For a step whose first group precedes a value of JSON, which becomes the mask. */
+    /** A rule that keeps the named pattern's first group, and masks the JSON value after it. */
     Rule valueRule(String name) {
         return new Rule(step(name), "\"$1\\\"" + MASK + "\\\"\"");
     }
@@ -89,7 +89,10 @@ public record MaskPatterns(List<String> find, List<String> fields) {
                 .toList();
     }
 
-    /** All names of the path: the last alone, such as in log.file.name, can be in every record. */
+    /**
+     * A quick test for records that may have the field. It uses every part of the path, because the
+     * last one alone, as in log.file.name, can be in every record.
+     */
     private static String hint(String field) {
         return Stream.of(field.split("\\.", -1))
                 .map(MaskPatterns::longestWord)
@@ -97,7 +100,7 @@ public record MaskPatterns(List<String> find, List<String> fields) {
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** JSON may escape any other character. */
+    /** The longest run of word characters, because JSON may escape any other character. */
     private static String longestWord(String name) {
         return Stream.of(name.split("\\W", -1))
                 .max(Comparator.comparingInt(String::length))

@@ -168,7 +168,9 @@ final class MaskStatements {
         }
     }
 
-    /** The patterns know a key at any depth, but not the path to it. */
+    /**
+     * Masks nested fields such as a.b by their path, because the patterns match only single keys.
+     */
     private void maskPaths() {
         List<RecordField> nested =
                 patterns.fields().stream()
@@ -189,7 +191,7 @@ final class MaskStatements {
         }
     }
 
-    /** No path leads through a list, so the list is masked whole. */
+    /** Masks a whole list if it lies on a field's path, because the path cannot reach into it. */
     private void maskPaths(List<RecordField> fields, String root) {
         Set<String> parents = new HashSet<>();
         for (RecordField field : fields) {
@@ -216,7 +218,8 @@ final class MaskStatements {
         if (!scope.records().isEmpty()) {
             add("replace_pattern(@text, %s, \" \")", patterns.step("lineBreak"));
         }
-        // Each piece follows a list, which patterns skip, of its punctuation and its number if any.
+        // Split the JSON into keys and values. Each follows a list with its punctuation and, if it
+        // is a number, its original value. The patterns skip lists.
         add(
                 "replace_pattern(@text, %s, %s)",
                 patterns.step("split"), "\"[\\\"$1\\\",\\\"$3\\\"],\\\"$2$3\\\",\"");
@@ -262,7 +265,10 @@ final class MaskStatements {
         }
     }
 
-    /** Of the values before masking. A data point's hash includes those of resource and scope. */
+    /**
+     * Hashes the values before masking, to keep masked series apart. A data point's hash includes
+     * the hashes of its resource and scope.
+     */
     private void hashSeries(String key) {
         List<String> outer =
                 scope.equals(MaskScope.DATA_POINT)
@@ -293,7 +299,7 @@ final class MaskStatements {
         add("merge_maps(@same, %s, \"update\") where @same != nil", attributes);
         add("merge_maps(@result[0], @same, \"update\") where @same != nil");
         if (scope.equals(MaskScope.RESOURCE)) {
-            // Later steps find their source by it.
+            // Keep the source mark, by which later steps recognize their source's data.
             add(
                     "set(@result[0]%s, %s%1$s) where @top != nil and %2$s%1$s != nil",
                     source, attributes);
@@ -328,7 +334,9 @@ final class MaskStatements {
         statements.add(statement(format, arguments));
     }
 
-    /** The arguments may hold a user's text, so they go in last. */
+    /**
+     * Expands cache names before it inserts the arguments, whose user text must not be expanded.
+     */
     @SuppressWarnings("AnnotateFormatMethod")
     private String statement(String format, Object... arguments) {
         return CACHE_ENTRY

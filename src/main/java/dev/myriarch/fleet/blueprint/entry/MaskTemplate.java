@@ -115,7 +115,10 @@ public final class MaskTemplate {
                 .collect(Collectors.joining("", signal + "_statements:\n", ""));
     }
 
-    /** A field that is masked whole needs none of the statements. */
+    /**
+     * Whether the field needs the statements that mask inside nested values. With the default
+     * pattern, a field other than the body is replaced whole.
+     */
     private boolean keepsStructure() {
         return ParameterValues.text(values, "field").equals(RecordField.BODY)
                 || entry.parameters().stream()

@@ -57,7 +57,10 @@ public enum ParameterSyntax {
     private static final Pattern STRPTIME =
             Pattern.compile("(?:[.,]%[Lfs]|%[YymoqbhBdegaAHlIpPMSZzwijkDxFTXrRntc%]|[^%\\d])*+");
 
-    /** Otherwise the value decides which statements are written, and the blueprint lacks it. */
+    /**
+     * Whether the blueprint declares the parameter. If not, its value only decides which statements
+     * are written.
+     */
     public boolean isDeclared() {
         return switch (this) {
             case SETTING, REGEX, REGEX_WITH_GROUPS, SEARCH, TIME_FORMAT, TIME_ZONE -> true;

@@ -181,7 +181,7 @@ public final class ParameterValues {
         return value;
     }
 
-    /** The blueprint does not declare such a parameter, so its validation can't check it. */
+    /** Checks a literal parameter here, because the blueprint neither declares nor validates it. */
     private static void checkLiteral(Value constraints, String key, String text) {
         List<String> choices = constraints.at("enum").textsOrEmpty();
         if (!choices.isEmpty() && !choices.contains(text)) {

@@ -29,13 +29,16 @@ public record ProcessingStep(Stage stage, Optional<String> operator, boolean fin
     public enum Stage {
         /** Lines as their source wrote them. */
         LINES,
-        /** The same, which the step replaces by fields. */
+        /** Lines, which the step replaces by fields. */
         PARSE,
         /** Fields as they were parsed, for the record's severity or time. */
         INTERPRET,
         /** Complete records. */
         RECORDS,
-        /** The same, which the step rearranges for the backend, so that a field loses its name. */
+        /**
+         * Complete records, which the step rearranges for the backend, so that a field loses its
+         * name.
+         */
         OUTPUT
     }
 

@@ -72,7 +72,7 @@ public record RecordField(String name) {
         return locations;
     }
 
-    /** As one key, and nested, in each of the maps. */
+    /** The field's possible locations in each of these maps: as one key, and as nested keys. */
     List<Location> below(String... roots) {
         List<Location> locations = new ArrayList<>();
         for (String root : roots) {

@@ -78,7 +78,7 @@ public record RecordMatch(String where, String matches, String minSeverity) {
     }
 
     /**
-     * @param test has places for a path and for the quoted text
+     * @param test a format string that takes a path and the quoted text
      */
     private static String nowhere(String signal, String fieldAndText, String test) {
         String[] parts = fieldAndText.split("=", 2);
@@ -88,7 +88,7 @@ public record RecordMatch(String where, String matches, String minSeverity) {
                 .collect(Collectors.joining(" or ", "not (", ")"));
     }
 
-    /** From the resource to the record. */
+    /** The field's possible locations, first in the resource and then in the record. */
     static List<Location> locations(String signal, RecordField field) {
         List<Location> locations = new ArrayList<>(field.inResource());
         locations.addAll(

@@ -4,7 +4,7 @@ import dev.myriarch.lib.base.names.SourceMark;
 
 /** The components that set and delete the {@link SourceMark}. Pure. */
 public final class SourceMarkConfig {
-    /** Ends the IDs of the marking components. No instance name has a dot, so they are free. */
+    /** Ends the IDs of the marking components. No instance name has a dot, so no ID collides. */
     public static final String SUFFIX = ".source";
 
     public static final String UNMARK = "resource/unmark" + SUFFIX;

@@ -37,7 +37,10 @@ record EvaluatedTree(
         return tree.hashCode();
     }
 
-    /** Whether it may be remembered without a text: it may have come with somebody's question. */
+    /**
+     * Whether the tree is small enough to cache with a failure. A user's request can supply any
+     * size.
+     */
     boolean isSmall() {
         return ConfigEvaluator.leastLength(tree) <= RenderCache.MAX_FAILURE_BYTES;
     }

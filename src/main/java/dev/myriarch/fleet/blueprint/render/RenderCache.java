@@ -17,12 +17,14 @@ final class RenderCache<K> {
     private static final int MAX_TOTAL_BYTES = 4 << 20;
 
     /**
-     * Larger ones are few, and their trees take many times as much memory. Each masking step of the
-     * catalogue adds about 64 KiB.
+     * The largest configuration that is cached. Larger ones are rare, and their trees take many
+     * times as much memory. Each masking step adds about 64 KiB.
      */
     private static final int MAX_BYTES = 1 << 18;
 
-    /** Failures do not count towards the total. */
+    /**
+     * The limit for failed renderings is lower, because they do not count towards the cache's size.
+     */
     static final int MAX_FAILURE_BYTES = 1 << 16;
 
     private final ReentrantLock lock = new ReentrantLock();

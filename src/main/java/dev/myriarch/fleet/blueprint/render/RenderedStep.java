@@ -21,7 +21,7 @@ public record RenderedStep(
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
-    /** Its name among the layers. No fragment's name has a colon. */
+    /** The step's layer name. The colon keeps it distinct from every fragment's name. */
     String layer() {
         return "%s#%s:%s".formatted(blueprint, step.pipeline(), step.name());
     }

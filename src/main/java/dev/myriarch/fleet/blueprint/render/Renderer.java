@@ -98,8 +98,8 @@ public final class Renderer {
     }
 
     /**
-     * Renders one configuration and says where each of its values comes from. Costs several
-     * renderings: it is for an agent that somebody looks at.
+     * Renders one configuration and reports where each of its values comes from. It costs several
+     * renderings, so call it only on a user's request.
      *
      * @param path keys joined by {@code ::}; only what is at or below it is told; empty for all
      * @param isOver as in {@link #render(RenderRequest, BooleanSupplier)}

@@ -156,7 +156,7 @@ public sealed interface RequiredSettings {
         };
     }
 
-    /** Only what defines the processor, because the rest may need a fleet or an agent. */
+    /** Reduces the chain to what defines the processor; the rest may need a fleet or an agent. */
     private static Chain definition(Chain chain, RequiredProcessor required) {
         List<List<String>> paths = required.settingsPaths();
         List<Blueprint> layers = new ArrayList<>();

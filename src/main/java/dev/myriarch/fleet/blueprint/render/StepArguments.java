@@ -203,7 +203,7 @@ public final class StepArguments {
                 Origin.NONE);
     }
 
-    /** At the argument's line, or at the step's if it has the default. */
+    /** An error at the argument's line, or at the step's line if the argument is omitted. */
     static Finding error(Step step, String key, String message) {
         Step.Argument argument = step.inputs().get(key);
         return Finding.error(

@@ -72,7 +72,8 @@ final class StepExpansion {
                                                         && hasPipeline(step))
                                         .flatMap(step -> define(step, evaluator).stream())
                                         .toList()));
-        // Only now, because a step can name the processor of a step in another pipeline.
+        // Check after all steps are defined: a step can name a processor from another pipeline's
+        // step.
         blocks.replaceAll(
                 (_, block) -> block.stream().filter(each -> hasProcessor(each.step())).toList());
         blocks.forEach((pipeline, block) -> {
@@ -94,7 +95,10 @@ final class StepExpansion {
         return step.use().isPresent() || exists(step, PROCESSORS, "processor", step.name());
     }
 
-    /** What only other agents have, or a layer has removed, is no error. */
+    /**
+     * Whether this rendering has the ID. A missing ID is no error if the blueprint defines it for
+     * other agents, or a layer has removed it.
+     */
     private boolean exists(Step step, List<String> section, String kind, String id) {
         if (tree.keys(section).contains(id)) {
             return true;

@@ -50,7 +50,7 @@ public final class StepSequence {
                 .toList();
     }
 
-    /** By pipeline, whatever their conditions. */
+    /** The steps of each pipeline in running order, ignoring their conditions. */
     public static Map<String, List<Step>> of(Chain chain, List<Finding> findings) {
         Map<String, List<Step>> pipelines = new TreeMap<>();
         List<Step> steps = chain.steps();
@@ -167,7 +167,9 @@ public final class StepSequence {
         return stage.isPresent() && own.isPresent() && stage.get().compareTo(own.get()) > 0;
     }
 
-    /** A mask can precede any step, but after {@link Stage#OUTPUT} a field has lost its name. */
+    /**
+     * A mask can precede any step, but must not follow {@link Stage#OUTPUT}, which renames fields.
+     */
     private static boolean isMask(Step step) {
         return step.use()
                 .map(Step.Use::entry)

@@ -37,8 +37,8 @@ record StepSources(Chain chain, StepTree tree, List<Finding> findings) {
     }
 
     /**
-     * The same for filelog and file_log. The table of renamed types grows with each release, so a
-     * step's bytes must not depend on it.
+     * Drops the underscores of the type, so that filelog and file_log give the same ID. The table
+     * of renamed types is not used: it grows with each release, which would change rendered bytes.
      */
     private static String stableId(String id) {
         String type = StepTree.type(id);

@@ -206,7 +206,7 @@ final class LogsReader implements ResourceReader {
             String body, Map<String, String> attributes, Optional<FlowSignal> signal) {
         if (body.equals(ParserErrors.REJECTED_DOCUMENT)
                 && ElasticsearchRejections.isRejection(attributes.getOrDefault(ERROR_TYPE, ""))) {
-            // The number comes from the exporter's metric.
+            // Count zero here; ElasticsearchRejections takes the number from the exporter's metric.
             return signal.map(each -> Map.of(each, 0L)).orElse(Map.of());
         }
         return body.equals(PARTIAL_SUCCESS) ? rejectedCounts(attributes) : Map.of();

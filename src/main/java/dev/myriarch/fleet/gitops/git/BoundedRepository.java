@@ -74,7 +74,7 @@ final class BoundedRepository extends FileRepository {
             PackParser parser =
                     super.newPackParser(
                             new SequenceInputStream(new ByteArrayInputStream(header), pack));
-            // With the difference that makes it, two are there at once, and not yet counted.
+            // An object and its Git delta are both in memory before either is counted.
             parser.setMaxObjectSizeLimit(memory / 2);
             watch.accept(new UnpackedObjects(memory));
             return parser;

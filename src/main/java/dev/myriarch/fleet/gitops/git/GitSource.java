@@ -25,9 +25,9 @@ import org.eclipse.jgit.transport.Transport;
 import org.eclipse.jgit.transport.URIish;
 
 /**
- * A branch on a Git server. A look asks for the newest commit of the branch and is over when that
- * is known; else the commit is fetched without its history, whatever became of the one before, and
- * read from the object store. Confined to the thread that syncs, but {@link #close}.
+ * A branch on a Git server. Each poll queries the branch's newest commit. If that is new, it is
+ * first fetched without its history, so a force push does not matter, and read from the object
+ * store. Confined to the thread that syncs, except for {@link #close}.
  */
 public final class GitSource implements RepositorySource, AutoCloseable {
     private static final Logger LOG = System.getLogger("dev.myriarch.gitops");

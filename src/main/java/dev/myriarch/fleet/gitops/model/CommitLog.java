@@ -139,7 +139,10 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
                 });
     }
 
-    /** A force push or a directory can return to a revision, which drops the syncs since then. */
+    /**
+     * The indexes of the syncs that a revision contains. A return to an earlier revision, as by a
+     * force push, drops the syncs in between.
+     */
     private Set<Integer> syncsOf(Contents contents) {
         Map<String, Integer> first = new HashMap<>();
         IntStream.range(0, syncs.size())

@@ -85,8 +85,8 @@ public record DeclaredEffect(
         }
 
         /**
-         * From no effect to half of one host's factor, or to twice that of a rise. Other hosts have
-         * other data.
+         * Widens one host's factor to a range that allows for other hosts' data: from half the
+         * factor to 1 for a fall, and from 1 to twice the factor for a rise.
          */
         public static Bounds around(double factor) {
             return between(factor < 1 ? factor / 2 : 1, factor > 1 ? factor * 2 : 1);

@@ -87,7 +87,7 @@ final class StoredMoves {
                 .orElse(AgentMoves.NONE);
     }
 
-    /** Older releases do not store them. */
+    /** None for moves that an older release stored, which lack these fields. */
     private static AgentMoves.Removals removals(JsonObject moves) {
         return moves.has("deleted")
                 ? new AgentMoves.Removals(moves.texts("deleted"), moves.texts("secondApprovals"))

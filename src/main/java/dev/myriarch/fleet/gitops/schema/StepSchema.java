@@ -47,7 +47,7 @@ final class StepSchema {
         return new Value.Sequence(rules);
     }
 
-    /** Without types, because a template can stand for any value. */
+    /** The schema gives the arguments no types, because a template can stand for any value. */
     private static Value arguments(CatalogueEntry entry) {
         Map<String, Value> properties = new LinkedHashMap<>();
         List<String> required = new ArrayList<>();

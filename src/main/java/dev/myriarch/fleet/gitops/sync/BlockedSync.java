@@ -54,7 +54,10 @@ public record BlockedSync(
                 Optional.of(rejected.revertOfOldest(active)).filter(this::isSafe));
     }
 
-    /** A force push can drop the commit, and a later commit can add or replace a cause. */
+    /**
+     * Whether the first blocked sync had one commit, and that commit still causes every problem. A
+     * force push can drop it, and a later commit can add or replace a cause.
+     */
     private boolean isCausedByOnlyCommitOf(BlockedSync first) {
         return first.commits.size() == 1
                 && !commits.isEmpty()
@@ -65,21 +68,27 @@ public record BlockedSync(
                 && first.destinations().containsAll(destinations());
     }
 
-    /** The reader may belong to another team, and cannot judge a conflict or other files. */
+    /**
+     * Whether the revert has no conflicts and stays inside the synced directory. The user who runs
+     * it may belong to another team, and could judge neither.
+     */
     private boolean isSafe(GitRevert revert) {
         return revert.command().isPresent()
                 && revert.conflicts().isEmpty()
                 && commits.getFirst().diff().filter(diff -> !diff.leavesPath()).isPresent();
     }
 
-    /** A new one may be the second half of a rename, which a revert would leave in place. */
+    /**
+     * The fleets that take agents from the held fleets. A new one may be the second half of a
+     * rename, which reverting the first commit would leave in place.
+     */
     private Set<String> destinations() {
         return heldFleets().stream()
                 .flatMap(fleet -> moves.from(fleet).takenBy().keySet().stream())
                 .collect(Collectors.toSet());
     }
 
-    /** Without messages, whose numbers of agents change from sync to sync. */
+    /** The errors without their messages, whose agent counts change from sync to sync. */
     private Set<List<String>> errors() {
         return issues.stream()
                 .filter(Issue::isError)
@@ -87,7 +96,10 @@ public record BlockedSync(
                 .collect(Collectors.toSet());
     }
 
-    /** A confirmation covers everything that the revision takes from any fleet. */
+    /**
+     * The fleets whose change awaits an approval or a confirmation. One confirmation covers all
+     * removals and agent moves of the revision.
+     */
     private Set<String> heldFleets() {
         Set<String> fleets = new TreeSet<>();
         if (has(IssueCode.MOVE_APPROVAL_NEEDED)) {
