@@ -98,7 +98,10 @@ public final class AdditionPlanner {
         return new AdditionPlanner(snapshot, request, chain.get()).plan();
     }
 
-    /** A team's new blueprint has no fleet yet, and a shared one is in no team's directory. */
+    /**
+     * The processors required by the boundaries around the blueprint or its fleets. Both count: a
+     * team's new blueprint has no fleet yet, and a shared one is in no team's directory.
+     */
     static List<RequiredProcessor> requiredProcessors(Snapshot snapshot, String blueprint) {
         List<RepositoryObject> affected = new ArrayList<>(List.of(object(snapshot, blueprint)));
         snapshot.fleetsByBlueprint()
@@ -380,7 +383,9 @@ public final class AdditionPlanner {
         return config;
     }
 
-    /** Those of the blueprint's fleets; all of them if one of these fleets has none. */
+    /**
+     * The sample agents of the blueprint's fleets; all sample agents if one such fleet has none.
+     */
     private List<SampleAgent> affectedSamples() {
         List<String> fleets =
                 snapshot.fleetsByBlueprint().getOrDefault(request.blueprint(), List.of());
@@ -390,7 +395,7 @@ public final class AdditionPlanner {
                 : samples.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Of the blueprint's fleets that have a sample agent. */
+    /** Has only the fleets that use the blueprint and have a sample agent. */
     private Map<String, List<SampleAgent>> samplesByFleet() {
         List<String> fleets =
                 snapshot.fleetsByBlueprint().getOrDefault(request.blueprint(), List.of());

@@ -36,8 +36,8 @@ public final class ChartValues {
     }
 
     /**
-     * For the workloads that the blueprint's fleets select. If they name none, only an entry that
-     * is made for Kubernetes has values.
+     * The values for the workloads that the blueprint's fleets select. If they select none, only an
+     * entry that is made for Kubernetes has values.
      */
     public static Optional<String> of(Snapshot snapshot, AdditionRequest request) {
         List<ChartMode> modes = FleetWorkloads.of(snapshot, request.blueprint());

@@ -43,7 +43,10 @@ public final class ChildProcessorOrder {
         }
     }
 
-    /** The members can be several alternative lists in a row. */
+    /**
+     * The processors from {@code first} up to the next batch processor. {@code members} can be
+     * several alternative lists in a row, so {@code first} can occur more than once.
+     */
     private static List<String> untilBatch(List<String> members, String first) {
         List<String> later = new ArrayList<>();
         boolean isLater = false;

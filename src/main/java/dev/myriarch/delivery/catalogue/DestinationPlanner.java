@@ -118,7 +118,10 @@ final class DestinationPlanner {
         return !counts() && !dropsWhenFull() && match.takesAll();
     }
 
-    /** Masks are added to the last pipeline that the data passes. */
+    /**
+     * Warns of or rejects a destination on a pipeline that feeds further pipelines. Masks are added
+     * to the last pipeline, so the destination would get unmasked data.
+     */
     private void checkPosition(String pipeline) {
         List<String> later =
                 outline.downstream(pipeline).stream()
@@ -136,7 +139,10 @@ final class DestinationPlanner {
         notes.add(problem);
     }
 
-    /** A connector that a child blueprint leaves without one of its ends stops a collector. */
+    /**
+     * Whether the destination gets its own pipeline behind a connector. That is impossible if a
+     * child blueprint replaces the exporters: a collector rejects a connector with only one end.
+     */
     private boolean needsConnector(String pipeline, String metricProcessors) {
         if (!isPlainExporter()) {
             requireInherited(pipeline, "exporters");
@@ -182,7 +188,8 @@ final class DestinationPlanner {
         config.at("processors").entriesOrEmpty().keySet().stream()
                 .filter(each -> each.endsWith("/" + id))
                 .forEach(ids::add);
-        // Only receivers of logs retry a request that they have already passed on.
+        // Only logs need the copy guard: other receivers do not retry a request that they passed
+        // on.
         String exporters = signal.equals("logs") ? COPY_GUARD : "";
         if (dropsWhenFull()
                 && config.at("exporters").at(end).at("sending_queue") instanceof Value.Mapping) {
@@ -209,7 +216,10 @@ final class DestinationPlanner {
                                 end);
     }
 
-    /** The counts enter a pipeline at its start, so its required processors apply to them. */
+    /**
+     * Sends the log counts to the start of a metrics pipeline, so that they pass its required
+     * processors.
+     */
     private void deliverCounts(Condition hasLogs) {
         Map<String, Condition> all = outline.keys("service", "pipelines");
         List<String> possible =
@@ -255,7 +265,9 @@ final class DestinationPlanner {
         }
     }
 
-    /** Each signal has its own connector. That of metrics has no signal in its released name. */
+    /**
+     * Names a signal's connector. For metrics the name omits the signal, as in earlier releases.
+     */
     private String idName(String signal) {
         return request.name().text()
                 + (signal.equals("metrics") ? "" : "." + signal)

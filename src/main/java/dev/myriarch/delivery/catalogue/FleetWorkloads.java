@@ -12,7 +12,7 @@ final class FleetWorkloads {
 
     private FleetWorkloads() {}
 
-    /** Those that the fleet's selector names. */
+    /** The workloads that the fleet's selector names. */
     static List<ChartMode> of(Fleet fleet) {
         return fleet.match().selector().exactConditions().stream()
                 .filter(condition -> condition.key().equals(ATTRIBUTE))

@@ -121,7 +121,10 @@ public final class SensitiveValues {
                 .findFirst();
     }
 
-    /** The entry sees each key and value of a line of JSON alone. A list has no named fields. */
+    /**
+     * Parses a line of JSON, because the mask checks each key and value separately. The result is
+     * wrapped in a list, so that its keys are not reported as field names.
+     */
     private static Value parsed(Value body) {
         if (body instanceof Value.Text(String line)
                 && (line.stripLeading().startsWith("{") || line.stripLeading().startsWith("["))) {
@@ -183,7 +186,10 @@ public final class SensitiveValues {
         }
     }
 
-    /** In a joined name, the rule for email addresses would also take the neighbouring keys. */
+    /**
+     * Replaces a key with stars if it has a sensitive value. Keys are checked one by one, because
+     * the email pattern would match across the dots of a whole field name.
+     */
     private String shownKey(String key) {
         Predicate<String> hasAnyKind =
                 text -> MaskMatcher.ALL.stream().anyMatch(each -> each.matches(text, this::spend));
@@ -232,7 +238,7 @@ public final class SensitiveValues {
         }
     }
 
-    /** A long text leaves enough for the shorter ones after it. */
+    /** One search may use a tenth of the remaining budget, so a long text cannot use it all up. */
     private void spend(long cost) {
         if (cost > remainingCost / 10) {
             throw new LimitExceededException();

@@ -110,7 +110,10 @@ record SourceRoute(
                 BlueprintOutline.type(pipeline), member, label(member), label(receiver));
     }
 
-    /** The same after {@code myrctl fix} has renamed the type, and needs no quotes anywhere. */
+    /**
+     * A label for the ID that needs no quotes, and stays the same when {@code myrctl fix} renames
+     * the type.
+     */
     private static String label(String id) {
         String present = presentType(id) + id.substring(BlueprintOutline.type(id).length());
         return SourceMarkConfig.label(present);

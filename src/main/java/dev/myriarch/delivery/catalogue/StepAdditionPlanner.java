@@ -104,8 +104,8 @@ final class StepAdditionPlanner {
         int first = 0;
         for (int index = 0; index < steps.size(); index++) {
             Step step = steps.get(index);
-            // The owner of a required step that reads fields can put a parser before it. A mask
-            // also reads lines, and a parser can remove the text by which it finds a secret.
+            // A parser may go before a required step only in the blueprint that owns the step. It
+            // never goes before a required mask: it could remove the text that identifies a secret.
             boolean staysFirst = !isOwn(step) || entries.stage(step).isEmpty();
             if (isRequired(step.name(), pipeline)
                     || (staysFirst
@@ -178,7 +178,10 @@ final class StepAdditionPlanner {
         return followers;
     }
 
-    /** As a step, a processor runs wherever it is defined. */
+    /**
+     * Refuses to turn a processor into a step if a blueprint may omit it from the pipeline. As a
+     * step, it would run for every agent that has its definition.
+     */
     private void requireAlwaysListed(String pipeline, String id) {
         List<String> path = List.of("service", "pipelines", pipeline, "processors");
         snapshot.blueprints().all().stream()
@@ -194,7 +197,10 @@ final class StepAdditionPlanner {
                 });
     }
 
-    /** A mask can precede a parser, but the parser's pattern may not match a masked line. */
+    /**
+     * Whether an existing step must run after the new one. A mask goes after a new parser, whose
+     * pattern may not match a masked line.
+     */
     private boolean needsResult(Step step) {
         return isLater(
                 step.use().isEmpty()

@@ -28,7 +28,8 @@ public final class StepOrder {
             Stage stage, BlueprintOutline outline, String pipeline, List<String> needLines) {
         List<String> members = List.copyOf(outline.possibleMembers(pipeline, "processors"));
         int lastReader = needLines.stream().mapToInt(members::indexOf).max().orElse(-1);
-        // A boundary may require only the second processor of remove-secrets.
+        // Masks in front of a required processor stay first too, because a boundary may require
+        // only the second processor of remove-secrets.
         Predicate<String> staysFirst =
                 id ->
                         needLines.contains(id)

@@ -30,7 +30,10 @@ public record Circumstances(
         partialUndos = List.copyOf(partialUndos);
     }
 
-    /** Those up to {@link #RESTART} say what the rollout changes. Earlier releases stored none. */
+    /**
+     * The constants up to {@link #RESTART} name what the rollout changes. Earlier releases stored
+     * no facts.
+     */
     public enum Fact {
         CONFIGURATION,
         VERSION_IN_GIT,

@@ -176,7 +176,10 @@ public record CommitFinder(HistoryReader reader, RolloutStore rollouts, Promotio
                         .isPresent();
     }
 
-    /** The stage that brings a revision. A later one that is promoted without it is a hotfix. */
+    /**
+     * The stage of the later revision with which this one will be promoted, or else its own stage.
+     * A later revision that is already promoted is a hotfix, and does not count.
+     */
     private static Optional<Stage> carrier(Promotion promotion, String revision) {
         Optional<Stage> own = Stages.of(promotion, revision);
         return own.flatMap(Stage::goesWith)

@@ -36,7 +36,8 @@ public final class CommitStates {
         Map<String, OwnCommit> byHash = new HashMap<>();
         Map<String, OwnCommit> byRevertSubject = new HashMap<>();
         for (OwnCommit commit : newestFirst(history.entries().stream()).reversed()) {
-            // After another commit to the same file, only the subject identifies a revert.
+            // Fall back to the subject: after another edit of the file, a revert is no exact
+            // inverse.
             Optional<OwnCommit> target =
                     commit.reverts()
                             .map(byHash::get)
@@ -65,7 +66,10 @@ public final class CommitStates {
         }
     }
 
-    /** A force push or a directory can return to a revision, which drops the entries since then. */
+    /**
+     * Removes the entries that were dropped when a force push, or an edit of a synced directory,
+     * returned to an earlier revision.
+     */
     private static List<HistoryEntry> withoutDropped(List<HistoryEntry> entries) {
         Map<String, Integer> first = new HashMap<>();
         for (int index = 0; index < entries.size(); index++) {
@@ -148,8 +152,8 @@ public final class CommitStates {
     }
 
     /**
-     * The reason of a completed entry says only that the fleet has moved on; this one is about the
-     * commit.
+     * Why one commit of an entry is in its state. A completed entry's own reason says only that the
+     * fleet runs a later revision, not whether the commit is still in effect.
      */
     public HistoryReason reasonOf(HistoryEntry entry, OwnCommit commit) {
         HistoryReason own = entry.status().reason();
@@ -183,13 +187,16 @@ public final class CommitStates {
                 .anyMatch(each -> each.headSubject().isPresent());
     }
 
-    /** An operator reverted it, and an upstream fleet now holds it back in place of the pin. */
+    /** Whether an operator reverted the entry, and a withdrawn promotion now holds it back. */
     private static boolean isWithdrawnByRevert(HistoryEntry.Status status) {
         return status.reason().has(Circumstances.Fact.REVERTED_HERE)
                 && status.reason().outlook() != HistoryReason.Outlook.COMING;
     }
 
-    /** During a revert, the hosts still have the open entries that had completed before. */
+    /**
+     * Whether the hosts have received the entry. A revert reopens completed entries, but the hosts
+     * keep them until the revert has rolled out.
+     */
     private boolean isOnHosts(HistoryEntry entry) {
         HistoryEntry.Status status = entry.status();
         return !status.state().isOpen()
@@ -226,7 +233,8 @@ public final class CommitStates {
     }
 
     /**
-     * An entry that completed without a rollout names the next one, but does not get its failure.
+     * Whether the rollout delivers the entry. An entry that completed without a rollout lists the
+     * next rollout too, but must not be blamed for its failure.
      */
     private static boolean isBroughtBy(HistoryEntry.Status status, RolloutId rollout) {
         return status.rollouts().contains(rollout)

@@ -64,14 +64,17 @@ final class FleetReasons {
                 .with(Outlook.NEVER);
     }
 
-    /** Of an entry that needs no promotion of its own, such as one that only moves hosts. */
+    /** The reason of an entry that needs no promotion itself, such as one that only moves hosts. */
     static HistoryReason behindPromotion(HistoryEntry earlier) {
         return Code.PENDING.because(
                 "it follows %s, which awaits its promotion; a move of hosts does not wait for that promotion"
                         .formatted(earlier.label()));
     }
 
-    /** The head of a force push is not to blame: it may be an older commit of another team. */
+    /**
+     * Names what undid an entry. After a force push it names no commit, because the new head may be
+     * an older commit of another team.
+     */
     static HistoryReason undone(FleetHistory history, int undoing) {
         Optional<HistoryEntry> by = history.at(undoing);
         if (by.isEmpty()
@@ -323,7 +326,7 @@ final class FleetReasons {
         return (hasSubject ? "" : "it is ") + stage.sentence();
     }
 
-    /** The fix of a stopped change may be committed already. */
+    /** Adds that a later commit awaits its promotion, because it may be the fix. */
     static HistoryReason withLaterCommit(HistoryReason stopped, HistoryReason waiting) {
         return new HistoryReason(
                 stopped.code(),
@@ -339,7 +342,7 @@ final class FleetReasons {
                 stopped.circumstances());
     }
 
-    /** The commit that ends a reason may be pushed already, but not applied. */
+    /** Adds that the sync is blocked, because the fix may be pushed but not applied. */
     static HistoryReason withRejection(HistoryReason reason, HistoryReason rejection) {
         return new HistoryReason(
                 reason.code(),
@@ -352,7 +355,7 @@ final class FleetReasons {
                 reason.circumstances().plus(Fact.BLOCKED_SYNC, true));
     }
 
-    /** It names neither the other fleets nor the subjects of their commits. */
+    /** The reason for a blocked sync. It names neither other fleets nor their commits' subjects. */
     static HistoryReason rejected(RejectedRevision blocked, String fleet) {
         HistoryReason reason = rejected(blocked.revision(), blocked.isHeld(), blocked.reason());
         List<HistoryAction> actions = new ArrayList<>(reason.actions());

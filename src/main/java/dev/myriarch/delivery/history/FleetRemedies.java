@@ -99,7 +99,10 @@ final class FleetRemedies implements FleetFacts.Remedies {
                 Optional.empty());
     }
 
-    /** The revision itself may be a commit of another team, which must stay. */
+    /**
+     * Advises undoing the fleet's change by hand. It names the fleet's own commits, because the
+     * revision's last commit may belong to another team.
+     */
     static HistoryAction undoByEdit(String fleet, String revision, GitRevert revert) {
         List<FleetCommit> commits = revert.commits();
         String change =

@@ -89,7 +89,9 @@ public record HistoryAction(
                 Optional.of(rollout.id()));
     }
 
-    /** With the other fleets that it changes; those that the caller cannot see are counted. */
+    /**
+     * The text, plus the fleets that the action affects. Fleets outside the scope are only counted.
+     */
     public String textFor(FleetScope scope) {
         List<String> names = new ArrayList<>(fleets.stream().filter(scope::sees).toList());
         if (names.size() < fleets.size()) {

@@ -199,7 +199,7 @@ final class HistoryIntake {
                 commits.size() < 3 || history.entries().isEmpty()
                         ? commits
                         : standing(history, revision);
-        // Far enough back for the revert of any commit in the history.
+        // Read from the oldest entry on, to recognize the revert of any commit in the history.
         String oldest =
                 history.at(history.entries().isEmpty() ? -1 : 0)
                         .map(each -> each.source().through())

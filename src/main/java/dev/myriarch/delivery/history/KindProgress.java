@@ -133,7 +133,8 @@ final class KindProgress {
         if (own.filter(Delivery::wasStopped).isPresent()) {
             // A revert that has reached every host cannot be repeated.
             boolean isRevert = own.get().rollout().purpose() == RolloutPurpose.REVERT;
-            // Entries without commits have only moved hosts in. No later entry says that they left.
+            // An entry without commits only moved hosts into the fleet. They may have left again,
+            // which adds no entry.
             boolean isMove =
                     index > reached
                             && history.entries().subList(reached + 1, index + 1).stream()

@@ -72,7 +72,7 @@ public record RevisionLabels(HistoryStore store, CommitHistory commits) {
                 .collect(Collectors.joining(" + "));
     }
 
-    /** Also for a revision that the leader has promoted before it has written the history. */
+    /** Falls back to the commit log for a revision that is promoted but not yet in the history. */
     public String label(HistoryReader.View view, String fleet, String revision) {
         String recorded = view.of(fleet).revision();
         return view.label(fleet, revision)

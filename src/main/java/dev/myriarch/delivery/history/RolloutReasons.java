@@ -205,7 +205,10 @@ public final class RolloutReasons {
         };
     }
 
-    /** A restart has no rollback, and that of a revert would restore the reverted change. */
+    /**
+     * The actions on a stopped rollout. Only a change gets a rollback: a restart has none, and
+     * rolling back a revert would restore the reverted change.
+     */
     private static List<HistoryAction> decisions(Rollout rollout) {
         List<HistoryAction> actions = new ArrayList<>();
         if (rollout.purpose() == RolloutPurpose.CHANGE) {

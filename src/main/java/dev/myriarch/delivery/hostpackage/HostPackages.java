@@ -148,8 +148,8 @@ public final class HostPackages {
     }
 
     /**
-     * The fleet's version, if one of the first hosts that allow the program and lack it can take
-     * it.
+     * The program's target version, if a host that lacks it can install it. Checks at most {@link
+     * #MAX_CANDIDATES} hosts.
      */
     public Optional<String> installable(Fleet fleet, HostPackage program) {
         if (!(target(fleet, program) instanceof HostTarget.Wanted wanted)) {

@@ -133,7 +133,10 @@ public final class Notices {
         };
     }
 
-    /** A message is read later, so it has the question, and the server has the current answers. */
+    /**
+     * The next step for a notification. It points to {@code myrctl} for the answers to a question,
+     * because they may have changed by the time the message is read.
+     */
     private static String next(
             NotificationEvent event, Rollout rollout, HistoryReader.View histories) {
         if (event == NotificationEvent.ROLLOUT_STARTED

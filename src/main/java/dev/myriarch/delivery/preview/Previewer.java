@@ -48,8 +48,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Says what a revision would do, with the code that does it once the revision rules: agents are
- * assigned, rollouts planned and their ends estimated, and nothing is written. Thread-safe.
+ * Predicts what a revision would do: it assigns agents, plans rollouts and estimates their ends
+ * with the same code as for the active revision, but stores nothing. Thread-safe.
  */
 public final class Previewer {
     private final Supplier<Optional<Snapshot>> active;

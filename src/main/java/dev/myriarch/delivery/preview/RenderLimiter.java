@@ -22,7 +22,7 @@ public final class RenderLimiter {
 
     private static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** After that a request starts no further fleet. */
+    /** A request that has run for this long fails instead of planning the next fleet. */
     private static final Duration MAX_REQUEST_DURATION = Duration.ofSeconds(20);
 
     private final Bulkhead bulkhead = new Bulkhead(MAX_CONCURRENT, ACQUIRE_TIMEOUT);

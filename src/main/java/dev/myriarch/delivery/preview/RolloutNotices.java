@@ -59,7 +59,10 @@ record RolloutNotices(
                                 : kind == RolloutKind.VERSION && hasOtherVersion(fleet, live));
     }
 
-    /** An agent that moves in changes its target version too, but to that of the rollout. */
+    /**
+     * Compares with the rollout's version, because an agent that only moves into the fleet also
+     * shows as a version change.
+     */
     private static boolean hasOtherVersion(FleetChange fleet, Rollout live) {
         return fleet.version()
                 .filter(version -> !version.to().equals(live.change().to()))

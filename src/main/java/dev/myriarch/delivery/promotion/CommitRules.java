@@ -146,8 +146,8 @@ public final class CommitRules {
     }
 
     /**
-     * Records what an added upstream fleet got before it was added, as a change of that fleet
-     * alone. Nothing waits for it, until a commit copies one of its values.
+     * Records a change that a fleet received before it became an upstream fleet. No step waits for
+     * that change until a commit copies one of its values.
      */
     public static Promotion withEarlierChange(
             Promotion promotion, String upstream, FleetChange change) {

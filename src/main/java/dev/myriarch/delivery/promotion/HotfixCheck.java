@@ -70,7 +70,10 @@ public final class HotfixCheck {
                 HotfixRules.plus(promotion, index, PromotionChoice.PREVIEW, Instant.EPOCH));
     }
 
-    /** A reverted hotfix blocks later revisions, until an operator asks for it again. */
+    /**
+     * Whether requesting a reverted hotfix again would also promote other waiting revisions, which
+     * its revert has blocked so far.
+     */
     private static boolean releasesOthers(Promotion promotion, int index) {
         if (promotion.hotfixes().reverted().stream()
                 .noneMatch(fix -> HotfixRules.indexOf(promotion, fix) == index)) {

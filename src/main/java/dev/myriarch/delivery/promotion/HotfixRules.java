@@ -62,7 +62,7 @@ public final class HotfixRules {
                 .findFirst();
     }
 
-    /** With a request for the step at this index, which is not the first. */
+    /** Adds a hotfix request for the step at this index, which must not be the first. */
     public static Promotion plus(
             Promotion promotion, int index, PromotionStep.Skip request, Instant lastRevert) {
         PromotionStep step = promotion.steps().get(index);

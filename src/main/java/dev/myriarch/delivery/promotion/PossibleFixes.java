@@ -60,7 +60,10 @@ final class PossibleFixes {
                                                         || restored.contains(each.to()))));
     }
 
-    /** Recent steps have consecutive numbers, and only those have soaks. */
+    /**
+     * The index of the step at which this step's failure ended. Differences of step numbers equal
+     * those of indexes here, because steps with soaks are numbered consecutively.
+     */
     int clearedAt(int index) {
         PromotionStep step = steps.get(index);
         long distance =

@@ -84,7 +84,10 @@ public record PromotionChoice(
                         .toList());
     }
 
-    /** Later revisions that wait only for those up to this one are promoted with them. */
+    /**
+     * The index of the last step that is promoted if this step's wait is skipped. Later steps that
+     * have nothing else to wait for are promoted too.
+     */
     private static int lastCarried(Promotion promotion, int index) {
         Promotion next =
                 PromotionRules.advance(

@@ -52,7 +52,10 @@ public final class PromotionRules {
         return trimmed(promotion.with(steps)).bringing(brought).explained();
     }
 
-    /** Commits for other fleets must not push out what a revert needs. */
+    /**
+     * Drops old steps, but keeps those that changed the fleet for longer, so that commits for other
+     * fleets do not push out a revert's target.
+     */
     private static Promotion trimmed(Promotion promotion) {
         List<PromotionStep> steps = promotion.steps();
         int recent = Math.max(0, promotion.promotedIndex() + 1 - MAX_PASSED);

@@ -88,7 +88,7 @@ public record PromotionStep(
         return progress.status() == Status.PENDING;
     }
 
-    /** A step that Git has reverted has lost its waits; one that is only partly undone has not. */
+    /** Whether Git has reverted the whole step. A partly undone step keeps its {@code waitsFor}. */
     boolean isReverted() {
         return progress.isReplaced() && waitsFor.isEmpty();
     }

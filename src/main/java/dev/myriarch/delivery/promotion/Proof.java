@@ -10,7 +10,7 @@ import java.util.List;
  * @param needsOperator it is idle, and more data would not change that
  */
 public record Proof(boolean isIdle, List<String> unproven, boolean needsOperator) {
-    /** Also of a change that is not analyzed. */
+    /** For a change that is fully confirmed, or not analyzed at all. */
     public static final Proof WITHOUT_DOUBT = new Proof(false, List.of(), false);
 
     private static final String RENAMED = "its data flow since the fleet was renamed";
@@ -25,8 +25,8 @@ public record Proof(boolean isIdle, List<String> unproven, boolean needsOperator
     }
 
     /**
-     * Evidence is not lost when traffic ends, or with the memory of a leader. After a rename it is,
-     * because a later fault would go unnoticed.
+     * Merges a later result. A confirmed part stays confirmed when traffic ends or the leader
+     * changes. Only a rename of the fleet resets it, because a later fault would go unnoticed.
      */
     Proof improvedBy(Proof later) {
         if (later.isEndedByRename()) {

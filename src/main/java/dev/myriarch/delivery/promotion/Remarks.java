@@ -38,7 +38,7 @@ final class Remarks {
         return byStep.get(index);
     }
 
-    /** A step that an upstream revert holds does not wait for a soak, so no remark explains one. */
+    /** A step's remarks. Those about soaks are left out while an upstream revert holds the step. */
     List<Remark> of(int index, List<Stage.Wait> waits) {
         boolean isReverted =
                 waits.stream()
@@ -91,7 +91,10 @@ final class Remarks {
         aboutSoak.add(remark);
     }
 
-    /** Each step has the parts of the earlier ones that are promoted with it. */
+    /**
+     * Adds to each step a remark on the parts that are unproven upstream, including those of
+     * earlier steps that are promoted with it.
+     */
     private void addUnproven(String upstream) {
         Set<String> parts = new TreeSet<>();
         int promoted = pass.promotion().promotedIndex();

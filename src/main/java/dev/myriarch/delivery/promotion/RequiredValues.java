@@ -48,7 +48,10 @@ final class RequiredValues {
         ownPaths = steps.stream().map(step -> step.own().paths()).toList();
     }
 
-    /** Each with the first step that no longer depends on it. */
+    /**
+     * The upstream values that must soak for this step, each with the index of the first step that
+     * no longer depends on it.
+     */
     Map<Tracked, Integer> of(int index) {
         PromotionStep step = steps.get(index);
         Map<Tracked, Integer> required = new LinkedHashMap<>();
@@ -142,7 +145,8 @@ final class RequiredValues {
     }
 
     /**
-     * The step that replaces the value, and through the same edit what stands for it in the fleet.
+     * The step in which one shared edit replaces both the upstream value and its counterpart in
+     * this fleet.
      */
     private int replacedInBoth(Tracked value, PromotionStep step, Set<Integer> unmatchedEnds) {
 

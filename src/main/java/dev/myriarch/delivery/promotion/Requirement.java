@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.promotion;
 
 /**
- * That a commit, or one of its values, soaks in one upstream fleet. Numbers are indexes of steps,
- * or {@link UpstreamValues#NEVER}.
+ * The condition that a commit, or one of its values, soaks in one upstream fleet. Numbers are
+ * indexes of steps, or {@link UpstreamValues#NEVER}.
  *
  * @param index the step with the change
  * @param setAt the step that gave the change to the upstream fleet

@@ -216,7 +216,10 @@ public final class RevertRules {
                 .filter(target -> keepsVersions(promotion.steps().subList(target, last + 1)));
     }
 
-    /** A version from before the fleet had upstream fleets can come without a change. */
+    /**
+     * Whether versions differ only at steps that record a version change. A version from before the
+     * fleet had upstream fleets can appear without such a record.
+     */
     private static boolean keepsVersions(List<PromotionStep> steps) {
         return IntStream.range(1, steps.size())
                 .filter(index -> steps.get(index).own().versions().isEmpty())

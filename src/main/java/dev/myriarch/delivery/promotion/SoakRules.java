@@ -244,7 +244,8 @@ public final class SoakRules {
             boolean isGone = !hasArrived || !changedLater.containsAll(lacking);
             boolean isUnstarted = soak.state() == State.WAITING || soak.state() == State.UNTRIED;
             Optional<Proof> proof = proof(soak, steps.subList(index, nextSoak), upstream);
-            // A later soak must not count for it: a loss since the rename is in that baseline.
+            // After a rename, a later commit's soak must not count for this step: its baseline
+            // would already include any data loss since the rename.
             boolean isHeldByRename =
                     hasArrived
                             && step.isPending()

@@ -61,7 +61,7 @@ public record Stage(
         NO_AGENTS(
                 "fleet %s has no online agents, so it proves nothing",
                 "which cannot soak, because fleet %s has no online agents"),
-        /** Missing evidence that waiting alone does not bring. */
+        /** The soak confirmed no part of the change, and waiting alone will not. */
         IDLE(
                 "the checks in fleet %s could confirm no part of the change during the whole soak",
                 "of which the checks in fleet %s could confirm no part during the whole soak"),
@@ -101,7 +101,8 @@ public record Stage(
     }
 
     /**
-     * Narrows a {@link Reason}. These are no reasons, because older replicas read the stored ones.
+     * Narrows a {@link Reason}. It is a separate enum, because older replicas could not read a new
+     * stored reason.
      */
     public enum Qualifier {
         NONE,

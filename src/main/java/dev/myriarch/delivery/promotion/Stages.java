@@ -16,8 +16,8 @@ public final class Stages {
     }
 
     /**
-     * What the revisions before the latest hotfix wait for. They are promoted with its commit,
-     * whose stored stage says only that the fleet has it. Empty without a hotfix.
+     * What the revisions before the latest hotfix wait for; empty without a hotfix. It is computed,
+     * because the hotfix's stored stage says only that the fleet has it.
      */
     public static Optional<Stage> beforeHotfix(Promotion promotion) {
         return HotfixRules.ahead(promotion).isEmpty()

@@ -94,7 +94,10 @@ public record Upstream(
                     Health.NO_EVIDENCE, Stop.NONE, "", "", detail, List.of(), List.of(), true);
         }
 
-        /** A remark about a clean fleet does not explain the stop. */
+        /**
+         * This condition with a stop. A clean fleet's detail is dropped, as it does not explain the
+         * stop.
+         */
         public Condition stopped(Stop next, String revision) {
             return new Condition(
                     health,

@@ -223,7 +223,7 @@ public final class FleetReverts {
                                 "fleet %s is not pinned".formatted(fleet)));
     }
 
-    /** Those that the fleet can be reverted to, the latest first. */
+    /** The revisions that the fleet can be reverted to, the latest first. */
     public List<EarlierRevision> earlierRevisions(String fleet) {
         return context.store().earlier(context.revisions().store().read().of(fleet).replacements());
     }

@@ -31,7 +31,10 @@ public final class LostMasking {
         return lost;
     }
 
-    /** The data of a pipeline that is gone may take any pipeline of its signal. */
+    /**
+     * The pipeline of this name or, if it was removed, all pipelines of its signal, any of which
+     * may now get its data.
+     */
     private static Stream<Value> successors(String name, Value config) {
         Map<String, Value> all = pipelines(config);
         return all.entrySet().stream()

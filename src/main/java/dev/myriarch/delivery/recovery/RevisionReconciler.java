@@ -328,9 +328,10 @@ public final class RevisionReconciler {
     }
 
     /**
-     * A revert in an upstream fleet can withdraw the promotion. That ends a new pin at its first
-     * check if the pinned and the promoted revision have the same settings. The operator's revert
-     * must start before that, or the hosts would return as slowly as for a commit.
+     * Whether the promoted revision changed before a newly requested revert started, as when an
+     * upstream revert withdraws the promotion. The revert must then start before the pin is
+     * checked: the check could end the pin, and the hosts would return in a slower, ordinary
+     * rollout.
      */
     private static boolean hasPromotionMovedBeforeStart(Snapshot active, Pin pin) {
         Pin.Reverted change = pin.reverted();

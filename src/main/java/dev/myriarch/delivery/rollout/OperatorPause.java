@@ -34,7 +34,7 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
     /** Whether an operator's pause, its own or an earlier rollout's, holds the rollout now. */
     public static boolean holds(Rollout rollout) {
         String reason = rollout.state().reason();
-        // Once a rollout has run, its reason can quote a collector's log, so only its start counts.
+        // Once a rollout has run, its reason can quote a collector's log, so match only a prefix.
         Matcher carried = CARRIED_REASON.matcher(reason);
         boolean isCarried =
                 rollout.state().startedAt().isPresent()

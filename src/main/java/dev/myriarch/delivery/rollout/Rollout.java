@@ -188,7 +188,7 @@ public record Rollout(
      *
      * @param acknowledgedFailures failures that an operator took note of; they do not count towards
      *     the threshold again
-     * @param checks how far those are that the policy names; empty until its agents are through
+     * @param checks the state of the policy's wave checks; empty until all targets have ended
      * @param dataFlow empty until the data flow check has judged one of its agents
      */
     public record Wave(

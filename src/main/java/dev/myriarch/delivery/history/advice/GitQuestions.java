@@ -24,7 +24,10 @@ final class GitQuestions {
 
     private GitQuestions() {}
 
-    /** Every answer that ends the pin also starts the move of the hosts that wait for it. */
+    /**
+     * The next step for a pin. If hosts have moved into the fleet, it first asks whether they
+     * should stay, because ending the pin changes their configuration.
+     */
     static NextStep ofPin(Situation at) {
         NextStep step = ofRevertedChange(at);
         if (!at.reason().has(Fact.MOVE_AWAITS_PIN)) {
@@ -53,8 +56,8 @@ final class GitQuestions {
     }
 
     /**
-     * An unpin assigns the promoted revision, so it is no answer while the fix awaits its
-     * promotion.
+     * The next step for a pinned fleet. It offers no unpin while the fix awaits its promotion,
+     * because an unpin assigns the promoted revision, which lacks the fix.
      */
     private static NextStep ofRevertedChange(Situation at) {
         CommitStates commits = at.commits();
@@ -213,7 +216,10 @@ final class GitQuestions {
         return NextStep.ask("what should become of %s?".formatted(Situation.names(inGit)), answers);
     }
 
-    /** An approval can delete a fleet, so only that fleet's own status mentions it. */
+    /**
+     * The next step while the server applies no commits. Only the affected fleet is offered the
+     * approval of a held change, because that change can delete the fleet.
+     */
     static NextStep ofBlockedSync(Situation at) {
         HistoryReason reason = at.reason();
         if (reason.outlook() == HistoryReason.Outlook.NEVER) {
@@ -263,7 +269,9 @@ final class GitQuestions {
         return commits.stream().findFirst().map(fix::about).orElse(fix);
     }
 
-    /** A fix cannot arrive before someone answers the question of the blocked promotion. */
+    /**
+     * Whether the latest waiting entry is blocked, so that no fix arrives until an operator acts.
+     */
     private static boolean isBlocked(List<HistoryEntry> waiting) {
         return waiting.getLast().status().reason().outlook() == HistoryReason.Outlook.BLOCKED;
     }
@@ -278,7 +286,10 @@ final class GitQuestions {
                                 .onlyIf(Situation.names(later) + " fixes the fault"));
     }
 
-    /** A revision without a commit of the fleet only moves hosts into it, and fixes nothing. */
+    /**
+     * The commits that may fix the fault. An entry without commits only moves hosts, so it is no
+     * fix.
+     */
     private static List<OwnCommit> possibleFixes(Situation at, Code reason) {
         return at.commits()
                 .standing(

@@ -66,9 +66,9 @@ public final class NextSteps {
     }
 
     /**
-     * The failure of what the hosts run, if its question replaces the step of the status's reason.
-     * It does while later commits soak, and during a blocked sync if an undo, which needs no
-     * commit, can end it.
+     * The failure of the running revision, if the operator should handle it before the status's own
+     * reason. That is so while later commits only wait for their promotion, and during a blocked
+     * sync if an undo, which needs no commit, is possible.
      */
     public static Optional<HistoryReason> urgentFailure(
             View view, FleetScope scope, String fleet, RevisionStatus status) {

@@ -101,7 +101,9 @@ final class PromotionQuestions {
                                 == NextStep.Kind.WAIT);
     }
 
-    /** There is nothing to decide while the upstream fleet reverts, or retries the revision. */
+    /**
+     * Advises waiting while the upstream fleet reverts or retries the revision; otherwise empty.
+     */
     private static Optional<NextStep> ofUpstreamRollout(Situation at) {
         HistoryReason.Cause cause = at.reason().cause();
         boolean isReverted = cause.detailCode().equals("reverted");
@@ -134,7 +136,9 @@ final class PromotionQuestions {
                 answers);
     }
 
-    /** The fleet that shows the failure has the question, so both fleets give the same advice. */
+    /**
+     * Reuses the next step of the stopped or failing upstream fleet, so both give the same advice.
+     */
     private static Optional<NextStep> ofUpstream(Situation at) {
         String upstream = at.reason().cause().fleet();
         if (!at.scope().sees(upstream) || !at.view().isCurrent(upstream)) {
@@ -156,7 +160,10 @@ final class PromotionQuestions {
                 : step;
     }
 
-    /** The upstream fleet has no failure to decide on, or the caller cannot see it. */
+    /**
+     * The next step if the upstream fleet has no step to reuse, or the caller cannot see that
+     * fleet.
+     */
     private static NextStep ofFailure(Situation at) {
         HistoryReason reason = at.reason();
         String upstream = reason.cause().fleet();
@@ -209,7 +216,10 @@ final class PromotionQuestions {
                 "is %s bad%s?".formatted(Situation.names(suspects), alternative), answers);
     }
 
-    /** No check blames a commit if the hosts failed before it, but it can keep them failing. */
+    /**
+     * Asks why the upstream fleet is failing. No check blames a commit for hosts that failed before
+     * it, but the commit can still be what keeps them failing.
+     */
     private static NextStep ofUnexplainedFailure(Situation at, NextAnswer wait) {
         String fix = "commit a fix, or undo the bad commit in Git" + HistoryAction.KEEP_MASKING;
         return NextStep.ask(
@@ -220,8 +230,8 @@ final class PromotionQuestions {
     }
 
     /**
-     * A stage names one revision, but the upstream fleet can have failed with several commits. A
-     * commit that is offered as a hotfix needs no soak, or has passed it.
+     * The other waiting commits that may have caused the upstream failure; a stage names only one
+     * revision. Commits that are offered as a hotfix are left out: they need no further soak.
      */
     private static List<OwnCommit> otherSuspects(Situation at, List<OwnCommit> named) {
         String revision = at.reason().cause().revision();
@@ -237,8 +247,8 @@ final class PromotionQuestions {
     }
 
     /**
-     * Only {@code fleet promote} carries a failed commit together with a fix that the server cannot
-     * recognize.
+     * Offers to skip the wait. If that would also promote a failed commit, it offers only {@code
+     * fleet promote}, and the operator must check that a later commit fixes the failure.
      */
     private static Optional<NextAnswer> skipWait(Situation at, String condition) {
         if (!at.reason().has(Fact.CARRIES_FAILURE)) {
@@ -261,7 +271,8 @@ final class PromotionQuestions {
     }
 
     /**
-     * {@code commit promote} carries no other commit that has failed, so it then needs a hotfix.
+     * Whether {@code commit promote} would work. It never promotes another commit that has failed,
+     * so behind such a commit it works only as a hotfix.
      */
     private static boolean canPromote(HistoryReason reason) {
         return !reason.has(Fact.CARRIES_FAILURE)
@@ -275,7 +286,7 @@ final class PromotionQuestions {
 
                 // The fleet may already have the commit as a hotfix.
                 .filter(entry -> entry.status().reason().code() == Code.PROMOTION)
-                // A shared edit that the fleet overrides can wait too, but is no commit of it.
+                // An entry has no own commit if it is a shared edit that the fleet overrides.
                 .flatMap(entry -> entry.commits().stream().findFirst())
                 .map(commit -> at.onCommit(Kind.PROMOTE, commit));
     }

@@ -26,7 +26,7 @@ public record NotifiedOutagesPg(KeyValueStore values) {
 
     public record Notified(String destination, Instant since, List<String> fleets) {}
 
-    /** A fleet that has left the outage stays listed, and one that has joined it is added. */
+    /** Stores the outage, or adds new fleets to the stored one. It never removes a fleet. */
     public void add(Outage outage) {
         String key = key(outage.destination());
         values.find(key)
@@ -34,7 +34,7 @@ public record NotifiedOutagesPg(KeyValueStore values) {
                         stored -> {
                             Notified known = read(stored);
                             if (!known.fleets().containsAll(outage.fleets())) {
-                                // The next evaluation repeats a write that has lost.
+                                // If the compare-and-set fails, the next evaluation retries.
                                 boolean _ =
                                         values.compareAndSet(
                                                 key,

@@ -127,7 +127,10 @@ public final class AlertEvaluator {
                                         now)));
     }
 
-    /** A rollout can report failing exports before the fleet's own message is due. */
+    /**
+     * Records the failing fleets, to notify of their recovery later. A rollout's finding counts
+     * too, because it can report failing exports before the fleet's own alert is due.
+     */
     private void rememberFailing(
             List<DroppingFleet> fleets, Supplier<HistoryReader.View> histories, Instant now) {
         if (fleets.isEmpty()) {
@@ -159,7 +162,10 @@ public final class AlertEvaluator {
         }
     }
 
-    /** An outage is also no longer listed when only one fleet still fails, which is no recovery. */
+    /**
+     * Notifies of the outages whose fleets have recovered. Absence from {@code ongoing} is not
+     * enough, because an outage also leaves that list when only one fleet still fails.
+     */
     private void notifyEnded(
             List<NotifiedOutagesPg.Notified> known,
             List<Outage> ongoing,

@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Evaluates the fleets of agents. One whose evaluation fails stays connected; it is evaluated again
- * with its next message or push, because its description will not be news then. The callers have
- * the turn. Thread-safe.
+ * Assigns connected agents to fleets. If that fails, the agent stays connected, and its next
+ * message or push retries even with an unchanged description. Callers hold the session's lock.
+ * Thread-safe.
  */
 final class FleetEvaluation {
     private final AgentAssigner assigner;
@@ -28,7 +28,7 @@ final class FleetEvaluation {
         return session.owesAssignment() && session.state().agent().stored();
     }
 
-    /** The session knows afterwards what is wanted of its agent. */
+    /** Assigns the agent, and updates the session with the result. */
     void evaluate(AgentSession session, Instant now) {
         session.owesAssignment(true);
         Optional<Agent> read = refresh.read(session, now);
@@ -48,7 +48,10 @@ final class FleetEvaluation {
         Optional<Agent> _ = refresh.read(session, now);
     }
 
-    /** The store decides whether a new offer counts as one from a restored backup. */
+    /**
+     * Whether the store may have changed the flag that marks the offer as restored from a backup.
+     * If so, the caller must read the agent again.
+     */
     private static boolean mayChangeRestoreMark(Agent before, AgentAssigner.Assigned assigned) {
         return !assigned.desired().equals(before.assignment().desired())
                 && before.reported()

@@ -99,7 +99,7 @@ record TemporaryOffering(TemporaryChangeReports changes, RenderedConfigs rendere
     }
 
     /**
-     * Adds what the agent's temporary change needs. The caller has the turn.
+     * Adds what the agent's temporary change needs. The caller holds the session's lock.
      *
      * @return whether that replaces the ordinary offer
      */

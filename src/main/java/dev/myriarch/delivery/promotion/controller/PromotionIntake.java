@@ -91,8 +91,8 @@ record PromotionIntake(
     }
 
     /**
-     * No step has recorded what a fleet got before it became an upstream fleet. Without that, a
-     * copy of its unsoaked or failed value would count as a change of this fleet alone.
+     * Records what a newly added upstream fleet has not soaked yet. Otherwise a commit that copies
+     * an unsoaked or failed value from it would not have to wait.
      */
     private Promotion withEarlierChange(Promotion promotion, String upstream) {
         Instant soakedBefore = now.minus(promotion.after().soak());
@@ -229,7 +229,10 @@ record PromotionIntake(
                         history, active().fleet(upstream).orElseThrow(), soakedBefore);
     }
 
-    /** With its settings, so that a commit that undoes or copies it is recognized. */
+    /**
+     * What changed upstream since the last good revision before this time. It includes the
+     * settings, so that a commit that undoes or copies them is recognized.
+     */
     private Optional<FleetChange> changeSince(FleetSource upstream, Instant time) {
         String name = upstream.fleet().name();
         FleetRevisions revisions = history.of(name);

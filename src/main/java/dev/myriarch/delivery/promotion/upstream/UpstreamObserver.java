@@ -118,7 +118,8 @@ public record UpstreamObserver(
     }
 
     /**
-     * If another fleet has taken a name, only the recorded rollouts are known to be this fleet's.
+     * The recent rollouts under the fleet's former names. If another fleet now has such a name,
+     * only the rollouts that this fleet's revisions list count.
      */
     private List<Rollout> underFormerNames(AssignmentHistory history, FleetRevisions revisions) {
         Set<RolloutId> recorded =

@@ -53,7 +53,10 @@ record CommitPlan(
         }
     }
 
-    /** Later stages come first, because a revert in an earlier one changes what they follow. */
+    /**
+     * The changes with downstream fleets first, because a revert in an upstream fleet changes which
+     * revision they follow.
+     */
     List<FleetAction.Change> changes() {
         List<FleetAction.Change> changes =
                 actions.stream()

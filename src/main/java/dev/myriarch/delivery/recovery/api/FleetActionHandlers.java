@@ -158,7 +158,9 @@ public final class FleetActionHandlers {
                 unseen(plans.action().orElseThrow(), body.planId().isPresent()));
     }
 
-    /** A caller who sends no plan ID may not have read the plan. */
+    /**
+     * The warnings to repeat for a caller who sent no plan ID, and so may not have read the plan.
+     */
     private static List<String> unseen(ActionPlan plan, boolean hasPlanId) {
         return hasPlanId ? List.of() : plan.warnings();
     }

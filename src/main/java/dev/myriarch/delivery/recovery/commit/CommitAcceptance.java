@@ -91,8 +91,8 @@ public record CommitAcceptance(
     }
 
     /**
-     * Where single commits are not known, as for a directory, a rollout belongs to its sync. A
-     * commit can move hosts into a fleet without being one of the fleet's own.
+     * The rollouts that deliver the commit, or that may deliver its move of hosts. Where single
+     * commits are not known, as for a directory, all rollouts of the commit's sync count.
      */
     private List<Rollout> bringing(AppliedCommit commit, List<Rollout> candidates) {
         OwnCommits own = OwnCommits.read(history, links, candidates);

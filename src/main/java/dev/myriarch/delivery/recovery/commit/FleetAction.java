@@ -34,7 +34,7 @@ public sealed interface FleetAction {
 
     /** An action that changes something. */
     sealed interface Change extends FleetAction {
-        /** Differs when the operator has to see the plan again. */
+        /** Identifies the plan. It changes when the operator has to review the plan again. */
         String id();
     }
 

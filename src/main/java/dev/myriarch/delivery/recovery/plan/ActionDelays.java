@@ -31,7 +31,7 @@ final class ActionDelays {
         return delays;
     }
 
-    /** A day's margin covers the time zones of all agents. */
+    /** Whether the freeze may be in effect now. A day's margin covers all time zones. */
     private static boolean isNear(RolloutPolicy.FreezeTime time, LocalDateTime now) {
         return switch (time) {
             case RolloutPolicy.FreezeTime.Period period ->

@@ -26,7 +26,7 @@ public record CommitDelta(
     /** How {@code git revert} begins a subject. */
     private static final String REVERT = "Revert \"";
 
-    /** Without each of these commits whose {@code git revert} is gained too, and that revert. */
+    /** Removes from the gains each of these commits together with its revert, if both are there. */
     CommitDelta withoutRevertedGains(List<FleetCommit> fixed) {
         List<FleetCommit> left = new ArrayList<>(gains);
         for (FleetCommit commit : fixed) {

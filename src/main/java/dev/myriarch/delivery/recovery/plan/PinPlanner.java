@@ -92,7 +92,8 @@ public record PinPlanner(ActionPlanner planner) {
                                 source.isEmpty()
                                         || reverted.isEmpty()
                                         || isFixed(commit, commits, stored, reverted.get(), isOver)
-                                        // Last, so that a timeout counts as not fixed.
+                                        // Check this last, so that after a timeout the commit
+                                        // counts as not fixed.
                                         || !isFixed(commit, commits, stored, source.get(), isOver))
                         .toList();
         List<FleetCommit> waiting = commits.from(to).to(active.revision()).gains();

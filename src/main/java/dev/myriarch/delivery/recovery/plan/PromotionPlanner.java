@@ -92,7 +92,10 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
                 .isPresent();
     }
 
-    /** The log has no revision for a hotfix until the leader has composed it. */
+    /**
+     * The commits that the fleet gains and loses. A hotfix's commits are added to the promoted
+     * revision here, because the log lacks the hotfix until the leader has composed it.
+     */
     private CommitDelta commits(Snapshot active, PromotionChoice choice, String target) {
         String fleet = choice.promotion().fleet();
         String base = choice.isHotfix() ? choice.promotion().promoted().revision() : target;
@@ -109,7 +112,9 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
                         : List.of());
     }
 
-    /** As the leader will have it, but without pins, which would hide the change. */
+    /**
+     * The assignment history after the promotion, but without pins, which would hide the change.
+     */
     private AssignmentHistory history(Snapshot then, PromotionChoice choice, String target) {
         AssignmentHistory stored = planner.context().revisions().before(then);
         return new AssignmentHistory(

@@ -35,8 +35,8 @@ final class ByteChanges {
         if (!seen.before().hasBytes() || !seen.after().hasBytes()) {
             return ByteChange.NONE;
         }
-        // Files that are sent again are no daily rate, and may all be in the report that is left
-        // out.
+        // Measure nothing if files are sent again. That one-time volume is no daily rate, and it
+        // may all be in the first report, which is skipped below.
         if (seen.scope().graph().changes().stream()
                 .anyMatch(each -> each.kind() == GraphChange.Kind.SENT_AGAIN)) {
             return ByteChange.NONE;
@@ -103,7 +103,10 @@ final class ByteChanges {
         return inputs;
     }
 
-    /** A listener's senders may have moved, so its fall is no saving even if it is declared. */
+    /**
+     * Whether the change declares less input at this receiver. A network listener never counts,
+     * because its senders may only have moved to another host.
+     */
     private static boolean isDeclaredReduction(
             Expectations declared, ChangeScope.Endpoint receiver) {
         ComponentSignal name = receiver.name();

@@ -195,7 +195,10 @@ final class ControlGroup {
                                 : Optional.empty());
     }
 
-    /** The same without bursts, from the agents that ran one configuration in both periods. */
+    /**
+     * The control group's median factor without bursts, from the agents that ran one configuration
+     * in both periods.
+     */
     Optional<Double> factorWithoutBursts(SeriesKey metric, Comparison.Deviation own) {
         return remembered(
                 List.of(

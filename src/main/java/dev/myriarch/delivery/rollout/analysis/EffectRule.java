@@ -38,7 +38,10 @@ final class EffectRule {
     /** Intervals after an agent's change in which a small step is put down to it. */
     private static final int ATTRIBUTED = 6;
 
-    /** Intervals for which those reports count in the hosts' sum; later the history merges them. */
+    /**
+     * Intervals after an agent's change in which it counts in a {@link StepSum}. Later, the flow
+     * history merges its first reports.
+     */
     private static final int SUMMED = 30;
 
     /** Hosts follow a change of the fleet's traffic unequally, so it explains this power of it. */
@@ -166,8 +169,8 @@ final class EffectRule {
     }
 
     /**
-     * Such a finding stays open until the range is corrected, because another mix of data can hide
-     * the same fault.
+     * This agent's open finding about a fall below the declared range. It stays open until the
+     * range is corrected, because another mix of data can hide the same fault.
      */
     private Optional<Subject> fallBelowRange(ExpectedStep expected) {
         if (round.isWatch()
@@ -217,8 +220,8 @@ final class EffectRule {
     }
 
     /**
-     * A fall of traffic that began with the change. {@link LevelRules} sees only the latest
-     * reports, so one burst would end it.
+     * Whether the finding is about a fall of traffic that began with the change. This rule tracks
+     * it, because {@link LevelRules} sees only the latest reports, so one burst would end it.
      */
     private boolean isLargeFall(CheckFinding finding, ExpectedStep expected) {
         if (round.isWatch()
@@ -227,7 +230,7 @@ final class EffectRule {
                 || !isWithin(ATTRIBUTED, finding.extent().since())) {
             return false;
         }
-        // No declaration ends a stop, so the return of the items has to.
+        // A finding that the items vanished ends when they return; no declaration can end it.
         if (finding.subject().equals(Subject.of(FindingCode.VANISHED, expected.name()))) {
             return seen.after()
                             .series(expected.metric())
@@ -271,7 +274,10 @@ final class EffectRule {
                         || expected.hasReturned(traffic, round.millis(Comparison.FALL)));
     }
 
-    /** The control group can explain a deviation, and never causes one. */
+    /**
+     * The traffic factors that the control group explains. The range always includes 1, so the
+     * group can excuse a deviation but never cause one.
+     */
     private Range traffic(ExpectedStep expected) {
         LevelStep step = expected.step();
         if (!step.isMeasured()
@@ -390,7 +396,7 @@ final class EffectRule {
                         seen.after().series(expected.metric()),
                         round.millis(1),
                         ATTRIBUTED);
-        // The reports of a required rise could be taken for bursts.
+        // Skip a receiver that is expected to rise: its reports could be mistaken for bursts.
         if (expected.factors().expected().low() > 1
                 || !step.isMeasured()
                 || !step.hasLasted()

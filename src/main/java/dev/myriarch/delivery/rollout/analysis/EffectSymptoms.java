@@ -66,7 +66,10 @@ record EffectSymptoms(
         return false;
     }
 
-    /** A range already has the room for unlike hosts, so the policy's limits do not add to it. */
+    /**
+     * Whether the series is within its declared range, if it has one. The policy's limits do not
+     * widen a range, which already allows for differences between hosts.
+     */
     private static boolean keepsRange(ExpectedStep expected, double latest) {
         Range declared = expected.factors().declared();
         return !expected.factors().isRange()
@@ -203,7 +206,10 @@ record EffectSymptoms(
         return all;
     }
 
-    /** An exporter follows a declared processor before it, so that entry is the one to correct. */
+    /**
+     * The series whose declaration the user should correct: a processor before this exporter that
+     * misses its declared factor, or else {@code shown} itself.
+     */
     private ExpectedStep cause(ExpectedStep shown, Symptom symptom) {
         boolean isFall = symptom.subject().code().isVolumeDrop();
         return steps.stream()
@@ -246,7 +252,10 @@ record EffectSymptoms(
                 .withEffect(new Measurement.Effect(expected.name().component(), worst));
     }
 
-    /** A fall below a range keeps its lowest factor, or a slow return of the share would end it. */
+    /**
+     * For a fall below a declared range, the lowest factor measured so far. With the latest factor,
+     * a slow recovery would end the finding.
+     */
     private double worst(ExpectedStep expected, Subject subject, double measured) {
         if (!expected.factors().isRange()
                 || expected.step().kind() != LevelStep.Kind.SHARE
@@ -271,7 +280,7 @@ record EffectSymptoms(
                                 : " at " + component.id());
     }
 
-    /** As the files have it, if the component has an entry of its own. */
+    /** The expected factor in words, as the component's own declaration has it if there is one. */
     private String due(ExpectedStep expected) {
         Range range =
                 seen.expectations()

@@ -58,7 +58,9 @@ record ExpectedStep(
                     neutral, neutral.times(own), neutral.times(own), isRequired, isRange);
         }
 
-        /** A range that includes no effect needs no agent to confirm it. */
+        /**
+         * Whether an agent must confirm the declared effect; not if its range includes "unchanged".
+         */
         boolean mustShow() {
             return isRequired
                     && !(isRange

@@ -174,7 +174,8 @@ final class ExpectedSteps {
     }
 
     /**
-     * A filter that has gained a condition passes on a larger share only of another mix of data.
+     * Lets a filter whose edit can only drop more pass a larger share, up to the policy's limit.
+     * Such a rise comes from another mix of data, not from the change.
      */
     private Factors allowingOtherMix(ComponentSignal filter, Factors own) {
         return own.isRange() && !own.mustShow() && seen.scope().known().onlyFewer().contains(filter)
@@ -263,7 +264,10 @@ final class ExpectedSteps {
         return feed.pathsAfter() > 1 ? all.including(1) : all;
     }
 
-    /** A filter that keeps its settings gets other items behind a range, so its share moves too. */
+    /**
+     * How far the unchanged filters have moved the volume. Behind a component with a declared range
+     * they get other items, so the share that they pass changes too.
+     */
     private Range ofUnchangedFilters(Feed feed) {
         return paths.processors().stream()
                 .filter(each ->

@@ -158,7 +158,10 @@ record LevelRules(RoundInput round, ControlGroup control) {
                         subject, Grade.PAUSE, text, seen.target().startedAt(), Optional.of(chart)));
     }
 
-    /** The exact factor of an exporter that stays includes the sources that it loses. */
+    /**
+     * Whether a declaration covers the loss of this source. An exporter's exact factor does,
+     * because it includes the sources that the exporter loses; a range does not.
+     */
     private static boolean isDeclared(
             Observation seen, ComponentSignal name, ComponentSignal source) {
         List<ComponentSignal> converters = removedConverters(seen, name, source);

@@ -383,7 +383,8 @@ record LossRules(RoundInput round, ControlGroup control) {
             effect = items + " refused";
         } else if (ErrorCause.rejectsItems(error)) {
             code = FindingCode.ITEMS_REJECTED;
-            // The collector samples its log, and one document can hold several data points.
+            // The count is a minimum: the collector samples its log, and one rejected document can
+            // hold several data points.
             effect = (problem.share() < 1 ? "at least " : "") + items + " rejected by the backend";
         } else {
             code = FindingCode.EXPORTS_FAIL;

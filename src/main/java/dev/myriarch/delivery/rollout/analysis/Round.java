@@ -288,7 +288,7 @@ final class Round {
                 judgement.symptoms().stream()
                         .filter(each -> each.isCertain() && !isAccepted(seen, each))
                         .toList();
-        // Too few agents may have lost items for a finding, and their loss is still no saving.
+        // Do not report lost items as a saving, even if too few agents lost them for a finding.
         if (certain.stream().anyMatch(each -> each.subject().code().isVolumeDrop())
                 && recovery.openFamilies().isEmpty()
                 && !summary.bytes().hasInputFallen()) {
@@ -369,7 +369,10 @@ final class Round {
                 : new Tally.Cohort(target.wave(), change, ahead.contains(target.agent()));
     }
 
-    /** Each agent's own figures count: the first of a wave says nothing about the worst. */
+    /**
+     * Whether an accepted finding covers this agent's own figures, which can be worse than those of
+     * the wave's first agent.
+     */
     private boolean isAccepted(Observation seen, Symptom symptom) {
         CheckFinding own =
                 Findings.of(
@@ -382,8 +385,9 @@ final class Round {
     }
 
     /**
-     * An undo needs no declaration. A fall that first shows after the rollout is still a
-     * regression, whereas a rise can take that long to differ from a burst.
+     * Accepts a symptom that follows from undoing an earlier change, which needs no declaration. A
+     * fall that first shows after the rollout is not accepted. A late rise is, because it can take
+     * that long to tell a rise from a burst.
      */
     private void acceptIfUndone(Observation seen, Symptom symptom) {
         if (symptom.grade() != Symptom.Grade.PAUSE

@@ -50,7 +50,7 @@ public record RoundInput(
                         : rules().maxIncreaseFactor());
     }
 
-    /** Where a declared direction ends. */
+    /** The policy's limits, which bound a declaration that gives only a direction. */
     Expectations.Range directionLimits() {
         return new Expectations.Range(limits().low(), limits().high());
     }

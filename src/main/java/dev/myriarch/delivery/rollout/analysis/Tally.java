@@ -47,7 +47,10 @@ final class Tally {
      */
     private final Map<String, Boolean> possiblyIdle = new HashMap<>();
 
-    /** What one agent is enough for: a processor's own counts show that it leaves its range. */
+    /**
+     * The findings that one agent is enough to raise, because a processor's own counts are below
+     * its declared range.
+     */
     private final Set<Key> belowRange = new HashSet<>();
 
     private final NoisySteps noisy = new NoisySteps();
@@ -205,7 +208,8 @@ final class Tally {
     }
 
     /**
-     * What enough agents of a cohort show; fewer are hosts with troubles of their own.
+     * The findings that enough agents of a cohort show. A symptom on fewer agents counts as a
+     * problem of those hosts.
      *
      * @param open the families of the open findings, which one agent is enough to continue
      */

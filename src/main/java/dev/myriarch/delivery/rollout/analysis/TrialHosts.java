@@ -368,7 +368,11 @@ record TrialHosts(
                 .toList();
     }
 
-    /** The agents that have failed may be those with traffic. The tally lacks earlier targets. */
+    /**
+     * Whether the part only lacks traffic that it is declared not to need. False once an agent has
+     * failed, which may be the one with traffic. For earlier targets, which the tally lacks, the
+     * last round's result counts.
+     */
     private boolean isIdleAsDeclared(
             String change,
             String part,

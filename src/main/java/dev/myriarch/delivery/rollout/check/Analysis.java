@@ -210,7 +210,7 @@ public record Analysis(
     }
 
     /**
-     * With these accepted findings, in place of the pauses and narrower acceptances that they
+     * Adds accepted findings, which replace the pausing findings and narrower acceptances that they
      * cover.
      */
     public Analysis accepting(List<CheckFinding> accepted) {

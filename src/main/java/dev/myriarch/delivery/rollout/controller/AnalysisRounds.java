@@ -92,7 +92,7 @@ public final class AnalysisRounds {
         return availability.get();
     }
 
-    /** These are analyzed however long ago they completed, until the next call. */
+    /** Keeps analyzing these rollouts until the next call, however long ago they completed. */
     public void prolong(Set<RolloutId> next) {
         soaking = Set.copyOf(next);
     }

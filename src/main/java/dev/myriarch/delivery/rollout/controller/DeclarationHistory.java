@@ -36,7 +36,7 @@ public final class DeclarationHistory {
     /** The newest first; empty if its files are gone. */
     private final List<Supplier<Optional<Earlier>>> earlier;
 
-    /** The same for the revisions of each fleet that this one waits for. */
+    /** For each upstream fleet, its revisions, the newest first. */
     private final List<List<Supplier<Optional<Earlier>>>> upstream;
 
     public record Sources(
@@ -68,7 +68,7 @@ public final class DeclarationHistory {
                         .toList();
     }
 
-    /** This fleet as the revisions of another one declare it. */
+    /** This fleet's source and declarations in each revision that the other fleet has had. */
     private List<Supplier<Optional<Earlier>>> revisionsOf(FleetRevisions other) {
         return other.entries().reversed().stream()
                 .<Supplier<Optional<Earlier>>>map(entry ->

@@ -33,7 +33,10 @@ import java.util.stream.Collectors;
 public record JoinedTargets(List<RolloutTarget> targets, Map<ConfigHash, RenderedConfig> previous) {
     public static final JoinedTargets NONE = new JoinedTargets(List.of(), Map.of());
 
-    /** None for a revert, whose rollback would give the reverted change to further agents. */
+    /**
+     * Finds no targets for a revert, whose rollback would give the reverted change to further
+     * agents.
+     */
     public static JoinedTargets find(JoinedAgents agents, Snapshot active, Rollout rollout) {
         if (rollout.change().kind() != RolloutKind.CONFIG
                 || rollout.purpose() != RolloutPurpose.CHANGE) {

@@ -61,7 +61,9 @@ record MovedTargets(MovedAgents moved, Snapshot active, FleetView view) {
         return moved.isAnyAmong(active, view.fleet(), previous, isUnderWay);
     }
 
-    /** A plan that adds targets also sets the progress, which stores the annotations. */
+    /**
+     * Adds the flag to the write that sets the progress, which every plan that adds targets has.
+     */
     private static RolloutChange flaggedStep(RolloutChange step) {
         return step instanceof RolloutChange.SetProgress set
                 ? new RolloutChange.SetProgress(

@@ -91,7 +91,10 @@ public record PauseGuard(RolloutStore rollouts, Function<ConfigHash, Optional<by
                 .toList();
     }
 
-    /** If no configuration can be compared, the operator decides. */
+    /**
+     * Whether any agent would still get the paused change. Also true if nothing can be compared, so
+     * that the rollout pauses and the operator decides.
+     */
     private boolean keepsAny(RolloutKind kind, List<Comparison> comparisons) {
         boolean hasCompared = false;
         for (Comparison each : comparisons) {
@@ -104,7 +107,10 @@ public record PauseGuard(RolloutStore rollouts, Function<ConfigHash, Optional<by
         return !hasCompared;
     }
 
-    /** All pods of a fleet may have been replaced since the pause. */
+    /**
+     * Whether the new rollout gives the paused change to any agent that lacks it. The two rollouts
+     * may have no agent in common, as when all pods were replaced since the pause.
+     */
     private boolean reachesOtherAgents(
             OperatorPause pause, RolloutKind kind, Map<AgentId, Refs> targets) {
         return rollouts.changes(pause.origin(), 1, 0).items().stream()

@@ -64,7 +64,7 @@ public final class RolloutExpectations implements AnalysisSource.Intents {
         this.rollout = rollout;
     }
 
-    /** For the targets that have started and a few others, because each needs some renderings. */
+    /** Covers only the started targets and a few others, because each costs several renderings. */
     @Override
     public Map<Configs, Expectations> of(List<AnalyzedTarget> targets) {
         Optional<Snapshot> latest = active.get();

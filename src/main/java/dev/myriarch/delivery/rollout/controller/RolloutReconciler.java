@@ -83,7 +83,7 @@ final class RolloutReconciler {
     /**
      * @param awaitsPlan whether a rollout is left alone, because the planner is about to end it
      * @param updateFreezes stores edited freezes, and says whether the view is outdated
-     * @param write says false when somebody else was faster
+     * @param write returns false if a concurrent write came first
      */
     RolloutReconciler(
             RolloutViews views,
@@ -237,8 +237,8 @@ final class RolloutReconciler {
     }
 
     /**
-     * Once for each rollback: the search reads the whole fleet, and no agent joins with the change
-     * any more.
+     * Adds the {@link JoinedTargets} to a rollback, and returns whether there are any. It searches
+     * only once: that reads the whole fleet, and agents that join later do not get the change.
      */
     private boolean addsJoinedTargets(Rollout rollout) {
         if (rollout.state().status() != RolloutStatus.ROLLING_BACK

@@ -549,8 +549,9 @@ public final class RolloutRunner {
     }
 
     /**
-     * The next plan supersedes such a rollout. A tick before that would cancel the targets of the
-     * agents that have moved, and complete the rollout without their bake time.
+     * Whether the rollout's fleet was deleted or renamed. The rollout must then wait for the next
+     * plan to supersede it: a tick would cancel the moved agents' targets, and complete the rollout
+     * without their bake time.
      */
     private boolean hasLostItsFleet(Rollout rollout) {
         return rollout.change().kind() == RolloutKind.CONFIG

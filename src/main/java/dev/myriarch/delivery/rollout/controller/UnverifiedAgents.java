@@ -39,8 +39,8 @@ record UnverifiedAgents(RolloutRunner.Stores stores) {
     }
 
     /**
-     * Also a target that had succeeded before the checks of its wave, so that the new rollout
-     * compares with the configuration from before the change, and can roll back to it.
+     * Treats the target as cancelled, even if it succeeded before its wave's checks ran. The new
+     * rollout then compares with the configuration from before the change, and can roll back to it.
      */
     private static LatestTarget cancelled(LatestTarget latest, Instant now) {
         RolloutTarget target = latest.target();

@@ -65,8 +65,9 @@ public final class BacklogRules {
     }
 
     /**
-     * Both references are equal when the agent loses a change that has not succeeded on it. Nobody
-     * has asked for that in a withdrawal, whose cause may be the outage that filled the queue.
+     * Whether a commit takes back a change that has not succeeded on the agent; both references are
+     * then equal. A withdrawn promotion does not count: no user requested it, and its cause may be
+     * the outage that filled the queue.
      */
     private static boolean isGitRevert(RolloutTarget.Refs refs, Value.Mapping annotations) {
         return refs.from().equals(refs.to()) && !RolloutFlag.WITHDRAWAL.isIn(annotations);

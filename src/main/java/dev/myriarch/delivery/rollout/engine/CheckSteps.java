@@ -36,7 +36,10 @@ public final class CheckSteps {
 
     private CheckSteps() {}
 
-    /** Before the first agent of a wave is changed. A later wave's pipeline check covers it too. */
+    /**
+     * Records the wave's baseline before its first agent changes, if the wave has checks or a later
+     * wave has a pipeline check, which covers this wave too.
+     */
     static void prepare(RolloutDraft draft) {
         boolean isCheckedLater =
                 draft.context().policy().waves().stream()
@@ -106,7 +109,9 @@ public final class CheckSteps {
         return policy.waves().get(wave).checks();
     }
 
-    /** An answer that nobody waits for any more changes nothing: somebody else has asked too. */
+    /**
+     * Applies a check's result. Ignores one that is no longer awaited, as after a duplicate query.
+     */
     static Decision decide(RolloutView view, CheckAnswered answer, Instant now) {
         RolloutDraft draft = new RolloutDraft(view, now);
         Optional<CheckState> asked = awaited(draft, answer);
@@ -210,7 +215,7 @@ public final class CheckSteps {
     }
 
     /**
-     * An operator goes on without them.
+     * Marks the {@link #stuck} checks as overridden by an operator.
      *
      * @param reason may be empty
      */
@@ -257,7 +262,10 @@ public final class CheckSteps {
                 index -> draft.waves().get(index).status());
     }
 
-    /** The same in a stored rollout. Targets of later waves do not start. */
+    /**
+     * The first earlier wave with checks that an operator has reopened. While there is one, targets
+     * of later waves do not start.
+     */
     public static OptionalInt reopened(Rollout rollout, PolicySnapshot policy) {
         return reopened(
                 policy,

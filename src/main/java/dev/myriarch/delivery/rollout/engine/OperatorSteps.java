@@ -108,7 +108,10 @@ public final class OperatorSteps {
         return request.reason().isBlank() ? done : done + ": " + request.reason();
     }
 
-    /** The status keeps the cause of the server's pause, except findings, which can end. */
+    /**
+     * Pauses for an operator. If the server has paused the rollout already, its reason is appended,
+     * unless it is about findings, which can end during the pause.
+     */
     private static void pause(RolloutDraft draft, String text) {
         Rollout rollout = draft.context().rollout();
         if (draft.status() == RolloutStatus.PAUSED && !AnalysisSteps.isPausedForFindings(rollout)) {
@@ -205,7 +208,7 @@ public final class OperatorSteps {
         RollbackPass.begin(draft, text("rolled back", request));
     }
 
-    /** False when there is none that still is to have what the rollout brings. */
+    /** Returns false if there is neither a target nor a failed wave check to retry. */
     private static boolean retry(RolloutDraft draft, Retry retry, Requested request) {
         List<AgentId> again = retry.agents();
         if (again.isEmpty() && !draft.context().rollout().hasFailedCheck()) {

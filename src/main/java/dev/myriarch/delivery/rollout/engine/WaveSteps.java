@@ -9,7 +9,7 @@ import dev.myriarch.lib.base.Plural;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** From wave to wave: the next one begins when nothing is open in those before it. */
+/** Advances a rollout through its waves. A wave starts when the earlier ones have finished. */
 public final class WaveSteps {
     private WaveSteps() {}
 

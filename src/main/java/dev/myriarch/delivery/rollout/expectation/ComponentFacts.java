@@ -87,8 +87,8 @@ public final class ComponentFacts {
     }
 
     /**
-     * The own facts of all members. The order counts only among the processors that the other
-     * configuration has too, so adding one changes no fact about its neighbors.
+     * The facts about every component in a pipeline. The order counts only among the processors
+     * that the other configuration has too, so adding one changes no fact about its neighbors.
      */
     Set<List<?>> all(ComponentFacts other) {
         Set<List<?>> facts = new HashSet<>();

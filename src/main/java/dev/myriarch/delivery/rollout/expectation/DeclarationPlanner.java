@@ -30,7 +30,10 @@ import java.util.stream.Stream;
 public final class DeclarationPlanner {
     private final Map<String, Set<DeclaredEffect>> effects = new TreeMap<>();
 
-    /** Empty where the configurations do not show the effect, or the fleet's agents disagree. */
+    /**
+     * The proposed factors. A value is empty where the configurations do not show the effect, or
+     * the fleet's agents disagree.
+     */
     private final Map<Subject, Optional<Bounds>> factors = new LinkedHashMap<>();
 
     private final Map<String, List<Drop>> drops = new HashMap<>();

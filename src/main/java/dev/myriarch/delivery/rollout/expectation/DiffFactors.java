@@ -93,7 +93,8 @@ public final class DiffFactors {
     }
 
     /**
-     * A new receiver may take over files of this one, and a new filter may replace a removed one.
+     * Whether items may only move to another component: a new receiver may take over this one's
+     * files, and a new filter may replace a removed one.
      */
     private static boolean mayMoveItems(ConfigChange change, ComponentSignal key) {
         ConfigChange adding =
@@ -152,7 +153,8 @@ public final class DiffFactors {
         }
         if (logPercentage(next).isPresent()
                 && (!before.has(key) || withoutPercentage(old).equals(withoutPercentage(next)))) {
-            // It keeps all warnings and errors, and a host may have nothing else.
+            // The range includes 1: sample-logs keeps warnings and errors, which may be all of a
+            // host's logs.
             return ratio(logPercentage(next), before.has(key) ? logPercentage(old) : all)
                     .map(each -> spanning(List.of(each, 1.0)));
         }

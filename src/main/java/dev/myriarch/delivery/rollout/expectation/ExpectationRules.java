@@ -39,9 +39,9 @@ public final class ExpectationRules {
                 isRevert || missed.stream().anyMatch(each -> each.hash().equals(change.to()));
         List<Supplier<RenderedRevision>> older = history.subList(newer.size(), history.size());
         if (older.isEmpty()) {
-            // The agent may come from another fleet. That this one runs the new configuration says
-            // nothing about what the agent loses, and neither do the declarations that it has
-            // completed.
+            // No known revision renders the agent's old configuration, so it may come from another
+            // fleet. This fleet's completed rollouts and declarations say nothing about what it
+            // loses.
             List<Declaration> open =
                     isRevert
                             ? declared
@@ -192,7 +192,8 @@ public final class ExpectationRules {
     }
 
     /**
-     * A processor needs no declaration to return, so only a revision between shows its removal.
+     * Finds a processor that one revision removed as declared, and a later one added again. Adding
+     * it needs no declaration, so only the revisions in between show this.
      *
      * @return the removal for each signal in which the processor is back
      */

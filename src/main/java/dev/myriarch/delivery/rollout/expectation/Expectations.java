@@ -86,7 +86,7 @@ public record Expectations(
         return new Expectations(required, possible, undone, reverted, true);
     }
 
-    /** Without a policy, a direction ends at zero or has no end. */
+    /** The declared factor without a policy's limits: a direction reaches to zero or infinity. */
     public Optional<Range> factor(ComponentSignal key) {
         return factor(key, Range.UNLIMITED);
     }
@@ -103,14 +103,18 @@ public record Expectations(
                 Stream.concat(
                         factors(possible, key, limits),
                         factors(undone, key, limits).map(Range::inverse));
-        // On its own, a reverted factor would give an undeclared filter a range to hide in.
+        // Apply reverted factors only beside a declared one. Alone, they would excuse the effect of
+        // an undeclared filter.
         if (declares(key, DeclaredEffect.Type.FACTOR)) {
             certain = Stream.concat(certain, factors(reverted, key, limits).map(Range::inverse));
         }
         return Stream.concat(certain, uncertain.map(Range::orNoEffect)).reduce(Range::times);
     }
 
-    /** A direction counts once, so that several of them do not move the policy's limit. */
+    /**
+     * The declared factors. A repeated direction counts once, or it would multiply the policy's
+     * limit.
+     */
     private static Stream<Range> factors(List<Declaration> all, ComponentSignal key, Range limits) {
         List<Bounds> declared =
                 effects(all)
@@ -162,7 +166,10 @@ public record Expectations(
                                                 && each.type() == DeclaredEffect.Type.REMOVED));
     }
 
-    /** For a finding. It gives no advice, because the next step is shown beside it. */
+    /**
+     * The clause of a finding that names the declaration matching the measurement. It gives no
+     * advice, because the next step is shown beside the finding.
+     */
     public String matchingDeclaration(DeclaredEffect measured) {
         return MATCHING
                 + correction(measured)
@@ -207,7 +214,7 @@ public record Expectations(
         return MATCHING + verb + DeclaredEffect.of(key.component(), signal, wanted).yaml();
     }
 
-    /** An entry without a signal is required once for each signal that the change touches. */
+    /** Whether the entry is required for several signals, as one that names no signal can be. */
     private boolean hasOtherSignal(Declaration entry) {
         return Stream.of(FlowSignal.values())
                         .map(entry::withSignal)
@@ -216,7 +223,7 @@ public record Expectations(
                 > 1;
     }
 
-    /** For the plan of a branch, which has no next step. */
+    /** Tells the author how to declare the effect, in the plan of a branch. */
     String advice(DeclaredEffect derived) {
         return "if that is intended, "
                 + correction(derived)
@@ -226,7 +233,10 @@ public record Expectations(
                                 "commit a Change that expects " + withoutReverted(derived).yaml());
     }
 
-    /** A measured factor includes the end of the reverted ones, and a declared factor does not. */
+    /**
+     * Converts a measured factor to the one to declare, by taking out the effect of reverting
+     * earlier changes.
+     */
     private DeclaredEffect withoutReverted(DeclaredEffect measured) {
         double ended =
                 effects(reverted)

@@ -27,7 +27,7 @@ public final class SampleRange {
         if (falls != rises && large.stream().allMatch(each -> each.before == each.after)) {
             return falls ? Bounds.FEWER : Bounds.MORE;
         }
-        // A small sample adds its direction, and no size.
+        // Small samples decide only on which sides of 1 the range lies; large ones set its width.
         double low = falls ? Math.nextDown(1.0) : 1;
         double high = rises ? Math.nextUp(1.0) : 1;
         for (Counts each : large) {

@@ -101,7 +101,10 @@ public final class UndoRule {
         return List.of();
     }
 
-    /** Without exporters that stay, whose volume the other revisions can alter too. */
+    /**
+     * The components that only this step of the whole change alters. An exporter counts only if it
+     * is added or removed, because the other revisions can alter its volume too.
+     */
     private static Stream<ComponentSignal> changedOnlyBy(ConfigChange step, ConfigChange whole) {
         return Stream.concat(step.before().components(), step.after().components())
                 .filter(key -> !isExporter(key) || step.before().has(key) != step.after().has(key))
@@ -127,7 +130,8 @@ public final class UndoRule {
         if (gained.isEmpty() && lost.isEmpty()) {
             return false;
         }
-        // The inverse of a fix restores values that this fleet has never run without a failure.
+        // Reverting a fix is no undo: the fleet must have run the restored values without a
+        // failure.
         boolean restoresGoodValues =
                 good(own)
                         .map(each -> each.config().all(change.before()))

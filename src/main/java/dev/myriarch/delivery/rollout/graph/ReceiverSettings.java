@@ -61,7 +61,7 @@ public final class ReceiverSettings {
         return leaves;
     }
 
-    /** An attribute can have any name, also that of a setting. */
+    /** Ignores the keys below {@link #LABELS}, where an attribute can be named like a setting. */
     private static boolean isTransport(String path) {
         return Stream.of(path.split("::", -1))
                 .takeWhile(each -> !LABELS.contains(each))

@@ -124,7 +124,10 @@ final class MarkTransitions {
         return fleet.withMarks(next.stream().filter(each -> !dropped.contains(each)).toList());
     }
 
-    /** For a false alarm. Unlike an end, this claims no evidence, and the check can fail again. */
+    /**
+     * Deletes a mark that was a false alarm. Unlike ending the mark, this records no evidence of a
+     * recovery, and the check can fail again.
+     */
     static FleetRevisions without(FleetRevisions fleet, Mark mark) {
         return fleet.withMarks(
                 fleet.marks().stream().filter(each -> !each.id().equals(mark.id())).toList());

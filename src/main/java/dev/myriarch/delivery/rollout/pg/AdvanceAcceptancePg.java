@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /** Stores each finding as a shared value, under its fleet and commit. Thread-safe. */
 public final class AdvanceAcceptancePg implements AdvanceAcceptance {
-    /** A commit that reaches the fleet even later pauses there. */
+    /** After this time the acceptance expires, and the finding pauses the rollout as usual. */
     private static final Duration LIFETIME = Duration.ofDays(30);
 
     private static final int MAX_PER_FLEET = 1_000;
@@ -79,7 +79,7 @@ public final class AdvanceAcceptancePg implements AdvanceAcceptance {
                 });
     }
 
-    /** Without the text and the hosts, which belong to another fleet. */
+    /** Encodes the finding without its text and hosts, which belong to another fleet. */
     private static byte[] stored(CheckFinding finding, String by, Instant now) {
         var copy =
                 new CheckFinding(

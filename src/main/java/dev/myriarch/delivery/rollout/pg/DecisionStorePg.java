@@ -50,8 +50,8 @@ public final class DecisionStorePg implements DecisionStore {
             """;
 
     /**
-     * Agents repeat what they said last: of a configuration that is tried again, a failure counts
-     * once the agent was offered it again.
+     * Agents repeat their last status. So when the same configuration is retried, a failure counts
+     * only after the server has sent the configuration again.
      */
     private static final String OFFER =
             """

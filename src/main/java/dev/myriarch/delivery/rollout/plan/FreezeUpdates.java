@@ -37,7 +37,10 @@ public final class FreezeUpdates {
                 .filter(freezes -> !freezes.equals(view.policy().gates().freezes()));
     }
 
-    /** The database replaces these characters, so the stored name would differ for ever. */
+    /**
+     * Replaces the characters that the database would replace. Otherwise the stored name would
+     * never equal the one in Git, and the freeze would always look edited.
+     */
     private static Freeze storable(Freeze freeze) {
         return new Freeze(freeze.name().replaceAll("[\\x00\\p{Cs}]", "\uFFFD"), freeze.time());
     }

@@ -51,7 +51,7 @@ final class UnjudgedAgents {
                 .toList();
     }
 
-    /** An agent may have been assigned something else since the set was read. */
+    /** Checks the assignment too, because it may have changed since {@code unverified} was read. */
     static boolean isAmong(FleetView view, Candidate candidate, Set<AgentId> unverified) {
         return unverified.contains(candidate.agent().id()) && hasAssigned(view, candidate.agent());
     }

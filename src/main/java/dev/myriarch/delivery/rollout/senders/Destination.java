@@ -26,7 +26,7 @@ public record Destination(String host, int port) {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{((?:env:)?\\w{1,100}+)(?:}|:-)");
 
-    /** Has no place for credentials, a path or a default value. */
+    /** An endpoint that is safe to show: one variable, without credentials, a path or a default. */
     private static final Pattern ONLY_VARIABLE =
             Pattern.compile("(?:https?://)?\\$\\{(?:env:)?\\w{1,100}+}(?::\\d{1,5})?");
 

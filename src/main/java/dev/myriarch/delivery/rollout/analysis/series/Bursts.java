@@ -25,7 +25,7 @@ public final class Bursts {
         return hasIdleReports(baseline) ? series : atMost(series, FACTOR * quartile(baseline, 1));
     }
 
-    /** The high reports of a job or scrape are no bursts. */
+    /** Detects intermittent traffic, as from a job or a scrape, whose peaks are not bursts. */
     private static boolean hasIdleReports(Series baseline) {
         return baseline.isEmpty() || baseline.longestAtMost(0) > 0;
     }

@@ -114,8 +114,9 @@ public record LevelStep(Kind kind, Series before, Series after, double noise, bo
     }
 
     /**
-     * One earlier lull is left out. Repeated ones are the variation of bursty traffic, of which a
-     * few high reports would overstate the level and hide the noise.
+     * The part of the baseline to compare with: usually the reports since the last lull. Bursty
+     * traffic with repeated lulls keeps them, because its few high reports would overstate the
+     * level and hide the noise.
      */
     private static Series trafficHistory(Series baseline, long interval) {
         Series all = baseline.last(HISTORY * interval);

@@ -22,15 +22,13 @@ public record StepSum(
         Range expected,
         double control,
         double squaredMargin) {
-    /**
-     * A host counts as no further from its expected level, so that it cannot outweigh the others.
-     */
+    /** Clamps a host's deviation from its expected level, so that it cannot outweigh the others. */
     private static final Range MAX_DEVIATION = new Range(0.5, 2);
 
     /** Hosts have a part of their noise in common, so more hosts than this do not reduce it. */
     private static final double MAX_INDEPENDENT = 9;
 
-    /** Of all reports after the change, of the first, and of the last. */
+    /** The factors of all reports after the change, of the first report, and of the last. */
     public record Factors(double all, double first, double last) {}
 
     /**
@@ -99,7 +97,10 @@ public record StepSum(
         return factors.all / due();
     }
 
-    /** The control group can explain a deviation, and never causes one. */
+    /**
+     * The expected factor closest to the measured one. The control group only widens the expected
+     * range, so it can excuse a deviation but never cause one.
+     */
     private double due() {
         return expected.times(Range.ONE.including(control / hosts)).closestTo(factors.all);
     }
