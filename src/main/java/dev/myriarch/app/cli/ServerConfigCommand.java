@@ -39,7 +39,7 @@ public final class ServerConfigCommand {
         return new ConfigLoader(Mode.PRODUCTION, System.getenv());
     }
 
-    /** The checks of a start, for a pipeline. */
+    /** Validates the settings as the server does at its start, for use in CI. */
     @Command(
             name = "validate",
             description = "Runs the same checks as serve and lists every problem.",

@@ -96,8 +96,9 @@ final class SettingsDatabase {
     }
 
     /**
-     * Prefers the file from which systemd loads the credential. The copy exists only while the
-     * service runs, and still names the old database after the file was changed for a restore.
+     * Prefers the DSN file in the settings directory to systemd's copy of it. The copy exists only
+     * while the service runs, and still names the old database after the file was changed for a
+     * restore.
      */
     private static DatabaseConfig withStoredDsn(DatabaseConfig database, Path settings) {
         SettingsDirectory directory =

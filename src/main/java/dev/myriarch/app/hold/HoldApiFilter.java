@@ -51,7 +51,7 @@ public final class HoldApiFilter implements ApiFilter {
 
     @Override
     public ApiResponse filter(ApiRequest request, ApiHandler next) throws IOException {
-        // Read first: the review that ends the hold may revoke a caller who was just authenticated.
+        // Read the hold before authenticating: the review that ends it may revoke the caller.
         Optional<RestoreHold> before = monitor.current();
         if (request.route().isOpen()) {
             if (before.isPresent() && !isAllowed(request)) {
@@ -76,7 +76,7 @@ public final class HoldApiFilter implements ApiFilter {
 
     private static boolean isAllowed(ApiRequest request) {
         Operation operation = Objects.requireNonNull(BY_ID.get(request.route().operationId()));
-        // The backup's signing key may have been retired.
+        // Sign nothing during a hold, because the backup's signing key may have been retired.
         boolean signs =
                 operation == Operation.GET_ROLLOUT_EVIDENCE
                         || request.queries("signed").stream()

@@ -41,7 +41,8 @@ public final class HoldCapability {
             Runnable disconnectAgents, Runnable reload, Consumer<RestoreHold> notification) {}
 
     /**
-     * Stores a hold at once, because the replica's first heartbeat closes the gap that shows one.
+     * Checks for a restore and stores the hold at once. The replica's first heartbeat would erase
+     * the gap in heartbeats that reveals a restore.
      *
      * @param directory that outlasts the process
      */
@@ -78,7 +79,7 @@ public final class HoldCapability {
         try {
             monitor.poll(effects.reload());
         } finally {
-            // Also if the database is read-only, and the hold cannot be stored.
+            // Enforce the hold even if storing it failed, as on a read-only database.
             monitor.current().ifPresentOrElse(hold -> enforce(hold, effects), this::proceed);
         }
     }
@@ -90,7 +91,7 @@ public final class HoldCapability {
         if (reportedAt.filter(last -> now.isBefore(last.plus(REMINDER_INTERVAL))).isEmpty()) {
             reportedAt = Optional.of(now);
             LOG.log(Level.WARNING, hold.message());
-            // Only the stored hold has the same time on all replicas.
+            // Notify of the stored hold, because only its start time is the same on all replicas.
             new RestoreStatePg(core.database()).read().stored().ifPresent(effects.notification());
         }
     }

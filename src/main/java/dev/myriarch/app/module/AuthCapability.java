@@ -47,7 +47,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Knows people, programs and agents by their credentials. */
+/** Authenticates users, API clients and agents. */
 public final class AuthCapability implements Capability {
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
     private static final Duration USAGE_FLUSH = Duration.ofSeconds(5);

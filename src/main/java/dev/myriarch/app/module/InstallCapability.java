@@ -50,7 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** New hosts get what they install from the server, and people the command for them. */
+/** Serves installers to new hosts, and install commands to users. */
 public final class InstallCapability implements Capability {
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
     private static final Duration INTERVAL = Duration.ofMinutes(10);

@@ -41,7 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Tells people what happens: at once where somebody says so, and by looking where nobody does. */
+/** Sends notifications of events, and polls for the problems that cause no event. */
 public final class NotificationsCapability implements Capability {
     private static final Duration LOOK = Duration.ofSeconds(30);
 

@@ -11,8 +11,8 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
 /**
- * One line for people: time in UTC, level, component, message, and in brackets what the work was
- * about; a stack trace below it. The replica is left out: a person looks at one.
+ * Formats a log entry as one line: time in UTC, level, component, message, and the log context in
+ * brackets. A stack trace follows below it. The line does not name the replica.
  */
 public final class TextLogFormatter extends Formatter {
     private static final DateTimeFormatter TIME =

@@ -16,10 +16,10 @@ public sealed interface AccessChange {
     /** The time of the change's audit event. */
     Instant at();
 
-    /** The enrollment tokens that ended with it have their own records. */
+    /** Enrollment tokens that ended with the API token are logged separately. */
     record ApiTokenRevoked(Instant at, UUID id) implements AccessChange {}
 
-    /** Also for a decommissioned one. */
+    /** An agent was revoked or decommissioned. */
     record AgentRevoked(Instant at, AgentId id) implements AccessChange {}
 
     /**

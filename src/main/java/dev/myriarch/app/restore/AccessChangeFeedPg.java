@@ -44,7 +44,7 @@ final class AccessChangeFeedPg {
         this.clock = clock;
     }
 
-    /** Those since the last call that succeeded. */
+    /** Returns the changes since the last call that succeeded. */
     List<AccessChange> next(Instant now) {
         Instant since = lastRead.map(last -> last.minus(OVERLAP)).orElse(now.minus(LOOK_BACK));
         List<Event> events =

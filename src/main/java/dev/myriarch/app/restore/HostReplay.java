@@ -63,7 +63,10 @@ record HostReplay(Database transaction, Instant now, ReviewReport report) {
         }
     }
 
-    /** An agent that shares a token has no credential of its own whose revocation would end it. */
+    /**
+     * Revokes an agent by its ID, because an agent that connects with a shared token has no
+     * credential of its own to revoke.
+     */
     private void revokeAgain(AccessChange.AgentRevoked agent) {
         RestoredAccessPg access = new RestoredAccessPg(transaction);
         if (access.isRevocationLost(agent.id(), agent.at())) {
@@ -98,9 +101,10 @@ record HostReplay(Database transaction, Instant now, ReviewReport report) {
     }
 
     /**
-     * Viewers can read an agent's ID, but not its credential's fingerprint. So an unverified record
-     * always ends the credential, and ends the host only if the backup links the two. Otherwise
-     * that host is only left out of an admission in bulk.
+     * Checks unsigned log records against the backup. A viewer could forge one with an agent's ID,
+     * but cannot read a credential's fingerprint. So a record always revokes the credential, but
+     * revokes the host only if the backup links the two. Otherwise the host is only excluded from
+     * bulk admission.
      */
     private List<LoggedRevocation> corroborate(RevocationLog log) {
         RestoredAccessPg access = new RestoredAccessPg(transaction);

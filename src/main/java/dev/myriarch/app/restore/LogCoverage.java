@@ -87,7 +87,7 @@ public record LogCoverage(List<Period> covered, List<Period> gaps) {
                 : Optional.of("records are missing from " + gaps.getLast().text());
     }
 
-    /** Says so if the first record is too long after the backup, as in the log of a newer pod. */
+    /** Describes the gap if the log starts too long after the backup, as a newer pod's log does. */
     Optional<String> lateStart(Instant backup) {
         Instant due = backup.plus(RevocationLogger.CHECKPOINT_INTERVAL).plusSeconds(60);
         return covered.stream()

@@ -17,7 +17,7 @@ import java.util.zip.GZIPInputStream;
  * Reads the lines of an exported log: plain or gzip, in UTF-8 or, as PowerShell saves it, UTF-16.
  */
 final class LogFile {
-    /** By this much, the parts of a long line overlap. */
+    /** The parts of a long line overlap by this length, so each message is whole in one part. */
     static final int MAX_MESSAGE_LENGTH = 1 << 13;
 
     private static final int MAX_LINE_LENGTH = 1 << 20;
@@ -75,7 +75,7 @@ final class LogFile {
                 if (line.length() == MAX_LINE_LENGTH) {
                     String overlap = line.substring(MAX_LINE_LENGTH - MAX_MESSAGE_LENGTH);
                     emit(line, lines);
-                    // With this start, the rest cannot pass for a whole record.
+                    // The prefix keeps the rest of the line from being parsed as a whole record.
                     line.append("> ").append(overlap);
                 }
             }

@@ -28,7 +28,7 @@ public final class OldRequests {
 
     private OldRequests() {}
 
-    /** Returns since when changes are stopped. */
+    /** Fails unless read-only mode is on, and returns when it was turned on. */
     public static Instant requireStopped(Database open) {
         ReadOnly stopped = new ReadOnlyStorePg(open, InstantSource.system()).read();
         if (!stopped.enabled()) {

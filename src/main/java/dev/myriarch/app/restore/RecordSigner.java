@@ -32,7 +32,8 @@ final class RecordSigner {
     record Position(String process, long number, Instant at) {}
 
     RecordSigner(byte[] secret) {
-        // The secret is the data here, because the redactor shows HMACs of users' text under it.
+        // Use the secret as the HMAC's data and not as its key: the redactor shows HMACs of users'
+        // text under that key, which could reveal the derived key.
         key = HmacSha256.withKey(bytes("myriarch revocation log")).doFinal(secret);
     }
 

@@ -100,7 +100,10 @@ public final class RestoreReview {
         });
     }
 
-    /** The review without its precautions: it repeats only what the log has. */
+    /**
+     * Applies the revocations and key rotations in the log, without the further precautions of
+     * {@link #review}.
+     */
     public ReviewReport requireAdmission(RevocationLog log) {
         return run((transaction, report) -> {
             Instant now = clock.instant();
@@ -142,7 +145,8 @@ public final class RestoreReview {
     }
 
     /**
-     * A stop that is in the backup must start anew: {@code drop-old-offers} awaits a sync after it.
+     * Turns on read-only mode. If the backup has it on already, this resets its start time, because
+     * {@code drop-old-offers} waits for a sync after that time.
      */
     private void stopChanges(Database transaction, Instant now) {
         ReadOnlyStorePg stop = new ReadOnlyStorePg(transaction, clock);

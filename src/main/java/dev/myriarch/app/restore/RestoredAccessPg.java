@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 
 /** Who has access according to a restored database. Works in the caller's transaction. */
 final class RestoredAccessPg {
-    /** An event from before the oldest one was deleted by retention. */
+    /**
+     * Also true for a time before the oldest audit event: retention may have deleted the change.
+     */
     private static final String HAS_USER_CHANGE =
             """
             SELECT EXISTS (SELECT FROM audit_events WHERE at = ? AND action = 'user.update' AND target_id = ?)

@@ -19,8 +19,8 @@ record TokenReplay(Database transaction, Instant now, ReviewReport report) {
     void apply(List<AccessChange> changes) {
         for (AccessChange change : changes) {
             if (change instanceof AccessChange.ApiTokenRevoked token) {
-                // Earlier ones have their own records: the backup does not show who used them
-                // later.
+                // Revoke only the enrollment tokens that it created after its revocation. Earlier
+                // ones have their own log records, and may have been used since the backup.
                 revoke(token.id(), "revoked after the backup").stream()
                         .filter(created -> created.createdAt().isAfter(token.at()))
                         .forEach(this::revokeWithHosts);
@@ -31,8 +31,8 @@ record TokenReplay(Database transaction, Instant now, ReviewReport report) {
     }
 
     /**
-     * For an incomplete log. The token of the settings stays, so that the administrator can go on.
-     * So do enrollment tokens, which await admission.
+     * Revokes the API tokens when the log is incomplete. The bootstrap token stays valid, so that
+     * the administrator keeps access. Enrollment tokens stay too, and await admission.
      */
     void revokeAll() {
         for (RestoredAccessPg.Token token : new RestoredAccessPg(transaction).validApiTokens(now)) {
@@ -48,7 +48,9 @@ record TokenReplay(Database transaction, Instant now, ReviewReport report) {
         }
     }
 
-    /** Returns the enrollment tokens that it created, unchanged. */
+    /**
+     * Revokes an API token. Returns the enrollment tokens that it created, without revoking them.
+     */
     private List<EnrollmentToken> revoke(UUID id, String reason) {
         TokenDependents ended =
                 ApiTokenRevocationPg.in(transaction, new AuditLogPg(transaction))

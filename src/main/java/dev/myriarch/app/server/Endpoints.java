@@ -163,7 +163,10 @@ final class Endpoints {
         return exchange -> (restore.current().isPresent() ? refusal : handler).handle(exchange);
     }
 
-    /** Host routes hand out secrets and credentials, so they do not rely on the last poll. */
+    /**
+     * Checks for a restore on every request instead of relying on the last poll, because host
+     * routes return secrets and credentials.
+     */
     private HostRoute checkingForRestore(HostRoute route) {
         return new HostRoute(
                 route.method(),

@@ -45,8 +45,8 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 
 /**
- * Starts the jobs and endpoints of one replica on top of {@link Core}, and says how each is
- * stopped: first nobody is let in, then agents and streams are sent away, then the jobs end.
+ * Starts the jobs and endpoints of one replica on top of {@link Core}. At shutdown the replica
+ * stops accepting connections, then disconnects agents and streams, then ends its jobs.
  */
 public final class Server {
     private static final Logger LOG = System.getLogger("dev.myriarch.app");

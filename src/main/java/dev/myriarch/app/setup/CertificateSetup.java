@@ -58,7 +58,7 @@ final class CertificateSetup {
                 privateCa,
                 namesFiles(),
                 "pass --private-ca, or --cert-file and --key-file")) {
-            // An interrupted run may have written them.
+            // Reuse the CA and the certificate if an interrupted run has written them.
             boolean exists = GENERATED.stream().allMatch(directory::has);
             PrivateCa ca =
                     exists

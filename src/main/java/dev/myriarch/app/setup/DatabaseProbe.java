@@ -44,7 +44,8 @@ final class DatabaseProbe {
                     "the database's encoding is %s, but the server is tested only with UTF8"
                             .formatted(facts.encoding()));
         }
-        // New secrets would replace the other server's API token and differ from its key.
+        // Reject another server's database: new secrets would replace that server's API token, and
+        // would not match its key for host secrets.
         if (new Migrations(url, InstantSource.system()).state().version() > 0
                 && !directory.has(SetupFile.HOST_SECRETS_KEY)) {
             throw new StartupException(

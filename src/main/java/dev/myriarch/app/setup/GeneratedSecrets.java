@@ -17,7 +17,7 @@ final class GeneratedSecrets {
 
     private GeneratedSecrets() {}
 
-    /** Those that the directory does not have yet. */
+    /** Generates the secrets that the directory does not have yet. */
     static Map<SetupFile, Secret> missingIn(SettingsDirectory directory) {
         Map<SetupFile, Secret> files = new EnumMap<>(SetupFile.class);
         files.put(SetupFile.HOST_SECRETS_KEY, key());

@@ -130,7 +130,7 @@ final class LocalPostgres {
         try (OutputStream input = process.getOutputStream()) {
             input.write(statement.getBytes(StandardCharsets.UTF_8));
         } catch (IOException endedEarly) {
-            // Its output has the reason.
+            // psql has exited; its output, read below, has the reason.
         }
         if (!process.waitFor(TIMEOUT)) {
             throw failure("no answer in %d seconds".formatted(TIMEOUT.toSeconds()));

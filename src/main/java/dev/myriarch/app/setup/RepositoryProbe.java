@@ -43,7 +43,7 @@ final class RepositoryProbe {
                     "outbound.allowedCidrs", "--allow-cidr",
                     "outbound.proxyUrl", "--proxy");
 
-    /** On a terminal, the user corrects these settings in the next questions. */
+    /** For each setting, the question in which a user on a terminal can correct it. */
     private static final Map<String, String> QUESTIONS =
             Map.of(
                     "gitops.repoUrl", "\"Git repository\"",

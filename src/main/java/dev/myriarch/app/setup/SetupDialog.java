@@ -68,7 +68,7 @@ final class SetupDialog {
         }
     }
 
-    /** Without positions, which refer to settings that the user has not seen. */
+    /** Omits file positions, because the user has not seen the generated settings. */
     static String describe(RuntimeException failure) {
         return failure instanceof ConfigException wrong
                 ? wrong.problems().stream()
