@@ -63,7 +63,7 @@ final class CheckStorageCommand implements Callable<Integer> {
                 StorageCheck.Result result =
                         StorageCheck.run(directory, Instant.now(), out::println);
                 out.printf("checked %s in %s%n", Plural.of(result.checked(), "file"), directory);
-                // Not in the service, which runs the check before every start.
+                // Print no commands in the service, which runs the check before every start.
                 if (supervisorDirectory == null
                         && result.checked() > 0
                         && result.passed().size() == result.checked()) {
@@ -82,7 +82,10 @@ final class CheckStorageCommand implements Callable<Integer> {
         return failed == 0 ? 0 : 1;
     }
 
-    /** From the directory alone: the collector's log can contain any sender's text. */
+    /**
+     * Prints a command to set aside each file. The names come from the directory and never from the
+     * collector's log, which can contain any sender's text.
+     */
     private static void printCommands(List<Path> files, PrintWriter out) {
         out.println(
                 "found no damage, but the check does not read stored values. Only if the collector still exits on a storage error:");

@@ -77,7 +77,10 @@ public final class CollectorValidation {
             return RenderingValidator.validate(collector, config, subject.system());
         }
 
-        /** A verdict on the whole configuration means that the collector did not get through it. */
+        /**
+         * Whether the collector accepted or rejected any component. A verdict without a path means
+         * that it stopped before it had checked the configuration.
+         */
         boolean isCheckedBy(List<RenderingValidator.Verdict> verdicts) {
             List<String> parts =
                     verdicts.stream().map(each -> each.path().prefix(2).toString()).toList();

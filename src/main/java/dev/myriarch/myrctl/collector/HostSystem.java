@@ -31,7 +31,8 @@ enum HostSystem {
             return message.startsWith(CollectorErrorParser.LACKS_COMPONENT)
                     && (this == OTHER || SYSTEM.matcher(message).find());
         }
-        // Their errors repeat OTTL statements, with nested quotes.
+        // Errors of processors and connectors repeat OTTL, whose nested quotes QUOTED cannot
+        // remove.
         if (error.path().startsWith(SettingPath.of("processors"))
                 || error.path().startsWith(SettingPath.of("connectors"))) {
             return false;

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  * @param before the component's settings without the change
  */
 public record MeasuredEffect(List<Counts> samples, Value before, Value after) {
-    /** For a component that keeps its settings. The canary analysis tolerates 5 % undeclared. */
+    /**
+     * The relative change that is ignored at a component with unchanged settings. The canary
+     * analysis tolerates 5 % undeclared.
+     */
     private static final double NEGLIGIBLE = 0.03;
 
     private static final int STANDARD_DEVIATIONS = 3;
@@ -62,7 +65,8 @@ public record MeasuredEffect(List<Counts> samples, Value before, Value after) {
                     Optional<Flow> second = flow(key, after, next, before, old);
                     Value earlier = settings(before.config(), key);
                     Value later = settings(after.config(), key);
-                    // The files that a sample lacks also change the share that later filters keep.
+                    // If the sample lacks files, the effect at later unchanged filters is unknown
+                    // too.
                     boolean isUnknown =
                             key.component().kind() == FlowComponentKind.RECEIVER
                                     ? lacksFiles(earlier, later)
@@ -118,7 +122,9 @@ public record MeasuredEffect(List<Counts> samples, Value before, Value after) {
                 <= Math.max(chance, NEGLIGIBLE * counts.before());
     }
 
-    /** Only in pipelines that both sides have, because a new one has no earlier volume. */
+    /**
+     * Counts only the pipelines that both replays have, because a new one has no earlier volume.
+     */
     private static Map<ComponentSignal, Flow> flows(Replay replay, Replay other) {
         Set<String> common = new PipelineTopology(other.config()).pipelines();
         Map<ComponentSignal, Flow> flows = new TreeMap<>();
@@ -150,7 +156,10 @@ public record MeasuredEffect(List<Counts> samples, Value before, Value after) {
         return flows;
     }
 
-    /** A side without the processor has it under another name, or else passes everything on. */
+    /**
+     * The component's flow in one replay. If that replay lacks the processor, a renamed one with
+     * equal settings stands in; without one, all records count as passed.
+     */
     private static Optional<Flow> flow(
             ComponentSignal key,
             Replay side,
@@ -181,7 +190,10 @@ public record MeasuredEffect(List<Counts> samples, Value before, Value after) {
                         each -> topology.listed(each, section(key)).contains(key.component().id()));
     }
 
-    /** False for a component that is in no pipeline, because null is a valid definition. */
+    /**
+     * The component's settings, or {@code false} if no pipeline uses it; null is a valid
+     * definition.
+     */
     private static Value settings(Value config, ComponentSignal key) {
         return uses(config, key)
                 ? config.at(section(key)).at(key.component().id())

@@ -120,7 +120,9 @@ public record SampleEvidence(
                 .toList();
     }
 
-    /** The name comes from a record, and the option may be pasted into any shell. */
+    /**
+     * Quotes a name for any shell, or gives a placeholder. The name comes from an untrusted record.
+     */
     private static String argument(String name) {
         if (name.matches("[\\w/][\\w./:-]*")) {
             return name;

@@ -62,7 +62,7 @@ record EditState(
                 .toList();
     }
 
-    /** Of the records before and after each step. */
+    /** The fields of the records before and after each step. */
     ShownFields shownFields() {
         Stream<PipelineEffects.Effect> effects =
                 preview instanceof DraftPreview.Ready ready

@@ -99,7 +99,7 @@ public final class BatchMigration {
                 .filter(each -> each.kind() == ComponentKind.PROCESSOR && isReplaceable(each.id()));
     }
 
-    /** Without its batch processor, a destination that may drop would block the others. */
+    /** A destination's own batch processor stays, or that destination could block the others. */
     private static boolean isReplaceable(String id) {
         return ComponentMentions.type(id).equals("batch") && !ExportNames.isIsolatingBatch(id);
     }

@@ -254,7 +254,8 @@ public final class CatalogueUpdate {
                     .map(group.name()::expand)
                     .filter(need -> !released.wroteComment("Needs: " + need))
                     .forEach(need -> notes.add(group.name().text() + " needs: " + need));
-            // The notes of a step describe the position that myrctl add would choose.
+            // The notes describe the position that myrctl add would choose; omit them for any
+            // other.
             if (withSamePosition(addition.fragments()).equals(addition.fragments())) {
                 notes.addAll(notes(addition));
             }
@@ -299,7 +300,10 @@ public final class CatalogueUpdate {
                 .findFirst();
     }
 
-    /** An empty default stands for the shared directory, and stored data must not move there. */
+    /**
+     * A note if the parameter still has an earlier release's default. None if the new default is
+     * empty: that means the shared directory, and stored data must not move there.
+     */
     private Optional<String> changedDefault(CatalogueEntry.Parameter parameter) {
         String name = group.name().parameter(parameter.name());
         Value now = group.name().expand(parameter.value());
@@ -329,8 +333,9 @@ public final class CatalogueUpdate {
     }
 
     /**
-     * Only new declarations are written, so any valid value will do for the required ones. A step's
-     * fields, source and condition are not declared, and come from its comment.
+     * The values with which to add the entry again. Existing parameter declarations stay, so any
+     * valid value will do for a required one. A step's fields, source and condition come from its
+     * comment.
      */
     private Map<String, String> values() {
         Map<String, String> values = new HashMap<>();
@@ -338,7 +343,7 @@ public final class CatalogueUpdate {
                 .filter(CatalogueEntry.Parameter::required)
                 .forEach(each -> values.put(each.name(), ParameterValues.text(each.value())));
         if (entry.name().equals("mask-field")) {
-            // Its statements depend on whether the field is masked whole.
+            // Use the real pattern: the statements depend on whether the field is masked whole.
             group.parameter(group.name().parameter("pattern"))
                     .ifPresent(each -> values.put("pattern", Documents.text(each.at("default"))));
         }
@@ -346,7 +351,7 @@ public final class CatalogueUpdate {
         return values;
     }
 
-    /** The advice of {@code myrctl add} depends on the later fragments too. */
+    /** Plans the addition again with the later fragments, on which its notes depend too. */
     private List<String> notes(Addition inPlace) {
         try {
             return add(entry, true).notes();

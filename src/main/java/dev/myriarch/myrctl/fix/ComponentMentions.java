@@ -124,7 +124,10 @@ final class ComponentMentions {
                 .forEach(step -> addStep(scope, step));
     }
 
-    /** A source matches both names of a renamed receiver, and without a slash it may be no ID. */
+    /**
+     * Collects a step's mentions. A source without a slash is skipped: it may not be an ID, and it
+     * matches both names of a renamed receiver anyway.
+     */
     private void addStep(Scope scope, YamlLocation step) {
         addAll(scope, Documents.all(step.node(), "processor"), ComponentKind.PROCESSOR);
         addAll(scope, Documents.all(step.node(), "before"), ComponentKind.PROCESSOR);

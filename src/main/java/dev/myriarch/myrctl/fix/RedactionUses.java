@@ -15,13 +15,13 @@ import java.util.stream.Stream;
  * Pure.
  */
 record RedactionUses(String redaction, String transform) {
-    /** Their values put no processor into a pipeline. */
+    /** Keys whose values can name a processor without adding it to a pipeline. */
     private static final Set<String> OTHER_KEYS =
             Set.of("before", "after", "remove", "description", "path");
 
     /**
-     * The lists and texts of a blueprint or fleet that can cause it, whether or not they apply to a
-     * sample agent.
+     * The places in a blueprint or fleet that can run the redaction without the transform, whether
+     * or not they apply to a sample agent.
      */
     Stream<YamlLocation> alone(Document document) {
         Pattern mention = Pattern.compile(Pattern.quote(redaction) + "(?![\\w./-])");
@@ -35,7 +35,8 @@ record RedactionUses(String redaction, String transform) {
     }
 
     /**
-     * Those that are plain lists for logs or traces; the transform has no statements for metrics.
+     * The places of {@link #alone} to which the transform can be added: plain lists for logs or
+     * traces. The transform has no statements for metrics.
      */
     Stream<YamlLocation> repairable(Document document) {
         return alone(document)
@@ -55,7 +56,7 @@ record RedactionUses(String redaction, String transform) {
                 .findFirst();
     }
 
-    /** A layer can add the two in separate edits of one list. */
+    /** Whether this list, or another edit of its pipeline in the same layer, adds the transform. */
     private boolean hasTransform(YamlLocation list) {
         return has(list, transform)
                 || (list.step().equals("add")

@@ -194,7 +194,10 @@ public final class RemoveSecretsUpdate {
                                 }));
     }
 
-    /** A parser that names only the redaction would get masked lines, which it may not match. */
+    /**
+     * The {@code before} lists that name the redaction but not the transform. A parser with such a
+     * list would get masked lines, which it may not match.
+     */
     private Stream<YamlLocation> anchors(Document document) {
         return YamlLocation.of(document)
                 .below("spec")

@@ -85,7 +85,10 @@ public record RenderingPair(String fleet, String subject, Rendered before, Rende
         };
     }
 
-    /** Steps stand before the first batch processor, so removing that one can move them. */
+    /**
+     * Reports a step whose position the fix changes. Steps run before the first batch processor, so
+     * removing that processor can move them.
+     */
     private Optional<String> movedStep(Rendered rendered) {
         if (before.steps().isEmpty()) {
             return Optional.empty();

@@ -163,7 +163,10 @@ public final class StepFileEdit {
                         section.isPresent() ? entry : "steps:\n" + entry.indent(2)));
     }
 
-    /** For an inherited step, that is behind the last own step that has {@code before}. */
+    /**
+     * The index at which a step runs before the named one. If that one is inherited, the index is
+     * behind the blueprint's last step that has {@code before}.
+     */
     private static int indexBefore(List<YamlLocation> steps, String name) {
         int own = steps.stream().map(StepFileEdit::name).toList().indexOf(name);
         return own >= 0

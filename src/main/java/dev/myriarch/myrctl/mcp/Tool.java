@@ -210,7 +210,7 @@ enum Tool {
         return new Value.Mapping(fields);
     }
 
-    /** A long object loses its last fields too. */
+    /** Moves the verdict's fields to the front, because a long response loses its last fields. */
     private static Value verdictFirst(Value rollout) {
         Map<String, Value> all = rollout.entriesOrEmpty();
         Map<String, Value> fields = new LinkedHashMap<>();

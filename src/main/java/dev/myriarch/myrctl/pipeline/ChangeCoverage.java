@@ -154,7 +154,10 @@ public final class ChangeCoverage {
         return notRun;
     }
 
-    /** Either side counts: a filter that is loosened or removed shows in what it dropped before. */
+    /**
+     * Reports a processor that affected no record in either replay. The earlier one counts, because
+     * a loosened or removed filter shows in what it dropped before.
+     */
     private static Optional<String> noEffect(Part part, Replay before, Replay after) {
         boolean onlyGroups =
                 SampleReplay.isTransparent(part.id())
@@ -219,7 +222,10 @@ public final class ChangeCoverage {
                                 mark -> !mark.isEmpty() && settings.contains("\"" + mark + "\\\""));
     }
 
-    /** Lines show how a receiver parses, and not which files it reads or from where. */
+    /**
+     * Names the changed receiver settings that a replay overrides and so cannot test, such as which
+     * files to read.
+     */
     private static Optional<String> replacedSettings(Part part, Replay before, Replay after) {
         Value old = before.config().at("receivers").at(part.id());
         Value now = after.config().at("receivers").at(part.id());

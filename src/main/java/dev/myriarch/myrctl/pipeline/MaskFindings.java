@@ -34,7 +34,7 @@ public final class MaskFindings {
     private final List<ReplayFinding> ofTest;
     private final List<ReplayFinding> garbled;
 
-    /** Of each mask that records reached, and of its fields if it matched anything. */
+    /** Whether each mask that records reached has matched; if it has, the same for each field. */
     private final Map<Subject, Boolean> matched;
 
     /**
@@ -187,7 +187,10 @@ public final class MaskFindings {
                                 Plural.of(mask.withheldRecords(), "record")));
     }
 
-    /** Without the forward connector, no step shows whether records reached it. */
+    /**
+     * Reports a mask that did not run although records may reach it. If a forward connector did not
+     * run either, the replay cannot show whether they do.
+     */
     private static Optional<ReplayFinding> unchecked(Replay.Step mask, Replay replay) {
         boolean mayHaveRecords =
                 !mask.before().isEmpty()
@@ -205,7 +208,10 @@ public final class MaskFindings {
                                 "the mask %s was not checked: %s".formatted(mask.id(), reason)));
     }
 
-    /** Only its first part, because a cut inside a key can leave a value unrecognizable. */
+    /**
+     * Cuts a long field name to its first part. A cut inside a key could leave a piece of a value
+     * that redaction no longer recognizes.
+     */
     private static String shortened(String field) {
         return field.length() <= MAX_NAME_LENGTH
                 ? field

@@ -33,7 +33,10 @@ public final class MaskedValues {
     private final List<MaskStep> steps;
     private final List<ValueIndex> indexes;
 
-    /** A record that is dropped before the mask has other values of the same shape. */
+    /**
+     * Patterns for the kinds of masked values, such as email addresses. They also hide such values
+     * in records that were dropped before the mask.
+     */
     private final List<Pattern> shapes;
 
     /**

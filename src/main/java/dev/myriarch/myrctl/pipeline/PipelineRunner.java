@@ -365,7 +365,10 @@ public final class PipelineRunner {
         }
     }
 
-    /** Collector 0.149 leaves renamed types out of its list of components. */
+    /**
+     * Tests for the exporter by validating a configuration, because collector 0.149 leaves renamed
+     * types out of its list of components.
+     */
     private static boolean acceptsOtlpHttp(CollectorProgram collector) {
         Value config =
                 Json.read(

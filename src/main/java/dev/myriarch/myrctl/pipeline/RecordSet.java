@@ -115,7 +115,7 @@ public final class RecordSet {
         return content().records();
     }
 
-    /** Also with the fields that the test ignores, which a host exports all the same. */
+    /** Includes the fields that the test ignores, which a host exports all the same. */
     List<ReplayRecord> completeRecords() {
         return content().complete();
     }

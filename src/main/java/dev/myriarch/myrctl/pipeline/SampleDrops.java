@@ -125,7 +125,9 @@ public final class SampleDrops {
         return counts;
     }
 
-    /** A sampler can drop the few records of a quiet source by chance, which is no total loss. */
+    /**
+     * The records that a sampler dropped by chance, which must not count as a source's total loss.
+     */
     private static Set<ReplayRecord.Id> sampledOut(Replay replay) {
         return replay.steps().stream()
                 .filter(each ->
@@ -144,7 +146,10 @@ public final class SampleDrops {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** A tapped record enters a replay behind the receiver's choice of files. */
+    /**
+     * Whether a file receiver may read this path. The replay does not show that, because a tapped
+     * record bypasses the receiver's include and exclude settings.
+     */
     private static boolean mayRead(Replay replay, String path) {
         return new PipelineTopology(replay.config())
                 .used("receivers").stream()

@@ -317,7 +317,7 @@ public final class AddCommand implements Callable<Integer> {
         }
     }
 
-    /** By message, because the new lines move the positions of the old warnings. */
+    /** Compares warnings by message, because the new lines move the positions of the old ones. */
     private static List<Issue> newWarnings(Repository before, Repository after) {
         List<String> known = before.issues().stream().map(Issue::message).toList();
         return after.issues().stream()

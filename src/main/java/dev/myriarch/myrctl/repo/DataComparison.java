@@ -88,7 +88,7 @@ record DataComparison(List<PipelineCaseFiles> directories, PipelineRuns runs) {
         return report;
     }
 
-    /** Also for sample agents without a test. */
+    /** Reports what changes in a sample agent's configuration, even if it has no test. */
     private static void addChangedParts(
             DataDiffReport report,
             String sample,

@@ -183,7 +183,7 @@ public final class InitCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** With the file for CI. */
+    /** Writes the files and the CI workflow, or nothing if one of them exists. */
     private void writeAll(SequencedMap<String, byte[]> files) {
         Path root = cli.resolve(folder);
         if (!ci.file.isEmpty()) {
@@ -322,7 +322,7 @@ public final class InitCommand implements Callable<Integer> {
         return resource(file, DefaultCollector.VERSION);
     }
 
-    /** Without dots in front of names: they would be hidden among the sources. */
+    /** Reads a template. Resource names omit leading dots, which would hide them in the sources. */
     private static byte[] resource(String file, String version) {
         String name = TEMPLATES + file.replace("/.", "/").replaceFirst("^\\.", "");
         try (InputStream in = InitCommand.class.getResourceAsStream(name)) {

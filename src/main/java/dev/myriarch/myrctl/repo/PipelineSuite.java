@@ -101,7 +101,7 @@ record PipelineSuite(PipelineCaseFiles files, PipelineRuns runs, boolean update,
                 .toList();
     }
 
-    /** In a run of its own, so that assertions judge the pipelines without a replay's probes. */
+    /** Checks the masks in a separate run, so that the replay's probes cannot affect assertions. */
     private MaskCheck checkMasks(PipelineRuns.Run result, SecretRedactor redactor) {
         if (!(result instanceof PipelineRuns.Run.Done run)) {
             return new MaskCheck(MaskFindings.NONE, List.of());

@@ -95,7 +95,7 @@ final class RepositoryFix {
         return List.copyOf(report);
     }
 
-    /** All steps of an entry together, because they can share processors. */
+    /** Upgrades all steps of an entry together, because they can share processors. */
     void upgradeSteps() {
         Map<Step.Use, List<Step>> outdated = new LinkedHashMap<>();
         snapshot.blueprints().all().stream()

@@ -129,7 +129,10 @@ record SampleComparison(List<PipelineCaseFiles> directories, PipelineRuns runs) 
         return new SampleEvidence(effects, drops, notes);
     }
 
-    /** For each fleet that edits a component as a sampled fleet does, such as its other stage. */
+    /**
+     * Reuses a sampled fleet's measurement for each fleet with the same edit of a component, such
+     * as its other stage.
+     */
     private static Map<String, Measurement> assumed(
             DiffSides.Snapshots both, Map<String, Measurement> sampled) {
         Map<String, SampleAgent> agents = PipelineRuns.samples(both.before(), both.after());

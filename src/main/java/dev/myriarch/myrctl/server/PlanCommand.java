@@ -134,7 +134,10 @@ public final class PlanCommand implements Callable<Integer> {
         return isWhole ? PlanDiffs.Detail.FULL : PlanDiffs.Detail.SHORTENED;
     }
 
-    /** A replica computes one plan at a time, and a merge queue starts several jobs at once. */
+    /**
+     * Retries while the server is busy: a replica computes one plan at a time, and a merge queue
+     * starts several jobs at once.
+     */
     private static Value send(RestClient server, GitOpsPlanRequestDto asked) {
         long start = System.nanoTime();
         while (true) {

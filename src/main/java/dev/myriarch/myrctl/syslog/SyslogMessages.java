@@ -45,7 +45,8 @@ public record SyslogMessages(
         for (String line : text.lines().filter(each -> !each.isBlank()).toList()) {
             Optional<SyslogHeader> header = SyslogHeader.of(line, now);
             if (!receiver.needsPriority() || PRIORITY.matcher(line).lookingAt()) {
-                // Counted again when it is sent: a saved test may have lost a secret.
+                // Drop the octet count, which sending adds again: redaction may have changed the
+                // length.
                 messages.add(
                         receiver.countsOctets()
                                 ? OCTET_COUNT.matcher(line).replaceFirst("")

@@ -69,7 +69,7 @@ public record SyslogReceiver(Value rendered, Map<String, String> references) {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Then the collector takes the year from its clock. */
+    /** Whether timestamps have no year, so that the collector takes it from its clock. */
     public boolean lacksYear() {
         return protocol().equals("rfc3164");
     }

@@ -63,7 +63,7 @@ public final class FleetDescription {
                     String.join(", ", after),
                     "soak " + StageText.duration(ResponseFields.text(promotion, "soak")));
         }
-        // The status says the same by the fleet's own commits, but an earlier release sends none.
+        // Only for a server of an earlier release, which sends no revision status.
         if (out.text("status.revisionStatus.text").isEmpty()) {
             out.field("Promoted", ShortId.ofHash(ResponseFields.text(promotion, "revision")));
             out.lines(

@@ -27,9 +27,9 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /**
- * Gives archives to hosts that show the key. Everything that a stranger on the network of the site
- * can make it hold or wait for is small: a request has a few lines and no body, and connections
- * that did not show the key make room for those that do.
+ * Serves archives to hosts that present the relay key. An unauthenticated client can tie up little
+ * memory or time: a request has a few lines and no body, and unauthenticated connections make room
+ * for authenticated ones.
  */
 final class RelayListener implements AutoCloseable {
     private static final String OPERATION = "relayedArchive";

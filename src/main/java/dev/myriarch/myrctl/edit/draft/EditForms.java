@@ -18,7 +18,7 @@ public final class EditForms {
     public static Value catalogue() {
         return PageObject.list(
                 Catalogue.bundled().entries().stream()
-                        // The step mask replaces it.
+                        // The editor offers the step mask instead of remove-secrets.
                         .filter(entry -> !entry.name().equals("remove-secrets"))
                         .map(entry -> {
                             var name = new InstanceName(entry.name());
@@ -47,7 +47,10 @@ public final class EditForms {
                         }));
     }
 
-    /** Without {@code enabled}: the step would disappear together with its form. */
+    /**
+     * The form's fields. It omits {@code enabled}, because turning that off would remove the step
+     * and its form from the page.
+     */
     static Stream<PageObject> fields(
             CatalogueEntry entry, InstanceName name, Map<String, String> values) {
         return entry.parameters().stream()

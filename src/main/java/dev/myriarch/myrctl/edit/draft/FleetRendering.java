@@ -143,7 +143,7 @@ public record FleetRendering(
                 .findFirst();
     }
 
-    /** Of all components and steps. */
+    /** The IDs of all components and steps. */
     Stream<String> ids() {
         return Stream.concat(
                         sections().flatMap(each -> each.keySet().stream()),

@@ -31,7 +31,7 @@ record LastingEdits(FleetRendering onDisk, List<Draft.Outcome> outcomes) {
         };
     }
 
-    /** Without the marks of sources, which several steps share. */
+    /** The IDs that an edit adds, except for source marks, which several steps share. */
     private List<String> added(int index) {
         FleetRendering before = index == 0 ? onDisk : after(index - 1);
         return after(index)

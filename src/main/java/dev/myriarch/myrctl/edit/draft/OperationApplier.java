@@ -169,7 +169,7 @@ record OperationApplier(EditScope scope, List<String> notes) {
                 });
     }
 
-    /** A shared blueprint can have fleets in other boundaries than that of the edited one. */
+    /** Checks every fleet of the blueprint, because they can be in different boundaries. */
     private void requireUnlocked(DraftFiles files, String pipeline, List<PipelineItem> items) {
         for (Fleet fleet : files.fleets(scope)) {
             for (PipelineItem item : items) {

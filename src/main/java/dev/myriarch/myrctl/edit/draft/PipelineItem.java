@@ -61,7 +61,7 @@ public record PipelineItem(String id, List<String> processors, Optional<Rendered
                                 }));
     }
 
-    /** Inside a sentence. */
+    /** The name to use inside a sentence: the quoted title, or else the ID. */
     String name() {
         return form().map(each -> "\"" + each.title() + "\"").orElse(id);
     }

@@ -23,7 +23,7 @@ public final class RecordActions {
 
     private static final int MAX_SEARCHED = 2000;
 
-    /** Of a field that a step accepts. */
+    /** The deepest nesting of a field that a step accepts. */
     private static final int MAX_DEPTH = 10;
 
     private static final Pattern HAS_EMAIL =
@@ -157,7 +157,7 @@ public final class RecordActions {
         return action("Drop this metric", "drop-metrics", Map.of("names", listOf(name)));
     }
 
-    /** Without a function: only the user knows whether the values can be added up. */
+    /** Proposes no aggregation function: only the user knows whether the values can be added up. */
     public static PageObject dropLabel(String metric, String label) {
         return action(
                 "Drop this label",
@@ -183,7 +183,7 @@ public final class RecordActions {
         return record.at("signal").equals(Value.of("logs"));
     }
 
-    /** Empty where no step finds it. */
+    /** The name by which a step finds the field at this path; empty if no step can. */
     private static Optional<String> fieldName(Value record, String path) {
         String[] parts = path.split("\\.", 2);
         if (parts.length < 2

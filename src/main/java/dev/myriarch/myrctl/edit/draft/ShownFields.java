@@ -40,7 +40,7 @@ public record ShownFields(List<Value> records) {
         return records.stream().anyMatch(each -> has(each, path));
     }
 
-    /** A key can contain dots. */
+    /** Whether the dotted path exists. A key can contain dots too. */
     private static boolean has(Value value, String path) {
         return value.entriesOrEmpty().entrySet().stream()
                 .anyMatch(each ->

@@ -30,8 +30,8 @@ record StepForm(CatalogueEntry entry, Map<String, String> values) {
     }
 
     /**
-     * With the other values, except for the settings of a source or destination, which can hold
-     * credentials.
+     * The title with the other values, except for the settings of a source or destination, which
+     * can hold credentials.
      */
     String detail() {
         String others =

@@ -39,7 +39,7 @@ record DraftFindings(
                         .map(each -> ReplayFindings.of(each, draft, redactor, masked))
                         .orElse(List.of())
                         .stream()
-                        // The purpose of a parser, and the preview shows each time.
+                        // Setting a missing time is a parser's purpose, so it is no warning.
                         .filter(each -> !ReplayFindings.setsFirstTime(each))
                         .toList(),
                 MaskFindings.of(draft, redactor),
@@ -90,7 +90,10 @@ record DraftFindings(
         return "with the unsaved changes, " + sentence(finding);
     }
 
-    /** A changed identity or time ends in two values, which may be too shortened to recognize. */
+    /**
+     * Cuts the example values off a finding about a changed identity or time. They may be too
+     * shortened for redaction to recognize them.
+     */
     private static String withoutExample(ReplayFinding finding) {
         return sentence(finding).replaceFirst("(?s)( records? changes: \\S++) .*", "$1");
     }

@@ -106,7 +106,10 @@ final class ExampleRecords {
         return record.id().isPresent() ? record.id().get() : record.fields().at("name");
     }
 
-    /** The first lines if the receiver joins or drops some, because a line is then no record. */
+    /**
+     * Chooses the test's lines. It takes the first ones if the receiver joins or drops some,
+     * because lines and records then do not correspond.
+     */
     private Input lines(Input.Lines input) {
         List<String> lines = input.text().lines().filter(line -> !line.isBlank()).toList();
         List<Object> keys =

@@ -85,6 +85,7 @@ public record PipelineEffects(
         }
 
         /**
+         * For the whole pipeline, a record that only gains resource attributes counts as unchanged.
          * Most pipelines add the host's name to every record, which would hide those that no step
          * matched.
          */

@@ -42,7 +42,7 @@ public record RecordRows(PipelineEffects.Effect effect) {
                 .toList();
     }
 
-    /** Of the data points after the step. */
+    /** Ranks the metrics of the data points after the step. */
     public Stream<PageObject> metrics() {
         return MetricRanking.of(effect.after().map(ReplayRecord::fields));
     }

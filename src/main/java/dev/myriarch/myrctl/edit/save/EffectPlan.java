@@ -68,7 +68,8 @@ final class EffectPlan {
         try {
             old = runs.replay(before);
         } catch (PipelineException _) {
-            // As for records of a source that only the draft has. The review's findings say so.
+            // The earlier configuration cannot run the records, as when only the draft has their
+            // source. The review's findings report that.
             old =
                     new Replay(
                             before, Map.of(), List.of(), List.of(), List.of(), List.of(),

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * text would make it invalid and leave a part of a nested secret.
  */
 record LogLineRedaction(SecretRedactor redactor) {
-    /** Before JSON: that of a container runtime, of RFC 5424, of RFC 3164, or none. */
+    /** The optional header in front of JSON: a container runtime's, RFC 5424 or RFC 3164. */
     private static final Pattern HEADER =
             Pattern.compile(
                     "(?:\\S++ std(?:out|err) F |<\\d++>1(?: \\S++){5} - |<\\d++>.{15} \\S++ \\S++ )?(?=\\{)");
@@ -37,7 +37,7 @@ record LogLineRedaction(SecretRedactor redactor) {
         return result + asText(text.toString());
     }
 
-    /** Together first, because a private key has several lines. */
+    /** Redacts the whole text before each line, because a private key spans several lines. */
     private String asText(String lines) {
         return redactor.redactMessage(lines)
                 .lines()

@@ -108,7 +108,7 @@ record PipelineCaseWriter(
                 given.timeZone());
     }
 
-    /** As {@code sample-logs} is. */
+    /** Whether the processor makes random choices, as {@code sample-logs} does. */
     private static boolean isRandom(Value settings) {
         return Json.write(settings).contains("UUID()");
     }
@@ -154,7 +154,10 @@ record PipelineCaseWriter(
         return redacted.stream().map(each -> rewritten(each, inRequest::redact, inLines)).toList();
     }
 
-    /** Chosen records do not stand for a host's traffic, so they get no rate. */
+    /**
+     * Transforms the input's records. It drops a tap's rate, because a few chosen records do not
+     * represent a host's traffic.
+     */
     private static PipelineCase.Input rewritten(
             PipelineCase.Input input,
             UnaryOperator<Value> ofRequest,

@@ -35,7 +35,7 @@ public final class ReviewFindings {
         this.texts.addAll(texts);
     }
 
-    /** What two configurations show alone. */
+    /** The findings from comparing two configurations, when there are no records to run. */
     static ReviewFindings withoutRecords(Value before, Value after) {
         var findings =
                 new ReviewFindings(
@@ -58,7 +58,7 @@ public final class ReviewFindings {
         return texts.stream().map(this::hide).distinct().toList();
     }
 
-    /** Without masked and sensitive values, which can be part of the name of a field. */
+    /** Removes masked and sensitive values, which can be part of the name of a field. */
     String hide(String text) {
         return SensitiveValues.hide(masked.hide(text));
     }

@@ -10,19 +10,21 @@ import java.util.Set;
 
 /** Runs the records of the preview. Each method may throw a {@code PipelineException}. */
 public interface SampleRuns {
-    /** Of the draft, and of its change since the configuration {@code before}. */
+    /**
+     * The findings about the draft, and about its change since the configuration {@code before}.
+     */
     ReviewFindings findings(Value before, SecretRedactor redactor);
 
     /** For each exporter, the records and bytes with {@code before} and with the draft. */
     List<String> volume(Value before);
 
-    /** Of all records. */
+    /** Runs all records of the preview through the configuration. */
     Replay replay(Value config);
 
     /** The processors whose work is already in the records. */
     Set<String> passed();
 
-    /** All records. */
+    /** All records of the preview, as test inputs. */
     List<PipelineCase.Input> inputs();
 
     /** At most so many records, with some for each thing that the pipeline does to them. */

@@ -15,7 +15,7 @@ public final class GarbledPatterns {
     private static final Pattern OTTL_CALL =
             Pattern.compile("(?:replace_\\w{1,16}|IsMatch|Patterns|matching_keys)\\(");
 
-    /** Not as the end of a range of control characters. */
+    /** A backspace, unless it ends a range of control characters. */
     private static final Pattern BACKSPACE = Pattern.compile("(?<![\\x00-\\x07]-)\\x08");
 
     private GarbledPatterns() {}

@@ -25,7 +25,7 @@ public final class MaskAdvice {
     private static final Pattern PLAIN_KEY =
             Pattern.compile("[\\w@-]{1,40}(?:\\.[\\w@-]{1,40}){0,4}");
 
-    /** The keys of the other fields, such as status.message, belong to OTLP. */
+    /** The fields whose keys users choose. Other keys, such as status.message, belong to OTLP. */
     private static final Pattern HAS_OWN_KEY =
             Pattern.compile("(?:body|attributes|resource|scopeAttributes|events\\.attributes)\\.");
 

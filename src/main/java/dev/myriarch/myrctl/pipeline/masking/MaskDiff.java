@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * of {@link #of}.
  */
 public final class MaskDiff {
-    /** Of the masked keys of one map; it keeps the time linear. */
+    /** How many masked keys of one map are tried; the limit keeps the time linear. */
     private static final int MAX_KEYS_TRIED = 16;
 
     private static final Pattern TOKEN = Pattern.compile("[^\\s\"'=:,;&?/()\\[\\]{}<>]++");
@@ -40,8 +40,8 @@ public final class MaskDiff {
     }
 
     /**
-     * Also true where the value is unknown: in a field that the same processor has parsed, or in a
-     * saved sample that has a marker in its place.
+     * Whether the mask wrote a replacement, even where the original value is unknown: in a field
+     * that the same processor has parsed, or in a saved sample that has a marker in its place.
      */
     public static boolean addsReplacement(MaskSettings mask, Value before, Value after) {
         Map<String, Long> earlier = replacements(mask, before);

@@ -48,7 +48,7 @@ public record MaskSettings(Pattern replacement, boolean isUnmarked, List<String>
             if (placeholder.find()) {
                 patterns.add(Pattern.quote(placeholder.group()));
             } else if (text.length() >= MIN_REPLACEMENT_LENGTH && !text.matches("(?s).*[$=:].*")) {
-                // Not password=***, whose name is no part of the value.
+                // The condition excludes password=***, where the name replaces no value.
                 patterns.add(Pattern.quote(text));
             } else {
                 isUnmarked |= !MaskingProcessor.USUAL.matcher(text).find();

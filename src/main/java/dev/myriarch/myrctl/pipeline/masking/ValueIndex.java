@@ -96,7 +96,7 @@ public final class ValueIndex {
         }
     }
 
-    /** Of the factor of {@link String#hashCode}, with its overflow. */
+    /** The factor of {@link String#hashCode} to this power, with the same overflow. */
     private static int power(int exponent) {
         if (exponent == 0) {
             return 1;

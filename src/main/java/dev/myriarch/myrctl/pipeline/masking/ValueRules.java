@@ -31,7 +31,7 @@ public final class ValueRules {
                     .map(Pattern::compile)
                     .toList();
 
-    /** The shortest IPv4 address has as many. */
+    /** The length of the shortest IPv4 address. */
     private static final int MIN_DISTINCTIVE_LENGTH = 7;
 
     private static final Set<String> COMMON =
@@ -89,7 +89,10 @@ public final class ValueRules {
                         .map(MatchResult::group));
     }
 
-    /** A replaced text can be a part of a value, such as the last byte of an address. */
+    /**
+     * Extends a replaced text back to the start of its value. A mask may replace only a part, such
+     * as the last byte of an address.
+     */
     static int startOfValue(String text, int start) {
         int from = start;
         while (from > 0 && continuesValue(text, from - 1, -1)) {

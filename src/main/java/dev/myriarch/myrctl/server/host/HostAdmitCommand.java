@@ -96,7 +96,10 @@ final class HostAdmitCommand {
         }
     }
 
-    /** A name never means a host, because a refused peer chooses its own. */
+    /**
+     * The ID of the enrollment token of this name that awaits admission. Hosts are never looked up
+     * by name, because a refused peer can claim any name.
+     */
     private static String restoredToken(CliContext cli, RestClient server, String name) {
         List<Value> found =
                 ResponseFields.list(
