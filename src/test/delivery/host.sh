@@ -1,6 +1,8 @@
 # A server and a host, each a new Debian with systemd, by the commands of docs/operate/own-server.md.
 # Both come from archives; PackageTasks installs the package and pastes the line of "Add a host".
 
+manual_setup=../reference/manual-setup.md
+
 # The sandbox's Git server has port 443.
 other_port='s/myriarch.example.com/&:8443/'
 
@@ -60,7 +62,7 @@ install_server() {
   echo GIT_TOKEN >git-token
   echo backend-7f3a91c2e8 >gateway-token
   boot server "$packages/myriarch_$(build_version)_linux_$machine.tar.gz" tls.crt tls.key ca.crt dsn git-token gateway-token
-  follow own-server.md 5 on_server
+  follow "$manual_setup" 1 on_server
   # Git is the sandbox's, so this block runs outside of the machine.
   follow own-server.md 2 env "PATH=$work/server/opt/myriarch/bin:$PATH" "GIT_SSL_CAINFO=$work/ca.crt" \
     GIT_{AUTHOR,COMMITTER}_NAME=check GIT_{AUTHOR,COMMITTER}_EMAIL=check@example.com
@@ -70,7 +72,7 @@ install_server() {
   sign_in https://myriarch.example.com:8443 "{\"username\": \"admin\", \"password\": \"$(tail -1 first-start.log)\"}"
   await "the server has the fleet" mentions "Linux hosts" api /fleets .
   edit="$other_port; /login/!d" follow own-server.md 3 on_server
-  follow install-a-host.md 3 on_server
+  follow "$manual_setup" 3 on_server
   mentions "Apache License" curl -fsS "$server/licenses"
   ok "the service reads Git and serves people"
 }
@@ -81,7 +83,7 @@ install_host() {
   boot web-1 "$packages/myriarch-updater_$(build_version)_linux_$machine.tar.gz" ca.crt server/root/enrollment-token
   cat ca.crt >>web-1/etc/ssl/certs/ca-certificates.crt
   make_mirror web-1/root/mirror
-  edit="s|--allow all|& $mirror|" follow install-a-host.md 4 on web-1
+  edit="s|--allow all|& $mirror|" follow "$manual_setup" 4 on web-1
   await "the backend has the host's metrics" grep 'host.name=web-1' backend.log
   await "the host has its configuration" prints 1 api '/agents?configSync=in_sync' .total
   pause=10 await "the server shows the host's data flow" mentions otlp_grpc on_server myrctl top fleet linux-hosts
@@ -122,7 +124,7 @@ check_host() {
   on_server systemctl kill --signal=KILL myriarchd
   await "systemd starts it again" prints 1 of_service NRestarts
   await_ready
-  follow own-server.md 6 on_server
+  follow "$manual_setup" 2 on_server
   await_ready
   await "the agents are back" prints 5 api '/agents?kind=collector&status=online' .total
   on_server systemctl stop myriarchd

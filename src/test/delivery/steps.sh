@@ -53,12 +53,12 @@ block() {
 follow() {
   local commands
   commands=$(block "$1" sh "$2" | sed "${edit:-}") || fail "$1 has no block $2 of commands"
-  echo "$2" >>"$work/followed-$1"
+  echo "$2" >>"$work/followed-${1##*/}"
   "${@:3}" bash -euo pipefail -c "$commands"
 }
 
 followed_all_of() {
-  [ "$(sort -u "$work/followed-$1" | wc -l)" = "$(grep -cE '^ *```(sh|console)$' "$root/docs/operate/$1")" ] ||
+  [ "$(sort -u "$work/followed-${1##*/}" | wc -l)" = "$(grep -cE '^ *```(sh|console)$' "$root/docs/operate/$1")" ] ||
     fail "docs/operate/$1 has commands that no check runs"
   ok "every block of commands in $1 was run"
 }

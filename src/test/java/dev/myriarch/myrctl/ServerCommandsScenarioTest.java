@@ -331,7 +331,7 @@ class ServerCommandsScenarioTest {
         try {
             String commands =
                     Pattern.compile("(?ms)^```sh\\R(.*?)^```")
-                            .matcher(Files.readString(Path.of("docs/operate/verify.md")))
+                            .matcher(Files.readString(Path.of("docs/operate/audit-log.md")))
                             .results()
                             .map(block -> block.group(1))
                             .collect(Collectors.joining());

@@ -69,7 +69,7 @@ public final class RenewCertificateCommand implements Callable<Integer> {
         Instant caEnd = ca.certificate().getNotAfter().toInstant();
         if (!caEnd.isAfter(now) || !caEnd.isAfter(old.getNotAfter().toInstant())) {
             throw new StartupException(
-                    "the CA is valid only until %s: move the hosts to a new CA, see docs/operate/change-the-connection.md"
+                    "the CA is valid only until %s: move the hosts to a new CA, see docs/operate/runbooks.md#replace-the-ca"
                             .formatted(caEnd));
         }
         List<X509Certificate> chain =

@@ -19,7 +19,7 @@ final class InstallationGuide implements AutoCloseable {
     static final String SECOND_FLEET = "payments";
 
     private static final String PAGE = "docs/operate/own-server.md";
-    private static final String HOST_PAGE = "docs/operate/install-a-host.md";
+    private static final String HOST_PAGE = "docs/reference/manual-setup.md";
 
     /** The lab's backend and application use OTLP over HTTP, and its rollouts are shorter. */
     private static final String ADAPTATIONS =

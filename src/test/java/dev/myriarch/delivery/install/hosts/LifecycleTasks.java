@@ -78,7 +78,7 @@ final class LifecycleTasks implements HostTasks {
     }
 
     private static List<String> imageCommands() throws IOException {
-        return ManualSection.read("docs/operate/install-a-host.md", "Machine images").blocks("sh");
+        return ManualSection.read("docs/reference/manual-setup.md", "Machine images").blocks("sh");
     }
 
     private static Machine buildImage(LifecycleLab life) throws IOException {

@@ -30,7 +30,7 @@ class DefaultCollectorTest {
                     README.md                                    | "collector: {version: "
                     docs/concepts/versions.md                    | "collector: {version: "
                     docs/operate/connect-a-collector.md          | version=
-                    docs/operate/install-a-host.md               | "--collector-version "
+                    docs/reference/manual-setup.md               | "--collector-version "
                     docs/operate/migrate.md                      | "--collector-version "
                     docs/operate/own-server.md                   | "--collector-version "
                     docs/reference/installer.md                  | "Default version: "
