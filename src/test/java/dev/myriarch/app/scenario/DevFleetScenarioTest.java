@@ -47,7 +47,8 @@ class DevFleetScenarioTest {
 
     private static void updateAsTheReadmeSays(QuickstartCopy repository, ApiClient api)
             throws IOException {
-        String lines = Files.readString(Path.of("README.md")).split("```yaml\n", -1)[1];
+        String tour = Files.readString(Path.of("README.md")).split("## A short tour\n", -1)[1];
+        String lines = tour.split("```yaml\n", -1)[1];
         String blueprint = "  blueprint: linux-host\n";
         String old = "fleet=linux-hosts&version=0.149.0";
         assertThat(total(api, old)).isEqualTo(10);
