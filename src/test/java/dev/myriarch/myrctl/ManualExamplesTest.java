@@ -44,8 +44,7 @@ final class ManualExamplesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "docs/operate/first-blueprint.md",
-                "docs/operate/fix.md",
+                "docs/reference/fix.md",
                 "docs/operate/monitor-kubernetes.md",
                 "docs/operate/validate.md",
                 EXAMPLES

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class TutorialScenarioTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```");
+    private static final Pattern UNDO = Pattern.compile("myrctl commit undo (\\w+)");
     private static final String DIRECTORY = "/tmp/fleet";
     private static final String URL = "http://127.0.0.1:8080";
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -39,6 +40,9 @@ class TutorialScenarioTest {
     private final Map<String, String> environment = new HashMap<>();
     private @Nullable QuickstartCopy repository;
     private @Nullable ProcessUnderTest server;
+
+    /** The hash in the last printed undo command, for which the page writes COMMIT. */
+    private String commit = "";
 
     @AfterEach
     void stopServer() {
@@ -110,8 +114,9 @@ class TutorialScenarioTest {
 
     /** Repeats a command that only reads, as the page tells its reader to. */
     private void myrctl(List<String> arguments, List<String> expected) {
-        boolean mayRepeat = List.of("get", "wait").contains(arguments.getFirst());
+        boolean mayRepeat = List.of("get", "status", "wait").contains(arguments.getFirst());
         List<String> words = new ArrayList<>(arguments);
+        words.replaceAll(word -> word.equals("COMMIT") ? commit : word);
         if (arguments.getFirst().equals("wait")) {
             words.add("--timeout=%ds".formatted(LIMIT.toSeconds()));
         }
@@ -126,6 +131,7 @@ class TutorialScenarioTest {
                     return run.exitCode() == 0
                             && pattern(expected).matcher(run.out().strip()).matches();
                 });
+        UNDO.matcher(last).results().forEach(undo -> commit = undo.group(1));
     }
 
     /** One file of a diff: its path, the old line and the new line. */

@@ -145,7 +145,7 @@ final class TeamsGuideServerTest {
                           fragments:
                             - name: unmasked
                               when: '[[ eq (attrOr "host.name" "") "web-2" ]]'
-                              lists: [{path: service::pipelines::logs::processors, remove: [redaction/secrets]}]
+                              config: {service: {pipelines: {logs/raw: {receivers: [otlp], exporters: [otlp_http/backend]}}}}
                         """);
         Path fleets = clone.resolve("teams/web/fleets.yaml");
         Files.writeString(fleets, Files.readString(fleets).replaceAll(" +after: .*\n", ""));
@@ -159,7 +159,7 @@ final class TeamsGuideServerTest {
                 "the agent's error",
                 SOON,
                 () -> run("myrctl describe agent web-2").contains("required_processor"));
-        assertThat(run("myrctl describe agent web-2")).contains("teams/web/blueprints.yaml:17");
+        assertThat(run("myrctl describe agent web-2")).contains("teams/web/blueprints.yaml:18");
         assertThat(run("myrctl describe agent web-1"))
                 .contains(WEB)
                 .doesNotContain("required_processor");

@@ -17,9 +17,7 @@ final class CatalogueReferenceTest {
                         `myrctl add ENTRY` shows an entry's parameters and what it needs; [the guide](../operate/catalogue.md)
                         explains the rest. Most processing entries are [steps](steps.md). `CatalogueReferenceTest` writes this page.
 
-                        The expensive ways to mask are `remove-secrets`, the `patterns` of `mask`, and any [choice](../operate/mask-data.md#choices)
-                        that most records match, such as `find=ipv4` on an access log. Each `mask` or `remove-secrets` also takes up to about one CPU second
-                        when the collector starts. See [the measurements](../develop/benchmarks.md#cpu-of-processing-steps).
+                        [Masking rules](masking.md#choices) says which ways to mask are expensive.
                         """);
         for (CatalogueEntry.Category category : CatalogueEntry.Category.values()) {
             page.append(

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param places whether each is masked, by its words in the table
  */
 record MaskingTable(Map<String, Boolean> places, List<Form> forms) {
-    static final Path PAGE = Path.of("docs/operate/mask-data.md");
+    static final Path PAGE = Path.of("docs/reference/masking.md");
 
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| (\\w+) \\| (.*) \\| (yes|no) \\|$");
