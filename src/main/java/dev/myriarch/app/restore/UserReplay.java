@@ -1,7 +1,6 @@
 package dev.myriarch.app.restore;
 
 import dev.myriarch.lib.base.UuidV7;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
@@ -104,18 +103,12 @@ record UserReplay(Database transaction, Instant now, ReviewReport report) {
                                 RestoreReview.ACTOR,
                                 user.id().toString(),
                                 true,
-                                Value.ofTexts(
+                                user.auditDetails(
                                         Map.of(
-                                                "name",
-                                                user.displayName(),
-                                                "role",
-                                                user.role().text(),
                                                 "fleets",
                                                 user.rights().fleets().names(),
                                                 "disabled",
                                                 Boolean.toString(user.disabled()),
-                                                "refused",
-                                                Boolean.toString(user.refused()),
                                                 "reason",
                                                 "changed after the backup"))));
         if (user.disabled()) {

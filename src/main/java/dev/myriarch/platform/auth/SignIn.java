@@ -2,7 +2,6 @@ package dev.myriarch.platform.auth;
 
 import dev.myriarch.lib.base.Transactions;
 import dev.myriarch.lib.base.UuidV7;
-import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.audit.AuditAction;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.domain.Rights;
@@ -122,13 +121,6 @@ final class SignIn {
                                 ACTOR,
                                 user.id().toString(),
                                 true,
-                                Value.ofTexts(
-                                        Map.of(
-                                                "name",
-                                                user.displayName(),
-                                                "role",
-                                                user.role().text(),
-                                                "refused",
-                                                Boolean.toString(user.refused())))));
+                                user.auditDetails(Map.of())));
     }
 }

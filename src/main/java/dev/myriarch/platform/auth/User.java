@@ -1,10 +1,13 @@
 package dev.myriarch.platform.auth;
 
+import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.domain.Rights;
 import dev.myriarch.platform.domain.Role;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -42,5 +45,14 @@ public record User(
 
     public Principal principal() {
         return new Principal("user:" + id, displayName, rights);
+    }
+
+    /** The details of an audit entry about a change of this user. */
+    public Value.Mapping auditDetails(Map<String, String> more) {
+        Map<String, String> details = new TreeMap<>(more);
+        details.put("name", displayName);
+        details.put("role", role().text());
+        details.put("refused", Boolean.toString(refused));
+        return Value.ofTexts(details);
     }
 }
