@@ -142,6 +142,14 @@ final class CatchUpReasons {
                                                     Kind.OTHER,
                                                     "repair the host, then resync its agent")));
             case NOT_OFFERED -> Code.CATCH_UP.because("it has not been offered the change yet");
+            case KEPT ->
+                    Code.NOT_APPLIED
+                            .because("it keeps its configuration after a restore")
+                            .withActions(
+                                    List.of(
+                                            HistoryAction.manual(
+                                                    Kind.OTHER,
+                                                    "roll out a new commit; a resync of the agent sends the backup's configuration, which can be older")));
             case APPLYING ->
                     Code.NOT_APPLIED.because("it has not reported its configuration as applied");
             case OFFLINE ->

@@ -88,6 +88,8 @@ public interface HistoryStore {
         RENDER_ERROR,
         FAILED,
         NOT_OFFERED,
+        /** It keeps its configuration after a restore. */
+        KEPT,
         APPLYING,
         OFFLINE
     }

@@ -167,7 +167,10 @@ public record RevisionStatus(
         if (!agent.connection().online()) {
             return Optional.of(Lack.OFFLINE);
         }
-        return Optional.of(own.sync().equals("drift") ? Lack.NOT_OFFERED : Lack.APPLYING);
+        if (own.sync().equals("drift")) {
+            return Optional.of(Lack.NOT_OFFERED);
+        }
+        return Optional.of(agent.keepsConfig() ? Lack.KEPT : Lack.APPLYING);
     }
 
     /**

@@ -160,7 +160,7 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                                 change.desired(),
                                 agent.wanted().failed(),
                                 change.error(),
-                                agent.wanted().isRestored()),
+                                agent.wanted().restore()),
                         agent.running(),
                         agent.place(),
                         agent.updater(),

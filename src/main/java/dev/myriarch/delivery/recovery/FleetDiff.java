@@ -23,6 +23,7 @@ import java.util.function.Predicate;
  * @param agents how many were compared
  * @param complete false when the time limit ended the comparison
  * @param changed how many are offered something else than the revision renders for them
+ * @param kept how many of those replace a configuration that they have kept after a restore
  * @param leftOut how many the action does not apply to
  * @param differsFromAssigned the revision renders something else than the fleet follows now
  * @param errors how many the revision does not render for; they keep their configuration
@@ -34,6 +35,7 @@ public record FleetDiff(
         int agents,
         boolean complete,
         int changed,
+        int kept,
         int leftOut,
         boolean differsFromAssigned,
         int errors,
@@ -41,7 +43,7 @@ public record FleetDiff(
         List<RolloutStore.RefChange> changes,
         Map<ConfigHash, byte[]> texts) {
     public static final FleetDiff NONE =
-            new FleetDiff(0, true, 0, 0, false, 0, "", List.of(), Map.of());
+            new FleetDiff(0, true, 0, 0, 0, false, 0, "", List.of(), Map.of());
 
     /** Where each host has its own configuration, the first ones stand for the others. */
     public static final int MAX_GROUPS = 200;
@@ -58,6 +60,7 @@ public record FleetDiff(
         Map<ConfigHash, byte[]> texts = new HashMap<>();
         int agents = 0;
         int changed = 0;
+        int kept = 0;
         int leftOut = 0;
         int errors = 0;
         boolean differs = false;
@@ -74,8 +77,16 @@ public record FleetDiff(
                 case RenderResult.Rendered rendered -> {
                     Optional<ConfigHash> next = Optional.of(rendered.hash());
                     differs |= !agent.assignment().assigned().equals(next);
-                    if (!agent.assignment().desired().equals(next)) {
-                        changed++;
+                    boolean isKept =
+                            agent.keepsConfig()
+                                    && agent.reported()
+                                            .remoteConfig()
+                                            .orElseThrow()
+                                            .differsFrom(next);
+                    boolean isNew = !agent.assignment().desired().equals(next);
+                    kept += isKept ? 1 : 0;
+                    changed += isKept || isNew ? 1 : 0;
+                    if (isNew) {
                         group(agent, rendered, groups, texts);
                     }
                 }
@@ -89,6 +100,7 @@ public record FleetDiff(
                 agents,
                 !members.hasNext(),
                 changed,
+                kept,
                 leftOut,
                 differs,
                 errors,

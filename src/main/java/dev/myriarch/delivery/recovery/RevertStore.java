@@ -1,7 +1,9 @@
 package dev.myriarch.delivery.recovery;
 
 import dev.myriarch.fleet.assignment.FleetRevisions;
+import dev.myriarch.platform.domain.AgentId;
 import java.util.List;
+import java.util.Set;
 
 /** What reverts and restarts read besides pins and rollouts. Thread-safe. */
 public interface RevertStore {
@@ -16,4 +18,10 @@ public interface RevertStore {
 
     /** The {@code env} references in the desired configurations of the fleet, without defaults. */
     List<String> variables(String fleet);
+
+    /** The agents of the fleet that keep another configuration than a restored backup's. */
+    Set<AgentId> keptAfterRestore(String fleet);
+
+    /** Whether the revision comes from a restored backup, and agents have run something else. */
+    boolean isOutdatedByRestore(String fleet, String revision);
 }

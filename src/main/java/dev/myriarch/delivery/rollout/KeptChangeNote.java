@@ -12,6 +12,8 @@ import java.util.Map;
  */
 public final class KeptChangeNote {
     private static final String KEY = "keptRevision";
+    private static final String SKIPPED =
+            "agents without a known earlier configuration were skipped, and not rolled back; revert the change in Git";
 
     private KeptChangeNote() {}
 
@@ -21,11 +23,17 @@ public final class KeptChangeNote {
         return new Value.Mapping(entries);
     }
 
-    /** The result of a rollback in which no target failed. */
-    public static String afterRollback(Rollout rollout) {
-        return rollout.annotations().entries().get(KEY) instanceof Value.Text(String revision)
-                ? "this change was rolled back, but agents that succeeded in an earlier, unfinished rollout keep revision %s"
-                        .formatted(ShortRevision.of(revision))
-                : "all agents of this rollout were rolled back";
+    /**
+     * The result of a rollback in which no target failed.
+     *
+     * @param hasSkipped some agents had no configuration to return to
+     */
+    public static String afterRollback(Rollout rollout, boolean hasSkipped) {
+        if (rollout.annotations().entries().get(KEY) instanceof Value.Text(String revision)) {
+            return "this change was rolled back, but agents that succeeded in an earlier, unfinished rollout keep revision %s"
+                            .formatted(ShortRevision.of(revision))
+                    + (hasSkipped ? "; " + SKIPPED : "");
+        }
+        return hasSkipped ? SKIPPED : "all agents of this rollout were rolled back";
     }
 }

@@ -194,6 +194,12 @@ public record TemporaryChangePlanner(
         if (agent.upkeep().temporaryChange().isPresent()) {
             return Optional.of(Obstacle.OCCUPIED);
         }
+        if (agent.keepsConfig()) {
+            return Optional.of(
+                    new Obstacle(
+                            "not_applied",
+                            "the agent keeps its configuration after a restore; try again when a new commit has rolled out"));
+        }
         boolean isApplied =
                 agent.reported()
                         .remoteConfig()

@@ -37,4 +37,12 @@ public record Agent(
     public boolean hasCopy() {
         return upkeep.conflict().filter(conflict -> conflict.showsCopy(connection)).isPresent();
     }
+
+    /** Whether it keeps a configuration that can be newer than the one in a restored backup. */
+    public boolean keepsConfig() {
+        return assignment.offer().isRestored()
+                && reported.remoteConfig()
+                        .filter(status -> status.differsFrom(assignment.desired()))
+                        .isPresent();
+    }
 }

@@ -121,6 +121,18 @@ final class RestoredOffersPgTest {
                 .satisfies(target -> assertThat(target.refs().from()).isEmpty());
     }
 
+    @Test
+    void aWaveBeforeAnAgentReconnectsDoesNotTakeTheBackupAsItsRollbackTarget() {
+        fleet.clock().advance(Duration.ofSeconds(1));
+        new OldOffersPg(fleet.database()).markConfigs(fleet.clock().instant());
+        fleet.activate("r2", "extensions: {pprof: {}}\n");
+        rollOut();
+
+        assertThat(fleet.rollouts().targetsOf(fleet.rollout().id(), List.of(id(UNCHANGED))))
+                .singleElement()
+                .satisfies(target -> assertThat(target.refs().from()).isEmpty());
+    }
+
     private void restore() {
         fleet.clock().advance(Duration.ofSeconds(1));
         new OldOffersPg(fleet.database()).markConfigs(fleet.clock().instant());

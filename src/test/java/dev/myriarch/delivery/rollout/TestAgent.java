@@ -36,7 +36,12 @@ public record TestAgent(AgentView view) {
                         new AgentId(new UUID(7, number)),
                         Optional.of(FLEET),
                         new Link(true, connectedAt, Optional.empty(), Optional.empty()),
-                        new Wanted(Optional.of(NEW), Optional.of(OLD), Optional.empty(), "", false),
+                        new Wanted(
+                                Optional.of(NEW),
+                                Optional.of(OLD),
+                                Optional.empty(),
+                                "",
+                                AgentView.Restore.NONE),
                         new Running(
                                 "0.162.0",
                                 Optional.of(
@@ -159,13 +164,18 @@ public record TestAgent(AgentView view) {
                         view.wanted().desired(),
                         view.wanted().failed(),
                         view.wanted().error(),
-                        false));
+                        AgentView.Restore.NONE));
     }
 
     /** It turned out to be a Bridge that its fleet may not configure. */
     public TestAgent locked(String reason) {
         return with(
-                new Wanted(Optional.empty(), Optional.empty(), Optional.empty(), reason, false));
+                new Wanted(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        reason,
+                        AgentView.Restore.NONE));
     }
 
     /** What {@code Change.OfferConfig} does. */
@@ -176,7 +186,7 @@ public record TestAgent(AgentView view) {
                         Optional.of(hash),
                         Optional.empty(),
                         view.wanted().error(),
-                        false));
+                        AgentView.Restore.NONE));
     }
 
     /** It reports that it runs what it is offered. */
@@ -213,7 +223,7 @@ public record TestAgent(AgentView view) {
                                 view.wanted().desired(),
                                 Optional.of(hash),
                                 view.wanted().error(),
-                                false));
+                                AgentView.Restore.NONE));
     }
 
     public TestAgent healthy(Instant at) {

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.history.HistoryStore.LackingHost;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.pg.PlannedTargets;
+import dev.myriarch.fleet.agent.pg.RestoredOfferSql;
 import dev.myriarch.fleet.assignment.pg.RevisionStorePg;
 import dev.myriarch.lib.db.Jdbc;
 import java.util.List;
@@ -17,7 +18,7 @@ final class LackingHostsPg {
     private static final String COUNTED =
             """
             SELECT counts.*, example.* FROM (SELECT count(*) - count(lack) AS have, count(lack) AS lacking FROM member) counts
-            LEFT JOIN (SELECT host_name, lack, array_position('{RENDER_ERROR,FAILED,NOT_OFFERED,APPLYING,OFFLINE}', lack) AS rank
+            LEFT JOIN (SELECT host_name, lack, array_position('{RENDER_ERROR,FAILED,NOT_OFFERED,KEPT,APPLYING,OFFLINE}', lack) AS rank
               FROM member WHERE lack IS NOT NULL ORDER BY rank, host_name LIMIT 10) example ON true
             ORDER BY rank, host_name
             """;
@@ -27,9 +28,11 @@ final class LackingHostsPg {
             WITH member AS (
               SELECT host_name, CASE WHEN assignment_error <> '' THEN 'RENDER_ERROR' WHEN config_sync = 'in_sync' THEN NULL
                 WHEN config_sync = 'failed' THEN 'FAILED' WHEN NOT online THEN 'OFFLINE'
+                WHEN config_sync = 'pending' AND %s THEN 'KEPT'
                 WHEN config_sync = 'pending' THEN 'APPLYING' ELSE 'NOT_OFFERED' END AS lack
-              FROM agents WHERE fleet_name = ? AND (kind = 'collector' OR assigned_config_hash IS NOT NULL))
+              FROM agents a WHERE fleet_name = ? AND (kind = 'collector' OR assigned_config_hash IS NOT NULL))
             """
+                            .formatted(RestoredOfferSql.KEPT)
                     + COUNTED;
 
     private static final String VERSIONS =

@@ -83,6 +83,17 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                 commits.to(to.get()).loses().stream()
                         .filter(each -> !each.equals(commit.commit()))
                         .toList();
+        List<FleetCommit> earlier =
+                commits.of(commit.revision()).stream()
+                        .takeWhile(each -> !each.equals(commit.commit()))
+                        .filter(others::contains)
+                        .toList();
+        if (!earlier.isEmpty() && planner.context().store().isOutdatedByRestore(fleet, to.get())) {
+            return onlyInGit(
+                    fleet,
+                    "the last good revision is from a restored backup, and lacks what hosts may have run since: "
+                            + CommitDelta.titles(earlier));
+        }
         if (!others.isEmpty()) {
             notes.addFirst(
                     "this also takes back %s; to keep that, correct the fault in Git instead, or do so later and unpin once that fix is promoted"
@@ -107,6 +118,11 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
         String name = fleet.name();
         if (!commits.isKnown()) {
             return onlyInGit(name, "the server does not know whether the fleet runs it");
+        }
+        if (commits.from(active.revision()).runs(commit.commit())
+                && !planner.context().store().keptAfterRestore(name).isEmpty()) {
+            return onlyInGit(
+                    name, "hosts keep their configuration after a restore, and may run it");
         }
         boolean needsSoak = fleet.upstreams().stream().anyMatch(commit.fleets()::containsKey);
         if (planner.context().pin(name).filter(Pin::holds).isPresent()) {

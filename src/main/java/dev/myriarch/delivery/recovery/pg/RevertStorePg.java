@@ -2,11 +2,13 @@ package dev.myriarch.delivery.recovery.pg;
 
 import dev.myriarch.delivery.recovery.EarlierRevision;
 import dev.myriarch.delivery.recovery.RevertStore;
+import dev.myriarch.fleet.agent.pg.RestoredOfferSql;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
+import dev.myriarch.platform.domain.AgentId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +52,20 @@ public final class RevertStorePg implements RevertStore {
               SELECT desired_config_hash FROM agents WHERE fleet_name = ?
               GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 200)
             """;
+
+    private static final String KEPT =
+            "SELECT id FROM agents a WHERE fleet_name = ? AND " + RestoredOfferSql.KEPT;
+
+    /** The rollout that replaces a kept configuration has no rollback target for its agent. */
+    private static final String OUTDATED =
+            """
+            SELECT true AS found FROM restore_state
+            WHERE (SELECT min(at) FROM gitops_syncs WHERE revision = ?) < reviewed_at AND (EXISTS (%s) OR EXISTS (
+              SELECT FROM rollouts r JOIN rollout_targets t ON t.rollout_id = r.id
+              WHERE r.fleet = ? AND r.kind = 'config' AND t.started_at >= reviewed_at AND t.from_ref = ''
+                AND (SELECT created_at FROM agents WHERE id = t.agent_id) < reviewed_at))
+            """
+                    .formatted(KEPT);
 
     private final Jdbc jdbc;
 
@@ -112,6 +128,24 @@ public final class RevertStorePg implements RevertStore {
         return jdbc.one(
                         STOPPED_REVERT,
                         parameters -> parameters.text(fleet),
+                        row -> row.bool("found"))
+                .orElse(false);
+    }
+
+    @Override
+    public Set<AgentId> keptAfterRestore(String fleet) {
+        return Set.copyOf(
+                jdbc.list(
+                        KEPT,
+                        parameters -> parameters.text(fleet),
+                        row -> new AgentId(row.uuid("id"))));
+    }
+
+    @Override
+    public boolean isOutdatedByRestore(String fleet, String revision) {
+        return jdbc.one(
+                        OUTDATED,
+                        parameters -> parameters.text(revision).text(fleet).text(fleet),
                         row -> row.bool("found"))
                 .orElse(false);
     }

@@ -109,6 +109,11 @@ public record ActionPlanner(
 
     private static List<String> warnings(FleetDiff diff) {
         List<String> warnings = new ArrayList<>();
+        if (diff.kept() > 0) {
+            warnings.add(
+                    "this replaces the configuration that %s kept after a restore; the diff does not show it, and it can have later commits and masking"
+                            .formatted(Plural.of(diff.kept(), "agent")));
+        }
         if (diff.errors() > 0) {
             warnings.add(
                     "the revision does not render for %s, which the rollout leaves out: %s"

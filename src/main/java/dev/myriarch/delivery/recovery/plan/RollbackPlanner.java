@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,8 +77,12 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
             JoinedTargets joined,
             BooleanSupplier isOver) {
         String fleet = rollout.change().fleet();
+        Set<AgentId> kept = planner.context().store().keptAfterRestore(fleet);
         List<RolloutTarget> returning =
-                due.stream().filter(each -> !each.refs().from().isEmpty()).toList();
+                due.stream()
+                        .filter(each ->
+                                !each.refs().from().isEmpty() && !kept.contains(each.agent()))
+                        .toList();
         Optional<String> previous = RolloutPurpose.previousRevision(rollout);
         AssignmentHistory history = planner.context().revisions().before(active);
         Optional<FleetSource> source =
@@ -156,6 +161,7 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                 rollout.counts().total() + joined.targets().size(),
                 true,
                 changed,
+                0,
                 0,
                 true,
                 0,

@@ -71,16 +71,33 @@ public record AgentView(
      * @param desired what it is offered now
      * @param failed the desired configuration that it refused; not offered again until cleared
      * @param error why there is no current rendering, empty for none
-     * @param isRestored {@code desired} comes from a restored backup
      */
     public record Wanted(
             Optional<ConfigHash> assigned,
             Optional<ConfigHash> desired,
             Optional<ConfigHash> failed,
             String error,
-            boolean isRestored) {
+            Restore restore) {
         public Wanted {
             Objects.requireNonNull(error, "error");
+        }
+    }
+
+    /** How the agent relates to a desired configuration that comes from a restored backup. */
+    public enum Restore {
+        /** The desired configuration is not from a backup. */
+        NONE,
+        /** It has not connected since the review, so its last report is the backup's too. */
+        UNKNOWN,
+        /** It reports no other configuration. */
+        MATCHES,
+        /** It keeps another configuration. */
+        KEPT,
+        /** It keeps another, and an undo or a commit has since chosen the desired one again. */
+        DUE;
+
+        public boolean keepsConfig() {
+            return this == KEPT || this == DUE;
         }
     }
 

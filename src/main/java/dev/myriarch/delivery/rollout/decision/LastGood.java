@@ -21,6 +21,9 @@ public final class LastGood {
      */
     public static String config(Candidate candidate) {
         AgentView agent = candidate.agent();
+        if (agent.wanted().restore() == AgentView.Restore.DUE) {
+            return "";
+        }
         String offered = agent.wanted().desired().map(ConfigHash::hex).orElse("");
         String good =
                 candidate

@@ -22,6 +22,7 @@ import dev.myriarch.delivery.rollout.decision.UnloadedTargetSummary;
 import dev.myriarch.delivery.rollout.decision.Verdict;
 import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
 import dev.myriarch.delivery.rollout.decision.Verdict.Hold;
+import dev.myriarch.lib.base.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +35,9 @@ import java.util.Optional;
  * rollout that did not prove its change, gets its previous configuration or version.
  */
 public final class RollbackPass {
+    /** Annotation: the rollback has skipped an agent for lack of an earlier configuration. */
+    private static final String NOT_ROLLED_BACK = "notRolledBack";
+
     private RollbackPass() {}
 
     /** From now on each tick goes on with it. */
@@ -111,7 +115,8 @@ public final class RollbackPass {
 
     private static void end(RolloutDraft draft, int lost) {
         if (lost == 0) {
-            String text = KeptChangeNote.afterRollback(draft.context().rollout());
+            String text =
+                    KeptChangeNote.afterRollback(draft.context().rollout(), hasSkipped(draft));
             draft.set(RolloutStatus.ROLLED_BACK, "rolled_back", "info", text);
             draft.notify("rollout.rolled_back", text);
         } else {
@@ -135,6 +140,11 @@ public final class RollbackPass {
                                         gone.observations().marked(Observations.Mark.NONE)))
                         .orElseGet(() -> rollingBack(context, target, view.agent().orElseThrow()));
         TargetStatus status = next.state().status();
+        if (next.state().reason().equals(TargetReason.NOTHING_BEFORE.text())
+                && lacksEarlierConfig(context, target, view.agent().orElseThrow())
+                && !hasSkipped(draft)) {
+            draft.annotate(NOT_ROLLED_BACK, Value.of(true));
+        }
         if (status == TargetStatus.SKIPPED || status == TargetStatus.CANCELLED) {
             return updated(draft, view, next);
         }
@@ -207,7 +217,9 @@ public final class RollbackPass {
                     target.observations().returningSince(context.now()));
         }
         // After a change back in Git, both may be the same.
-        return from.isEmpty() || from.equals(target.refs().to())
+        return from.isEmpty()
+                        || from.equals(target.refs().to())
+                        || lacksEarlierConfig(context, target, agent)
                 ? new Becomes(
                         state.ended(
                                 TargetStatus.SKIPPED,
@@ -217,6 +229,17 @@ public final class RollbackPass {
                         target.observations())
                 : new Becomes(
                         state.returning(), target.observations().returningSince(context.now()));
+    }
+
+    /** A rollout in a restored backup does not know what an agent has run since. */
+    private static boolean lacksEarlierConfig(
+            DecisionContext context, RolloutTarget target, AgentView agent) {
+        return context.kind() == RolloutKind.CONFIG
+                && (target.refs().from().isEmpty() || agent.wanted().restore().keepsConfig());
+    }
+
+    private static boolean hasSkipped(RolloutDraft draft) {
+        return draft.annotation(NOT_ROLLED_BACK).equals(Value.of(true));
     }
 
     private static RolloutTarget watch(RolloutDraft draft, TargetView view) {

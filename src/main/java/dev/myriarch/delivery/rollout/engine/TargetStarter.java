@@ -212,7 +212,11 @@ public final class TargetStarter {
         String from = view.target().refs().from();
         // A restored backup's configuration can lack changes that the agent has long had.
         boolean isOutdated =
-                agent.wanted().isRestored() && !TargetRefMatcher.has(context.kind(), agent, from);
+                switch (agent.wanted().restore()) {
+                    case NONE -> false;
+                    case UNKNOWN -> true;
+                    case MATCHES, KEPT, DUE -> !TargetRefMatcher.has(context.kind(), agent, from);
+                };
         // Since the planning, the agent may have refused the configuration to go back to.
         RolloutTarget target =
                 isOutdated || TargetRefMatcher.is(agent.wanted().failed(), from)

@@ -6,6 +6,7 @@ import dev.myriarch.delivery.rollout.decision.UpdaterView;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.Reported;
+import dev.myriarch.fleet.agent.pg.RestoredOfferSql;
 import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.DistributionNames;
@@ -53,11 +54,12 @@ public final class AgentViewRow {
             a.fault_cause AS a_fault_cause, a.fault_at AS a_fault_at,
             CASE WHEN a.failed_config_hash IS NULL THEN '' ELSE a.failed_config_error END AS a_rejection,
             a.long_gap_ended_at AS a_long_gap_ended_at, a.process_changed_at AS a_process_changed_at,
-            NULLIF(a.restarted_at, 'infinity') AS a_restarted_at, a.offer_restored_at IS NOT NULL AS a_restored,
+            NULLIF(a.restarted_at, 'infinity') AS a_restarted_at, %s AS a_restore,
             CASE WHEN a.config_proof_offer = a.desired_config_hash
               AND a.config_proof_report = a.effective_config_hash THEN a.config_proof END AS a_proof,
             CASE WHEN a.config_proof = 'differs' THEN a.config_proof_paths::text END AS a_proof_paths,
             """
+                            .formatted(RestoredOfferSql.STATE)
                     + PLACE;
 
     /**
@@ -118,7 +120,7 @@ public final class AgentViewRow {
                         hash(row, "a_desired"),
                         hash(row, "a_failed"),
                         row.text("a_error"),
-                        row.bool("a_restored")),
+                        AgentView.Restore.valueOf(row.text("a_restore"))),
                 new AgentView.Running(
                         row.text("a_version"),
                         row.optionalInstant("a_config_at").map(at -> config(row, at)),

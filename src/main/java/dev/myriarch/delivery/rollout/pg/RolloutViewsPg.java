@@ -423,8 +423,17 @@ public final class RolloutViewsPg implements RolloutViews {
     @Override
     public List<Candidate> withOpenConfigs(
             String fleet, PolicySnapshot policy, Optional<RolloutId> covering) {
+        UUID rollout = covering.map(RolloutId::uuid).orElse(null);
+        List<AgentId> agents =
+                database.list(
+                        ViewSql.WITH_OPEN_CONFIGS,
+                        parameters -> {
+                            parameters.text(fleet).uuid(rollout).text(fleet);
+                            parameters.text(fleet).uuid(rollout).text(fleet).text(fleet);
+                        },
+                        RolloutViewsPg::agent);
         List<Candidate> open =
-                candidates(ViewSql.WITH_OPEN_CONFIGS, fleet, RolloutKind.CONFIG, policy, covering);
+                new CandidateReader(database, policy).read(fleet, RolloutKind.CONFIG, agents);
         if (open.isEmpty() || covering.isPresent()) {
             return open;
         }

@@ -4,7 +4,10 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.fleet.agent.pg.HostPackageSql;
+import dev.myriarch.fleet.agent.pg.RestoredOfferSql;
 import dev.myriarch.lib.base.names.HostPackage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The statements that join rollouts and agents. */
 final class ViewSql {
@@ -294,6 +297,8 @@ final class ViewSql {
 
     static final String FLEETS_WITH_OPEN_CONFIGS =
             fleetsWith(OPEN)
+                    + "UNION "
+                    + RestoredOfferSql.DUE_FLEETS
                     + """
                      UNION SELECT fleet FROM rollouts WHERE kind = 'config' AND status IN ('pending',
                       'running', 'waiting_approval', 'paused', 'failed', 'rolling_back')
@@ -314,8 +319,9 @@ final class ViewSql {
                     FROM agents a WHERE a.id = t.agent_id) IS NOT TRUE) LIMIT 1) THEN false
               ELSE (SELECT count(*) FROM agents a WHERE a.fleet_name = r.fleet AND %s
                 AND (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id AND t.agent_id = a.id) IS NULL) = 0 END
+            EXCEPT %s
             """
-                    .formatted(FEW_TARGETS, OPEN);
+                    .formatted(FEW_TARGETS, OPEN, RestoredOfferSql.DUE_FLEETS);
 
     static String these(RolloutKind kind) {
         boolean isVersion = kind.isVersioned();
@@ -400,7 +406,9 @@ final class ViewSql {
     }
 
     static final String WITH_OPEN_CONFIGS =
-            candidates(RolloutKind.CONFIG, "a.assigned_config_hash") + OPEN + " ORDER BY a.id";
+            Stream.of(OPEN, RestoredOfferSql.DUE_AGENTS)
+                    .map(candidates(RolloutKind.CONFIG, "a.assigned_config_hash")::concat)
+                    .collect(Collectors.joining(" UNION ALL ", "", " ORDER BY agent_id"));
 
     /**
      * Agents that have not passed the data flow check of a rollout since the last completed one,

@@ -235,7 +235,9 @@ final class PlanDraft {
                             ? agent.wanted()
                                     .assigned()
                                     .filter(hash ->
-                                            !agent.wanted().desired().equals(Optional.of(hash)))
+                                            !agent.wanted().desired().equals(Optional.of(hash))
+                                                    || agent.wanted().restore()
+                                                            == AgentView.Restore.DUE)
                                     .map(ConfigHash::hex)
                             : Optional.empty();
             case VERSION -> {

@@ -107,7 +107,11 @@ enum RolloutNeed {
             return NONE;
         }
         if (kind == RolloutKind.CONFIG) {
-            return latest.status() == RolloutStatus.COMPLETED ? CATCH_UP : ROLL_OUT;
+            // A catch-up only changes the desired configuration, which a due agent has already.
+            return latest.status() == RolloutStatus.COMPLETED
+                            && agent.wanted().restore() != AgentView.Restore.DUE
+                    ? CATCH_UP
+                    : ROLL_OUT;
         }
         Instant skipped = latest.target().state().finishedAt().orElse(Instant.MIN);
         boolean wasOffline = latest.target().state().reason().equals(TargetReason.OFFLINE.text());

@@ -202,11 +202,8 @@ final class AgentCause {
     }
 
     private static Optional<String> restored(Agent agent) {
-        Assignment assignment = agent.assignment();
-        return agent.reported()
-                .remoteConfig()
-                .filter(status ->
-                        assignment.offer().isRestored() && status.differsFrom(assignment.desired()))
+        return Optional.of(agent)
+                .filter(Agent::keepsConfig)
                 .map(_ ->
                         "keeps its configuration after a restore, until a new commit rolls out; a resync sends the backup's, which can be older");
     }

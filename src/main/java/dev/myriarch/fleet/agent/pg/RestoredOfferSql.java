@@ -2,7 +2,9 @@ package dev.myriarch.fleet.agent.pg;
 
 /**
  * The rules for {@code agents.offer_restored_at}, which marks a desired configuration as coming
- * from a restored backup. The server does not send it to an agent that reports another one.
+ * from a restored backup. The server does not send it to an agent that reports another one. Once
+ * the agent's fleet has changed ({@code fleet_changed_since}), its assigned configuration no longer
+ * counts as the backup's, even with the same bytes, and a rollout brings it.
  */
 public final class RestoredOfferSql {
     /** The agent reports another configuration, or has not connected since the review. */
@@ -11,6 +13,36 @@ public final class RestoredOfferSql {
             (agents.offer_restored_at IS NOT NULL AND (agents.remote_config_hash <> agents.desired_config_hash
               OR agents.connected_at < agents.offer_restored_at))\
             """;
+
+    /** The agent {@code a} keeps another configuration than the backup's. */
+    public static final String KEPT =
+            "a.offer_restored_at IS NOT NULL AND a.remote_config_hash <> a.desired_config_hash";
+
+    /** It needs a rollout if its fleet has changed, although its assignment shows no difference. */
+    private static final String UNPLANNED =
+            KEPT + " AND a.online AND a.assigned_config_hash = a.desired_config_hash";
+
+    /** The name of its {@code AgentView.Restore}. */
+    public static final String STATE =
+            """
+            CASE WHEN a.offer_restored_at IS NULL THEN 'NONE'
+              WHEN %s AND fleet_changed_since(a.fleet_name, a.offer_restored_at) THEN 'DUE'
+              WHEN %s THEN 'KEPT'
+              WHEN a.connected_at < a.offer_restored_at THEN 'UNKNOWN' ELSE 'MATCHES' END\
+            """
+                    .formatted(UNPLANNED, KEPT);
+
+    /** The fleets with a due agent. It reads the commits once for a fleet, not for each agent. */
+    public static final String DUE_FLEETS =
+            """
+            SELECT fleet FROM (SELECT a.fleet_name AS fleet, min(a.offer_restored_at) AS since FROM agents a
+              WHERE %s GROUP BY a.fleet_name) kept WHERE fleet_changed_since(fleet, since)
+            """
+                    .formatted(UNPLANNED);
+
+    /** The agent {@code a} can be due; the parameter is its fleet. */
+    public static final String DUE_AGENTS =
+            "%s AND (SELECT true FROM (%s) due WHERE fleet = ?)".formatted(UNPLANNED, DUE_FLEETS);
 
     private RestoredOfferSql() {}
 
@@ -24,6 +56,8 @@ public final class RestoredOfferSql {
           SELECT true FROM rendered_configs config JOIN gitops_syncs sync USING (revision)
           WHERE config.hash = %2$s AND sync.at < agents.offer_restored_at
             AND revision <> (SELECT applied_revision FROM gitops_status) LIMIT 1))
+          AND (%2$s = agents.assigned_config_hash
+            AND fleet_changed_since(agents.fleet_name, agents.offer_restored_at)) IS NOT TRUE
         THEN agents.offer_restored_at END\
         """
                 .formatted(UNCONFIRMED, next);

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 final class NewsColumnsPgTest {
     /**
      * Only the statements that set {@code failed_config_hash}, {@code health} or {@code
-     * connected_at} write these. A restore sets {@code offer_restored_at} alone, which matters only
-     * when a target starts.
+     * connected_at} write these. {@code offer_restored_at} has its own trigger.
      */
     private static final List<String> WRITTEN_WITH_OTHERS =
             List.of(

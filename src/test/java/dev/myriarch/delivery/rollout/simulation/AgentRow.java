@@ -35,7 +35,11 @@ record AgentRow(TestAgent agent, int offer, Optional<String> desiredFleet, Enrol
         return new AgentRow(
                 agent.with(
                         new AgentView.Wanted(
-                                Optional.empty(), Optional.empty(), Optional.empty(), "", false)),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                "",
+                                AgentView.Restore.NONE)),
                 0,
                 Optional.empty(),
                 enrollment);

@@ -175,4 +175,14 @@ record StoreAdapter(World world) implements DecisionStore, RevertStore {
     Optional<byte[]> config(ConfigHash hash) {
         return Optional.of(world.store().rendering(hash).text().getBytes(StandardCharsets.UTF_8));
     }
+
+    @Override
+    public Set<AgentId> keptAfterRestore(String fleet) {
+        return Set.of();
+    }
+
+    @Override
+    public boolean isOutdatedByRestore(String fleet, String revision) {
+        return false;
+    }
 }

@@ -1,0 +1,184 @@
+package dev.myriarch.week;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.pg.OldOffersPg;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.PooledDatabase;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The backup has pay.retry=v1. The hosts also run pay.queue=v2, which was committed after it. */
+final class KeptConfigsPgTest {
+    private static final WeekDatabase DATABASE = WeekDatabase.create();
+
+    private static final String BACK_UP =
+            """
+            DO $$ DECLARE name text; BEGIN
+              CREATE SCHEMA backup;
+              FOR name IN SELECT tablename FROM pg_tables WHERE schemaname = current_schema AND tablename <> 'restore_state' LOOP
+                EXECUTE format('CREATE TABLE backup.%1$I AS TABLE %1$I', name);
+              END LOOP;
+            END $$
+            """;
+
+    private static final String RESTORE =
+            """
+            DO $$ DECLARE name text; stored text; BEGIN
+              SET LOCAL session_replication_role = replica;
+              FOR name IN SELECT tablename FROM pg_tables WHERE schemaname = 'backup' LOOP
+                SELECT string_agg(quote_ident(attname), ',') INTO stored FROM pg_attribute
+                WHERE attrelid = name::regclass AND attnum > 0 AND attgenerated = '' AND NOT attisdropped;
+                EXECUTE format('DELETE FROM %1$I; INSERT INTO %1$I (%2$s) OVERRIDING SYSTEM VALUE SELECT %2$s FROM backup.%1$I',
+                  name, stored);
+              END LOOP;
+              DROP SCHEMA backup CASCADE;
+            END $$
+            """;
+
+    @TempDir private Path directory;
+    private PooledDatabase database;
+    private World world;
+    private Week week;
+    private String afterBackup;
+
+    @BeforeEach
+    void restore() {
+        database = DATABASE.emptied();
+        world = new World(directory, database, _ -> {});
+        week = new Week(world, "");
+        run("start pay-production-policy.canary=on");
+        run("push pay.retry=v1; until pay.retry=v1; wait 3");
+        database.update(BACK_UP, Jdbc.Binder.NONE);
+        afterBackup = run("push pay.queue=v2; until pay.queue=v2");
+        world.hosts().forEach(Host::die);
+        database.update(RESTORE, Jdbc.Binder.NONE);
+        database.update(
+                "UPDATE restore_state SET ticks = ticks, reviewed_at = ?",
+                parameters -> parameters.instant(world.now()));
+        new OldOffersPg(database).markConfigs(world.now());
+    }
+
+    @AfterEach
+    void stop() {
+        world.close();
+    }
+
+    @AfterAll
+    static void dropDatabase() {
+        DATABASE.close();
+    }
+
+    @Test
+    void keptHostsDifferUntilAResyncOrThePromotion() {
+        reconnect();
+        run("push web.batch=v3; expect pay.queue=v2");
+        assertThat(differing())
+                .contains("pay-production-1", "pay-production-2")
+                .doesNotContain("web-");
+        assertThat(myrctl(0, "status pay-production"))
+                .contains("keeps its configuration after a restore");
+
+        myrctl(0, "agent resync pay-production-1");
+        assertThat(differing()).doesNotContain("pay-production-1");
+        world.hosts().forEach(Host::poll);
+        run("wait 1; expect pay-production-1.queue=v0; expect pay-production-2.queue=v2");
+        run("wait 12; promote pay-production; until pay.queue=v2; wait 6");
+        assertThat(differing()).doesNotContain("pay-");
+    }
+
+    @Test
+    void anUndoToTheBackupReachesKeptHostsAndAGitRevertThoseOfTheNextStage() {
+        world.replaceLeader();
+        myrctl(0, "system stop-changes --reason test");
+        run("return");
+        assertThat(myrctl(1, "commit undo " + afterBackup + " --dry-run"))
+                .contains("hosts keep their configuration after a restore, and may run it");
+        run("undo v2 pay-staging");
+        myrctl(0, "system allow-changes");
+        run("until pay-staging.queue=v0; wait 3; expect pay-production.queue=v2");
+
+        run("git-revert v2; until pay.queue=v0; expect pay.retry=v1");
+    }
+
+    @Test
+    void aGitRevertToTheBackupRollsOutInWavesAlsoToAHostThatWasOffline() {
+        world.git.revert(List.of(world.git.head()));
+        world.git.push();
+        world.replaceLeader();
+        run("return pay-production; until pay-production.queue=v0");
+        assertThat(
+                        database.list(
+                                "SELECT wave FROM rollout_targets WHERE from_ref = '' AND started_at IS NOT NULL",
+                                Jdbc.Binder.NONE,
+                                row -> row.integer("wave")))
+                .hasSize(2)
+                .doesNotHaveDuplicates();
+
+        run("return; until pay.queue=v0; wait 6");
+        assertThat(myrctl(0, "status pay-production")).contains("up to date");
+    }
+
+    @Test
+    void aFleetRevertBeyondTheBackupWarnsAndReachesKeptHosts() {
+        reconnect();
+        run("die pay-production-2");
+        assertThat(myrctl(0, "fleet revert pay-production --reason test"))
+                .contains("2 agents kept after a restore");
+
+        run("until pay-production.retry=; wait 8; return; until pay-production.retry=");
+    }
+
+    @Test
+    void anUndoOfTheFirstNewCommitDoesNotReturnToTheBackup() {
+        new Developers(world.git).edit(List.of("pay.batch=v3"));
+        String first = world.git.head().shortSha();
+        world.git.push();
+        reconnect();
+        run("until pay.batch=v3; wait 3");
+
+        assertThat(myrctl(1, "commit undo " + first + " --reason test"))
+                .contains("lacks what hosts may have run since: " + afterBackup);
+        run("git-revert v3; until pay.batch=v0; expect pay.queue=v2");
+    }
+
+    @Test
+    void aRollbackSaysThatItSkipsKeptHosts() {
+        reconnect();
+        run("rollback pay-staging; wait 1; expect pay.queue=v2");
+
+        assertThat(
+                        database.list(
+                                "SELECT text FROM rollout_events WHERE type = 'rolled_back'",
+                                Jdbc.Binder.NONE,
+                                row -> row.text("text")))
+                .singleElement()
+                .asString()
+                .contains("skipped, and not rolled back");
+    }
+
+    private void reconnect() {
+        world.replaceLeader();
+        run("return");
+    }
+
+    private String differing() {
+        return myrctl(0, "get agents -q sync=config_differs");
+    }
+
+    private String run(String steps) {
+        List.of(steps.split("; ", -1)).forEach(week::run);
+        return world.git.head().shortSha();
+    }
+
+    private String myrctl(int exitCode, String command) {
+        var run = world.leader().myrctl(List.of(command.split(" ", -1)));
+        assertThat(run.exitCode()).as(run.transcript()).isEqualTo(exitCode);
+        return (run.err() + run.out()).replaceAll("\\s+", " ");
+    }
+}
