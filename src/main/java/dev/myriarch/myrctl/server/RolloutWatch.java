@@ -71,7 +71,12 @@ public final class RolloutWatch {
     /** Where a rollout stands, in one line. */
     static String line(Value rollout) {
         List<Value> waves = ResponseFields.list(rollout, "waves");
-        int current = (int) ResponseFields.number(rollout, "currentWave");
+        String status = ResponseFields.text(rollout, "status");
+        // A completed rollout has passed all waves, but currentWave omits empty ones at the end.
+        int current =
+                status.equals("completed") && !waves.isEmpty()
+                        ? waves.size() - 1
+                        : (int) ResponseFields.number(rollout, "currentWave");
         String wave =
                 current < waves.size()
                         ? "wave %s (%d of %d)"
@@ -80,7 +85,6 @@ public final class RolloutWatch {
                                         current + 1,
                                         waves.size())
                         : "";
-        String status = ResponseFields.text(rollout, "status");
         String waiting = ResponseFields.text(rollout, "waiting.text");
         boolean isBack = status.equals("rolling_back") || status.equals("rolled_back");
         // A server of an older version sends no "failures".

@@ -10,13 +10,13 @@ class RolloutWatchTest {
         return RolloutWatch.line(
                 Json.read(
                         """
-                        {"fleetName": "edge", "status": "%s", "currentWave": 0, "waves": [{"name": "all"}], %s}
+                        {"fleetName": "edge", "status": "%s", "currentWave": 0, "waves": [{"name": "canary"}, {"name": "all"}], %s}
                         """
                                 .formatted(status, fields)));
     }
 
     @Test
-    void givesEveryCountOfARolloutWithoutFailures() {
+    void givesTheLastWaveAndEveryCountOfACompletedRollout() {
         String fields =
                 """
                 "counts": {"total": 3, "succeeded": 3, "failed": 0, "skipped": 0}
@@ -24,7 +24,7 @@ class RolloutWatchTest {
 
         assertThat(line("completed", fields))
                 .isEqualTo(
-                        "edge: completed, wave all (1 of 1), 3 of 3 agents done, 0 failed, 0 skipped");
+                        "edge: completed, wave all (2 of 2), 3 of 3 agents done, 0 failed, 0 skipped");
     }
 
     @Test
@@ -36,6 +36,7 @@ class RolloutWatchTest {
                 """;
 
         assertThat(line("rolled_back", fields))
+                .startsWith("edge: rolled_back, wave canary (1 of 2), ")
                 .endsWith(
                         "4 of 9 agents rolled back, 2 failed, 5 skipped; most common error: no such host");
     }
