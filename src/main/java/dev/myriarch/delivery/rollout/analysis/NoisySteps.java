@@ -141,7 +141,8 @@ final class NoisySteps {
      * One note for each series, about its noisiest host. A series with an open finding has none,
      * because its step was seen.
      *
-     * @param earlier what the last round has not checked; it covers the hosts of earlier waves
+     * @param earlier the last round's notes, which cover the hosts of earlier waves. The analysis
+     *     stores them only as text, so they are merged by the wording of {@link #note}
      */
     List<String> notes(List<String> earlier, List<CheckFinding> findings) {
         List<String> all = new ArrayList<>(earlier);
