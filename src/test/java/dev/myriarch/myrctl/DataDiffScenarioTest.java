@@ -293,6 +293,36 @@ final class DataDiffScenarioTest {
     }
 
     @Test
+    void aLossConfirmedForOneFleetIsNotWrittenIntoAChangeOfSeveral() {
+        save("logs", List.of(), LOGS);
+        write(CONFIG.replace("GET /health", "record saved"));
+        Path root = folder.resolve("new");
+        CommandRun.object(
+                root,
+                "two.yaml",
+                "Fleet",
+                "two",
+                "selector: {matchAttributes: {site: b}}\nblueprint: one");
+        String change =
+                """
+                apiVersion: myriarch.dev/v1alpha1
+                kind: Change
+                metadata: {name: c}
+                spec:
+                  fleets: [one, two]
+                  expect:
+                    - {processor: filter, signal: logs, effect: fewer}
+                """;
+        CommandRun.write(root, "c.yaml", change);
+
+        assertThat(addChange("--drops-all", "clinic")).contains("c.yaml was not updated");
+        assertThat(root.resolve("c.yaml")).hasContent(change);
+
+        addChange("--drops-all", "clinic", "--fleet", "two");
+        assertThat(root.resolve("c.yaml")).content().contains("all: true");
+    }
+
+    @Test
     void whatASamplerDropsByChanceIsNoTotalLoss() {
         save("logs", List.of(), LOGS);
         write(CONFIG);

@@ -92,11 +92,13 @@ public record PendingChanges(List<ChangeObject> changes) {
             String next =
                     new ChangeDraft.Spec(fleets, effects, evidence.drops(), named)
                             .yaml(change.name());
+            String text = files.apply(path);
             if (hasFactor(change)
                     && fleets.stream().anyMatch(evidence.drops()::containsKey)
                     && !next.equals(old)
-                    && files.apply(path).replace("\r\n", "\n").equals(old)) {
-                updates.add(new ChangeDraft(path, fleets, next));
+                    && text.replace("\r\n", "\n").equals(old)) {
+                String lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
+                updates.add(new ChangeDraft(path, fleets, next.replace("\n", lineEnd)));
             }
         }
         return updates;

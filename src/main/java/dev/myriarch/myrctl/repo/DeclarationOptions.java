@@ -154,14 +154,27 @@ public final class DeclarationOptions {
                                                 new String(each.content(), StandardCharsets.UTF_8))
                                         .findFirst()
                                         .orElse(""));
+        List<String> notes = new ArrayList<>(EffectNotes.of(proposal.planner, proposal.evidence));
+        // A file's range and confirmed losses hold for all its fleets, so --fleet must name them
+        // all.
+        List<ChangeDraft> covered = new ArrayList<>();
+        for (ChangeDraft update : updates) {
+            if (fleets.isEmpty() || fleets.containsAll(update.fleets())) {
+                covered.add(update);
+            } else {
+                notes.add(
+                        OutputText.plain(
+                                "%s was not updated, because it also applies to other fleets; run the command without --fleet and --drops-all to see what they lose"
+                                        .formatted(update.path())));
+            }
+        }
         int exitCode =
                 save(
                         cli,
                         root,
                         proposal.planner.drafts(repository, proposal.named),
-                        updates,
+                        covered,
                         dryRun);
-        List<String> notes = new ArrayList<>(EffectNotes.of(proposal.planner, proposal.evidence));
         notes.addAll(pending.advice(proposal.evidence, updates));
         notes.forEach(each -> cli.err().println("note: " + each));
         if (exitCode != 0

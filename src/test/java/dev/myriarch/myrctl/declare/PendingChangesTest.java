@@ -63,7 +63,7 @@ final class PendingChangesTest {
                 .singleElement()
                 .extracting(ChangeDraft::yaml)
                 .asString()
-                .contains("[0.1, 1]", "dropped: 5, of: 50}");
+                .contains("[0.1, 1]", "dropped: 5, of: 50}\r\n");
         assertThat(pending.advice(corrected, updates))
                 .singleElement()
                 .asString()
