@@ -95,19 +95,19 @@ async function addAndRemove() {
 }
 
 async function moveAndUndo() {
-  await steps.getByRole('button', { name: /mask-field/ }).press('Enter');
+  await steps.getByRole('button', { name: /transform\/mask/ }).press('Enter');
   await field('body.user.email').locator('del', { hasText: 'ada@example.com' }).waitFor();
   await press('Settings');
   await examine(page, 'edit-step');
-  const index = (await steps.allInnerTexts()).findIndex((text) => text.includes('mask-field'));
+  const index = (await steps.allInnerTexts()).findIndex((text) => text.includes('transform/mask'));
   await press('Move up');
   await steps
     .nth(index - 1)
-    .filter({ hasText: 'mask-field' })
+    .filter({ hasText: 'transform/mask' })
     .waitFor();
   await button('Move up').and(page.locator(':focus')).waitFor();
   await page.keyboard.press('Control+z');
-  await steps.nth(index).filter({ hasText: 'mask-field' }).waitFor();
+  await steps.nth(index).filter({ hasText: 'transform/mask' }).waitFor();
 }
 
 async function editOutsideAndMistype() {

@@ -55,19 +55,23 @@ final class EditBrowserScenarioTest {
         myrctl("test", "gitops", "--collector", collector);
     }
 
-    /** What the browser saw in the preview, as a pipeline test that myrctl did not write. */
+    /**
+     * What the browser saw in the preview, and a line that does not parse, as a pipeline test that
+     * myrctl did not write.
+     */
     private static String previewed(String lines) {
         String quoted = lines.lines().collect(Collectors.joining("', '", "'", "'"));
         return """
         sample: linux
-        input: [{receiver: file_log/shop, lines: [%s]}]
+        input: [{receiver: file_log/shop, lines: [%s, 'user.email=ada@example.com']}]
         expect:
           otlp_grpc:
-            count: 3
+            count: 4
             contains:
               - body: {msg: order placed, user: {email: "****"}}
               - body: {msg: card declined, user: {email: "****"}}
               - body: 'panic: out of memory'
+              - body: 'user.email=****'
         """
                 .formatted(quoted);
     }

@@ -122,7 +122,9 @@ final class EditScenarioTest {
                                 .collect(Collectors.joining()))
                 .as("a record of each outcome")
                 .contains("/health", "/pay", "panic");
-        assertThat(blueprint()).startsWith("# From my editor.\n").contains("use: parse-json@");
+        assertThat(blueprint())
+                .startsWith("# From my editor.\n")
+                .contains("use: parse-json@", "use: mask@");
         assertThat(list(editor.get("state"), "draft.operations")).isEmpty();
         assertThat(text(editor.get("state"), "preview.total.recordsOut")).isEqualTo("50");
     }

@@ -119,13 +119,7 @@ public final class RecordActions {
         List<PageObject> actions = new ArrayList<>();
         if (record.at("signal").equals(Value.of("traces"))) {
             dropSpans("Drop spans with this value", record, path).ifPresent(actions::add);
-            fieldName(record, path)
-                    .ifPresent(field ->
-                            actions.add(
-                                    action(
-                                            "Mask this field",
-                                            "mask",
-                                            Map.of("find", "", "fields", listOf(field)))));
+            fieldName(record, path).ifPresent(field -> actions.add(maskField(field)));
         } else if (!isLog(record) && path.startsWith("attributes.")) {
             fieldName(record, path)
                     .ifPresent(label ->
@@ -143,7 +137,7 @@ public final class RecordActions {
                                         "drop-logs-by-field",
                                         Map.of("field", field, "value", text)));
                     }
-                    actions.add(action("Mask this field", "mask-field", Map.of("field", field)));
+                    actions.add(maskField(field));
                     actions.add(
                             action("Delete this field", "delete-field", Map.of("field", field)));
                     if (value instanceof Value.Text && !path.startsWith("resource.")) {
@@ -173,6 +167,10 @@ public final class RecordActions {
                         : fieldName(span, path).filter(field -> !field.equals("name")))
                 .filter(_ -> isTypable(text) && !(value instanceof Value.Sequence))
                 .map(field -> action(title, "drop-spans", Map.of("field", field, "value", text)));
+    }
+
+    private static PageObject maskField(String field) {
+        return action("Mask this field", "mask", Map.of("find", "", "fields", listOf(field)));
     }
 
     private static String listOf(String element) {
