@@ -34,7 +34,8 @@ public record RevisionStatus(
         if (!isCurrent) {
             return behind(history, index, State.WAITING, FleetReasons.UNRECORDED);
         }
-        // Hosts may be exporting unmasked data, which matters more than a commit that waits.
+        // Report a stopped rollout to moved hosts before any waiting commit, because those hosts
+        // may be exporting unmasked data.
         Optional<HistoryReason> stoppedMove =
                 history.summary()
                         .catchUp()

@@ -147,7 +147,7 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                 .toList();
     }
 
-    /** The agent as it is once it was assigned. */
+    /** The candidate as it would be after this assignment. */
     private static Candidate assigned(Candidate candidate, AssignmentChange change) {
         AgentView agent = candidate.agent();
         AgentView then =

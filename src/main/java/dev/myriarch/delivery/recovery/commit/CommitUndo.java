@@ -110,8 +110,8 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
     }
 
     /**
-     * A commit that no agent runs can still reach the fleet, unless a pin or the undo in an
-     * upstream fleet holds it.
+     * Explains why the fleet needs no revert, and whether the commit can still reach it. Only a
+     * pin, or an undo in an upstream fleet or in Git, prevents that.
      */
     private FleetAction withoutRevert(
             Snapshot active, Fleet fleet, FleetCommits commits, AppliedCommit commit) {
@@ -175,8 +175,8 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
         return candidates.stream()
                 .filter(EarlierRevision::good)
                 .map(EarlierRevision::revision)
-                // A skipped revision may have applied a reverted commit again. A revision from
-                // before that revert has the same fault.
+                // Reject a target if a skipped revision reverts one of its commits. That revision
+                // may have failed because it restored a fault that the target has too.
                 .filter(target ->
                         candidates.stream()
                                 .filter(each -> !each.good())
@@ -201,7 +201,10 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                         .allMatch(each -> reverted.equals(Optional.of(each.sha())));
     }
 
-    /** Only if no earlier rollout has given agents the commit, since they would keep it. */
+    /**
+     * Whether rolling back this rollout undoes the commit. It does not if an earlier rollout has
+     * already given the commit to some agents.
+     */
     private boolean canRollBack(RolloutId id, FleetCommits commits, FleetCommit commit) {
         List<String> having =
                 commits.current().stream()

@@ -166,7 +166,7 @@ public record ActionPlanner(
     public FleetCommits commits(
             Snapshot active, String fleet, Set<Part> parts, String... revisions) {
         FleetRevisions own = context.revisions().store().read().of(fleet);
-        // The pin covers a rollout that the revert has replaced before it completed.
+        // Add the pin's reverted revision, in case the revert replaced its unfinished rollout.
         List<String> undone =
                 Stream.concat(
                                 own.entries().stream()
@@ -215,7 +215,8 @@ public record ActionPlanner(
     }
 
     /**
-     * A revert is recorded as good when it is requested, and has no rollout if no agent changes.
+     * Whether the entry has finished rolling out. A revert's entry is marked good as soon as it is
+     * requested, so its rollout decides; it has none if no agent changes.
      */
     private boolean hasCompleted(FleetRevisions own, FleetRevisions.Entry entry) {
         if (!entry.byRevert()) {

@@ -28,7 +28,7 @@ final class NoisySteps {
     private static final int PERCENT_STEP = 5;
     private static final String TOO_NOISY = ": too noisy to see a step ";
 
-    /** Of two notes about one series, the later one in this order names the larger step. */
+    /** Orders the notes about one series by the size of the step that they name. */
     private static final Comparator<String> BY_STEP =
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
