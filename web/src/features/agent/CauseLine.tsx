@@ -103,7 +103,10 @@ export function causeOf(agent: AgentDetail, dropping?: FlowDropping): Cause {
       tone: 'attention',
       text: text('The running configuration differs from the desired one'),
       since: agent.agent.effectiveConfigUpdatedAt,
-      next: 'See “Configuration” for the differences. A local supervisor file may be overriding the remote configuration.',
+      // A configuration that is kept after a restore differs without a comparison.
+      ...(proof.differences.length > 0 && {
+        next: 'See “Configuration” for the differences. A local supervisor file may be overriding the remote configuration.',
+      }),
     };
   }
   if (configSync === 'drift') {

@@ -41,6 +41,7 @@ export function ProofNote({
 }) {
   const { result, differences, leftOut } = agent.proof;
   const added = comparison.added;
+  const compared = result === 'differs' ? differences.length > 0 : result !== 'unknown';
   // The server knows of these that no collector reports them.
   const unreported = result === 'verified' ? comparison.removed : 0;
   return (
@@ -69,7 +70,7 @@ export function ProofNote({
           so these don't count as differences.
         </p>
       )}
-      {result !== 'unknown' && added > 0 && (
+      {compared && added > 0 && (
         <p className={styles.added}>
           The collector reports {plural(added, 'more value')}: its defaults, the <code>opamp</code>{' '}
           extension and the supervisor's telemetry settings. These are marked with a dot and don't
@@ -91,6 +92,7 @@ function proofText({ agent, proof }: AgentDetail, unreported: number): string {
       return 'All reported values match the desired configuration.';
     case 'differs': {
       const count = proof.differences.length;
+      if (count === 0) return 'The agent keeps its configuration after a restore.';
       return `${plural(count, 'value')} ${count === 1 ? 'differs' : 'differ'} from the desired configuration.`;
     }
     case 'unknown':

@@ -126,7 +126,7 @@ final class AgentBodies {
                         .orElse("unknown"),
                 agent.assignment().fleet(),
                 agent.assignment().sync(),
-                proof(agent).map(ConfigProof::result).orElse(ConfigProof.Result.UNKNOWN).text(),
+                proofOf(agent).result(),
                 standing.state().text(),
                 standing.health().text(),
                 standing.sync().text(),
@@ -241,19 +241,17 @@ final class AgentBodies {
                 conflict.at(), conflict.count(), conflict.reason(), conflict.isQuarantine());
     }
 
-    private static Optional<ConfigProof> proof(Agent agent) {
-        return agent.reported().proofOf(agent.assignment().desired());
-    }
-
+    /** A configuration that is kept after a restore differs by its hash, as in the agent list. */
     private static ConfigProofDto proofOf(Agent agent) {
-        return proof(agent)
+        ConfigProof.Result uncompared =
+                agent.keepsConfig() ? ConfigProof.Result.DIFFERS : ConfigProof.Result.UNKNOWN;
+        return agent.reported()
+                .proofOf(agent.assignment().desired())
+                .filter(_ -> !agent.keepsConfig())
                 .map(AgentBodies::proofBody)
                 .orElseGet(() ->
                         new ConfigProofDto(
-                                ConfigProof.Result.UNKNOWN.text(),
-                                Optional.empty(),
-                                List.of(),
-                                List.of()));
+                                uncompared.text(), Optional.empty(), List.of(), List.of()));
     }
 
     static ConfigProofDto proofBody(ConfigProof proof) {
