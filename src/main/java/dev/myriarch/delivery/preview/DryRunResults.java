@@ -77,6 +77,9 @@ final class DryRunResults implements AssignmentDryRun.Listener {
         /** Agents that are to get something else than now, or than the active revision has. */
         private final Map<AgentId, AssignmentChange> touched = new LinkedHashMap<>();
 
+        /** Those of them that replace a configuration which they have kept after a restore. */
+        private final Set<AgentId> due = new HashSet<>();
+
         /** Agents that restart for another version only, by the configuration that they keep. */
         private final Map<ConfigHash, List<AgentId>> updated = new HashMap<>();
 
@@ -86,6 +89,10 @@ final class DryRunResults implements AssignmentDryRun.Listener {
 
         Map<AgentId, AssignmentChange> touched() {
             return touched;
+        }
+
+        Set<AgentId> due() {
+            return due;
         }
 
         /** The target version if it changes; as DISTRIBUTION/VERSION if the distribution does. */
@@ -118,6 +125,18 @@ final class DryRunResults implements AssignmentDryRun.Listener {
         change.fleet()
                 .ifPresent(fleet ->
                         join(fleets.computeIfAbsent(fleet, _ -> new Members()), agent, decision));
+    }
+
+    /**
+     * After {@link #onDecision}, for an agent that needs a rollout of its desired configuration.
+     */
+    void addDue(Agent agent, AssignmentChange change) {
+        change.fleet()
+                .map(fleets::get)
+                .ifPresent(members -> {
+                    members.touched.put(agent.id(), change);
+                    members.due.add(agent.id());
+                });
     }
 
     private void join(Members members, Agent agent, Decision decision) {

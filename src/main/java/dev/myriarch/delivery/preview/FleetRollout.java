@@ -66,11 +66,13 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
 
     /**
      * @param touched what the agents are to have, by agent
+     * @param due those of them that would be {@link AgentView.Restore#DUE}
      * @param present the same agents as they are
      */
     static FleetRollout of(
             Situation situation,
             Map<AgentId, AssignmentChange> touched,
+            Set<AgentId> due,
             List<Candidate> present,
             Instant now) {
         List<Candidate> then = new ArrayList<>();
@@ -81,12 +83,12 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                 continue;
             }
             if (change.desired().equals(candidate.agent().wanted().desired())) {
-                then.add(assigned(candidate, change));
+                then.add(assigned(candidate, change, due));
             } else {
                 add(groups, candidate.agent(), change.desired());
                 if (!change.desired().equals(change.assigned())) {
                     // It starts on the last good revision, and a rollout may follow.
-                    then.add(assigned(candidate, change));
+                    then.add(assigned(candidate, change, due));
                 }
             }
         }
@@ -148,7 +150,8 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
     }
 
     /** The candidate as it would be after this assignment. */
-    private static Candidate assigned(Candidate candidate, AssignmentChange change) {
+    private static Candidate assigned(
+            Candidate candidate, AssignmentChange change, Set<AgentId> due) {
         AgentView agent = candidate.agent();
         AgentView then =
                 new AgentView(
@@ -160,7 +163,9 @@ record FleetRollout(List<RefChange> changes, int atOnce, Optional<PlannedRollout
                                 change.desired(),
                                 agent.wanted().failed(),
                                 change.error(),
-                                agent.wanted().restore()),
+                                due.contains(agent.id())
+                                        ? AgentView.Restore.DUE
+                                        : agent.wanted().restore()),
                         agent.running(),
                         agent.place(),
                         agent.updater(),

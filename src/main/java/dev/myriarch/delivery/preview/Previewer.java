@@ -136,6 +136,10 @@ public final class Previewer {
                         isWithdrawn,
                         (agent, decision) -> {
                             results.onDecision(agent, decision);
+                            if (now.isPresent()
+                                    && dryRun.replacesKeptConfig(now.get(), candidate, agent)) {
+                                results.addDue(agent, decision.change());
+                            }
                             InventoryScan.add(inventory, agent);
                             decision.change()
                                     .fleet()
@@ -281,6 +285,7 @@ public final class Previewer {
                         canaries,
                         new PauseGuard(rollouts.store(), canaries.rendered())),
                 members.touched(),
+                members.due(),
                 rollouts.views().candidates(fleet.name(), policy, members.touched().keySet()),
                 clock.instant());
     }

@@ -63,6 +63,31 @@ public final class AssignmentDryRun {
      */
     public record PinOutcome(Pin pin, FleetRenderer.Verdict verdict, Set<AgentId> waiting) {}
 
+    /**
+     * Whether the candidate returns Git to the backup's configuration for an agent that keeps
+     * another one. It then gets a rollout, although its assignment stays the same.
+     */
+    public boolean replacesKeptConfig(Snapshot active, Snapshot candidate, Agent agent) {
+        Optional<ConfigHash> backup = agent.assignment().desired();
+        return agent.keepsConfig()
+                && declaredHash(active, candidate, agent).equals(backup)
+                && !declaredHash(active, active, agent).equals(backup);
+    }
+
+    /** What a revision renders for the agent, regardless of promotions and pins. */
+    private Optional<ConfigHash> declaredHash(Snapshot active, Snapshot revision, Agent agent) {
+        AssignmentHistory stored = revisions.before(active);
+        Snapshot declared = revision.declared();
+        var history =
+                new AssignmentHistory(
+                        declared, Map.of(), stored.state(), stored.kept(), stored.replaced());
+        return agent.assignment()
+                .fleet()
+                .flatMap(declared::fleet)
+                .flatMap(history::assigned)
+                .flatMap(source -> renderer.hash(source, agent));
+    }
+
     /** Whether a revert that the leader has yet to start makes this change in the agent's fleet. */
     public boolean isLeftToRevert(Snapshot active, Agent agent, AssignmentChange change) {
         AssignmentHistory history = revisions.before(active);
