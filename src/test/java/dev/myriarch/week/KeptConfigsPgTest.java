@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.rollout.pg.OldOffersPg;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.PooledDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +87,10 @@ final class KeptConfigsPgTest {
         assertThat(myrctl(0, "status pay-production"))
                 .contains("keeps its configuration after a restore");
 
+        assertThat(myrctl(0, "get agents -q configProof=differs -o json"))
+                .contains("\"configProof\":\"differs\"")
+                .doesNotContain("\"configProof\":\"unknown\"", "\"configProof\":\"verified\"");
+
         myrctl(0, "agent resync pay-production-1");
         assertThat(differing()).doesNotContain("pay-production-1");
         world.hosts().forEach(Host::poll);
@@ -125,11 +132,17 @@ final class KeptConfigsPgTest {
     }
 
     @Test
-    void aFleetRevertBeyondTheBackupWarnsAndReachesKeptHosts() {
-        reconnect();
+    void aFleetRevertBeyondTheBackupNeedsATargetAndNamesWhatKeptHostsLose() {
+        String revert = "fleet revert pay-production --reason test";
+        String toFirst = revert + " --to " + world.git.commits().getFirst().shortSha();
+        world.replaceLeader();
+        run("wait 1");
+        assertThat(myrctl(0, toFirst + " --dry-run")).contains("can also lose " + afterBackup);
+        run("return");
+        assertThat(myrctl(1, revert)).contains("their previous revision is unknown");
         run("die pay-production-2");
-        assertThat(myrctl(0, "fleet revert pay-production --reason test"))
-                .contains("2 agents kept after a restore");
+        assertThat(myrctl(0, toFirst))
+                .contains("2 agents kept after a restore", "can also lose " + afterBackup);
 
         run("until pay-production.retry=; wait 8; return; until pay-production.retry=");
     }
@@ -160,6 +173,48 @@ final class KeptConfigsPgTest {
                 .singleElement()
                 .asString()
                 .contains("skipped, and not rolled back");
+    }
+
+    @Test
+    void aHotfixWaitsForThePromotionOfTheCommitsSinceTheBackup() {
+        reconnect();
+        run("die pay-production-2");
+        String fix = run("push all.batch=v3");
+        String hotfix = "fleet promote pay-production --reason test --only " + fix;
+        assertThat(myrctl(1, hotfix)).contains("first promote the commits since the backup");
+        assertThat(myrctl(0, "commit promote " + fix + " --fleet pay-production --dry-run"))
+                .contains("other commits are promoted too", "restored backup");
+
+        myrctl(0, "fleet promote pay-production --reason test --revision " + afterBackup);
+        run("wait 1");
+        myrctl(0, hotfix);
+        run("return; until pay-production.batch=v3; expect pay-production.queue=v2");
+    }
+
+    @Test
+    void anUndoBeforeHostsReconnectDoesNotSayThatTheyLackTheCommit() {
+        world.replaceLeader();
+        run("wait 1");
+
+        assertThat(myrctl(1, "commit undo " + afterBackup + " --dry-run"))
+                .contains("in fleet pay-production, only Git can undo the commit");
+    }
+
+    @Test
+    void thePreviewOfAGitRevertCountsKeptHosts(@TempDir Path checkout) throws IOException {
+        reconnect();
+        new Developers(world.git).edit(List.of("web.batch=v3"));
+        assertThat(preview(checkout)).contains("changes 4 of 7 agents");
+
+        world.git.revert(List.of(world.git.find(afterBackup)));
+        assertThat(preview(checkout)).contains("pay-production: 2 of 2 agents", "canary 1, all 1");
+    }
+
+    private String preview(Path checkout) throws IOException {
+        for (Map.Entry<String, String> file : world.git.head().tree().files().entrySet()) {
+            Files.writeString(checkout.resolve(file.getKey() + ".yaml"), file.getValue());
+        }
+        return myrctl(0, "plan " + checkout);
     }
 
     private void reconnect() {

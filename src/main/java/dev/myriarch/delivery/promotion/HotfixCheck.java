@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 
 /** Decides whether a waiting revision can be promoted as a hotfix. Thread-safe. */
 public final class HotfixCheck {
+    private final RevisionStore revisions;
     private final HotfixComposer composer;
     private final Supplier<List<String>> olderReplicas;
 
@@ -25,6 +26,7 @@ public final class HotfixCheck {
      */
     public HotfixCheck(
             RevisionStore revisions, Supplier<List<String>> olderReplicas, InstantSource clock) {
+        this.revisions = revisions;
         this.composer = new HotfixComposer(revisions::files, clock);
         this.olderReplicas = olderReplicas;
     }
@@ -49,6 +51,7 @@ public final class HotfixCheck {
     PromotionOutcome check(Promotion promotion, int index) {
         PromotionOutcome outcome =
                 refusal(promotion, index)
+                        .or(() -> refusalAfterRestore(promotion))
                         .<PromotionOutcome>map(PromotionOutcome.Refused::new)
                         .orElseGet(() -> composer.check(sources(promotion, index)));
         List<String> older =
@@ -63,6 +66,13 @@ public final class HotfixCheck {
     /** What the fleet would follow with a revision that it {@link #accepts}. */
     public List<RepositoryFile> files(Promotion promotion, String revision) {
         return composer.files(sources(promotion, promotion.indexOf(revision)));
+    }
+
+    private Optional<String> refusalAfterRestore(Promotion promotion) {
+        return revisions.isBehindHosts(promotion.fleet(), promotion.base().revision())
+                ? Optional.of(
+                        "the promoted revision is from a restored backup, so hosts could lose later commits and their masking; first promote the commits since the backup")
+                : Optional.empty();
     }
 
     private static HotfixSources sources(Promotion promotion, int index) {

@@ -66,4 +66,17 @@ public record FleetContext(
         revisions.reloadPins();
         bus.publish(new BusEvent.FleetVersionChanged(fleet));
     }
+
+    /**
+     * Whether the fleet's last good revision is a restored backup's, and hosts may run later ones.
+     */
+    public boolean hasHostsAhead(String fleet) {
+        return revisions()
+                .store()
+                .read()
+                .of(fleet)
+                .good()
+                .filter(good -> revisions().store().isBehindHosts(fleet, good.revision()))
+                .isPresent();
+    }
 }

@@ -52,8 +52,17 @@ public final class FleetReverts {
         AssignmentHistory history = context.revisions().before(active);
         RevertTargets targets =
                 new RevertTargets(name, context.store().earlier(own.replacements()), pin);
+        // The default would undo the backup's last change, which is not the hosts' last one.
+        boolean skipsBackup =
+                to.isEmpty()
+                        && pin.isEmpty()
+                        && !targets.byDefault()
+                                .equals(own.good().map(FleetRevisions.Entry::revision))
+                        && context.hasHostsAhead(name);
         Optional<String> revision =
-                to.isEmpty() ? targets.byDefault() : Optional.of(targets.resolve(to, labels));
+                to.isEmpty()
+                        ? targets.byDefault().filter(_ -> !skipsBackup)
+                        : Optional.of(targets.resolve(to, labels));
         Optional<Pin.Reverted> change =
                 revision.map(each ->
                         own.undoneBy(each, active.revisionOf(name), "", context.clock().instant()));
@@ -79,7 +88,12 @@ public final class FleetReverts {
                                 })
                         .orElse(FleetDiff.NONE);
         Optional<String> refusal;
-        if (revision.isEmpty()
+        if (skipsBackup) {
+            refusal =
+                    Optional.of(
+                            "hosts of fleet %s may run commits that the restored backup lacks, so their previous revision is unknown; revert the change in Git, or choose a revision from before the backup with --to"
+                                    .formatted(name));
+        } else if (revision.isEmpty()
                 && targets.earlier().stream()
                         .anyMatch(each -> !own.marksOn(each.revision()).isEmpty())) {
             refusal =

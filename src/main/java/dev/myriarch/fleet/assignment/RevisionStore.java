@@ -127,4 +127,7 @@ public interface RevisionStore {
      * At most 1,000, the most common first.
      */
     Map<ConfigHash, ConfigHash> replaced(UUID rollout);
+
+    /** Whether the revision is from a restored backup, and the fleet's hosts may run later ones. */
+    boolean isBehindHosts(String fleet, String revision);
 }

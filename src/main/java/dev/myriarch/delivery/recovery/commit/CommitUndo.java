@@ -88,7 +88,9 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                         .takeWhile(each -> !each.equals(commit.commit()))
                         .filter(others::contains)
                         .toList();
-        if (!earlier.isEmpty() && planner.context().store().isOutdatedByRestore(fleet, to.get())) {
+        if (!earlier.isEmpty()
+                && (planner.context().hasHostsAhead(fleet)
+                        || planner.context().store().isOutdatedByRestore(fleet, to.get()))) {
             return onlyInGit(
                     fleet,
                     "the last good revision is from a restored backup, and lacks what hosts may have run since: "
@@ -120,7 +122,7 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
             return onlyInGit(name, "the server does not know whether the fleet runs it");
         }
         if (commits.from(active.revision()).runs(commit.commit())
-                && !planner.context().store().keptAfterRestore(name).isEmpty()) {
+                && planner.context().hasHostsAhead(name)) {
             return onlyInGit(
                     name, "hosts keep their configuration after a restore, and may run it");
         }

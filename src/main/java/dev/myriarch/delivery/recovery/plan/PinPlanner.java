@@ -54,6 +54,7 @@ public record PinPlanner(ActionPlanner planner) {
                         warnings.add(
                                 "the revert drops hotfix %s, and can undo a version that it sets; later commits wait until you revert it in Git too"
                                         .formatted(fix)));
+        lossAfterRestore(active, fleet, to).ifPresent(warnings::add);
         return planner.plan(
                 active,
                 new ActionTarget(
@@ -211,5 +212,21 @@ public record PinPlanner(ActionPlanner planner) {
                         change.getLast().fleet().name(),
                         renderer.members(commits.fleet()).takeWhile(_ -> !isOver.getAsBoolean()));
         return verdict instanceof FleetRenderer.Verdict.Ends && !isOver.getAsBoolean();
+    }
+
+    /** Names the commits in Git that the fleet's record lacks, but that its hosts may run. */
+    private Optional<String> lossAfterRestore(Snapshot active, String fleet, String to) {
+        if (!planner.context().revisions().store().isBehindHosts(fleet, to)) {
+            return Optional.empty();
+        }
+        FleetCommits commits =
+                planner.commits(active, fleet, ActionPlanner.CONFIG, to, active.revision());
+        List<FleetCommit> lost = new ArrayList<>(commits.from(active.revision()).to(to).loses());
+        lost.removeAll(commits.to(to).loses());
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "hosts that are ahead of the restored backup can also lose "
+                                + CommitDelta.titles(lost));
     }
 }

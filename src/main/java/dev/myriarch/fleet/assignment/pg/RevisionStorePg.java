@@ -1,9 +1,11 @@
 package dev.myriarch.fleet.assignment.pg;
 
+import dev.myriarch.fleet.agent.pg.RestoredOfferSql;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
+import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.json.Json;
@@ -340,5 +342,20 @@ public final class RevisionStorePg implements RevisionStore {
                                 new ConfigHash(row.text("from_ref")));
         return database.list(REPLACED, parameters -> parameters.uuid(rollout), pair).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public boolean isBehindHosts(String fleet, String revision) {
+        return database.one(
+                        RestoredOfferSql.AHEAD_OF_REVISION,
+                        parameters ->
+                                parameters
+                                        .text(fleet)
+                                        .text(
+                                                HotfixId.parse(revision)
+                                                        .map(HotfixId::base)
+                                                        .orElse(revision)),
+                        row -> row.bool("found"))
+                .orElse(false);
     }
 }

@@ -316,4 +316,9 @@ final class SimulatedRevisions implements RevisionStore {
     public FleetRevisions read(String fleet) {
         return read().of(fleet).withPin(Optional.empty());
     }
+
+    @Override
+    public boolean isBehindHosts(String fleet, String revision) {
+        return false;
+    }
 }
