@@ -11,6 +11,7 @@ import dev.myriarch.delivery.rollout.Waiting.Code;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.DecisionContext;
 import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
+import dev.myriarch.delivery.rollout.decision.TargetView;
 import dev.myriarch.delivery.rollout.decision.UpdaterView;
 import dev.myriarch.delivery.rollout.decision.Verdict;
 import dev.myriarch.delivery.rollout.decision.Verdict.Becomes;
@@ -120,6 +121,11 @@ final class ApplyRules {
         boolean mayReturn =
                 context.reconnectUntil(agent).filter(context.now()::isBefore).isPresent();
         return new Hold(mayReturn ? Code.RECONNECT : Code.OFFLINE, agent.link().since(), until);
+    }
+
+    static boolean awaitsValidationRetry(DecisionContext context, TargetView view) {
+        return context.kind() == RolloutKind.CONFIG
+                && view.agent().filter(TargetRefMatcher::isValidationTimeout).isPresent();
     }
 
     static Becomes refused(DecisionContext context, RolloutTarget target, String error) {

@@ -41,7 +41,8 @@ final class TargetHolds {
                         holds.byAgent.put(target.agent(), hold);
                         holds.waves.put(target.agent(), target.wave());
                     });
-            if (target.state().status() == TargetStatus.IN_PROGRESS) {
+            if (target.state().status() == TargetStatus.IN_PROGRESS
+                    && !ApplyRules.awaitsValidationRetry(context, each)) {
                 holds.moving.add(target.wave());
             }
         }
@@ -53,8 +54,8 @@ final class TargetHolds {
     }
 
     /**
-     * Whether a target of the wave is being changed. A target that only has to stay healthy does
-     * not count.
+     * Whether a target of the wave is being changed. A target that only has to stay healthy, or
+     * whose validation timed out, does not count.
      */
     boolean isMoving(int wave) {
         return moving.contains(wave);

@@ -76,7 +76,7 @@ final class WaitingTexts {
                         case CONFIG ->
                                 context.rollout().isRestart()
                                         ? "the collector has not reported its restart yet"
-                                        : "the agent has not confirmed the offer yet";
+                                        : unconfirmed(context, view);
                         case VERSION, SUPERVISOR, UPDATER, CONNECTION, SECRETS ->
                                 "the agent has not reported the new version yet"
                                         + updaterDisagrees(context, view);
@@ -98,9 +98,20 @@ final class WaitingTexts {
         };
     }
 
-    static String backlog(TargetView view) {
+    private static String unconfirmed(DecisionContext context, TargetView view) {
+        return ApplyRules.awaitsValidationRetry(context, view)
+                ? "the validation of the configuration timed out on %s; give the host more CPU and memory"
+                        .formatted(host(view))
+                : "the agent has not confirmed the offer yet";
+    }
+
+    private static String host(TargetView view) {
         String name = view.target().hostName();
-        String host = name.isEmpty() ? view.target().agent().toString() : name;
+        return name.isEmpty() ? view.target().agent().toString() : name;
+    }
+
+    static String backlog(TargetView view) {
+        String host = host(view);
         Backlog backlog = view.backlog().orElseThrow();
         return backlog.isUnknown()
                 ? host + " was offline, and has yet to report whether a restart would lose data"

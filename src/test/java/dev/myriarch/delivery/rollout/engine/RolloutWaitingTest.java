@@ -101,6 +101,17 @@ class RolloutWaitingTest {
     }
 
     @Test
+    void theRolloutSaysThatAValidationTimedOut() {
+        RolloutLab lab = RolloutLab.config(plain().policy(), 1).tick();
+
+        lab.agent(0, agent -> agent.refuses("config validation failed: signal: killed", lab.now))
+                .tick();
+
+        assertThat(waiting(lab).rollout().orElseThrow().text())
+                .contains("validation of the configuration timed out on", "more CPU");
+    }
+
+    @Test
     void anAgentThatIsAwaySaysSinceWhenAndWhatFollows() {
         RolloutLab lab = RolloutLab.config(plain().policy(), 1);
         lab.agent(0, agent -> agent.offline(DisconnectCause.AGENT, lab.now.minusSeconds(9)));
