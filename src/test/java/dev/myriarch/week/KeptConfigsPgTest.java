@@ -59,6 +59,10 @@ final class KeptConfigsPgTest {
         run("push pay.retry=v1; until pay.retry=v1; wait 3");
         database.update(BACK_UP, Jdbc.Binder.NONE);
         afterBackup = run("push pay.queue=v2; until pay.queue=v2");
+        restoreBackup();
+    }
+
+    private void restoreBackup() {
         world.hosts().forEach(Host::die);
         database.update(RESTORE, Jdbc.Binder.NONE);
         database.update(
@@ -158,6 +162,21 @@ final class KeptConfigsPgTest {
         assertThat(myrctl(1, "commit undo " + first + " --reason test"))
                 .contains("lacks what hosts may have run since: " + afterBackup);
         run("git-revert v3; until pay.batch=v0; expect pay.queue=v2");
+    }
+
+    @Test
+    void anUndoAfterDropOldOffersDoesNotReturnToTheBackup() {
+        database.update(BACK_UP, Jdbc.Binder.NONE);
+        reconnect();
+        String faulty = run("push pay.batch=v3; until pay-staging.batch=v3");
+        restoreBackup();
+        world.replaceLeader();
+        myrctl(0, "system stop-changes --reason test");
+        run("return");
+        assertThat(new OldOffersPg(database).dropConfigs(world.now())).isPositive();
+
+        assertThat(myrctl(1, "commit undo " + faulty + " --fleet pay-staging --dry-run"))
+                .contains("lacks what hosts may have run since: " + afterBackup);
     }
 
     @Test

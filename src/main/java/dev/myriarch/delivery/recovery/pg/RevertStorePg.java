@@ -56,11 +56,16 @@ public final class RevertStorePg implements RevertStore {
     private static final String KEPT =
             "SELECT id FROM agents a WHERE fleet_name = ? AND " + RestoredOfferSql.KEPT;
 
-    /** The rollout that replaces a kept configuration has no rollback target for its agent. */
+    /**
+     * An agent still keeps its configuration, or drop-old-offers has made that the desired one, or
+     * a rollout has replaced it and so has no rollback target for the agent.
+     */
     private static final String OUTDATED =
             """
             SELECT true AS found FROM restore_state
             WHERE (SELECT min(at) FROM gitops_syncs WHERE revision = ?) < reviewed_at AND (EXISTS (%s) OR EXISTS (
+              SELECT FROM agents a JOIN rendered_configs config ON config.hash = a.desired_config_hash
+              WHERE a.fleet_name = ? AND config.created_at >= a.offer_restored_at) OR EXISTS (
               SELECT FROM rollouts r JOIN rollout_targets t ON t.rollout_id = r.id
               WHERE r.fleet = ? AND r.kind = 'config' AND t.started_at >= reviewed_at AND t.from_ref = ''
                 AND (SELECT created_at FROM agents WHERE id = t.agent_id) < reviewed_at))
@@ -145,7 +150,7 @@ public final class RevertStorePg implements RevertStore {
     public boolean isOutdatedByRestore(String fleet, String revision) {
         return jdbc.one(
                         OUTDATED,
-                        parameters -> parameters.text(revision).text(fleet).text(fleet),
+                        parameters -> parameters.text(revision).text(fleet).text(fleet).text(fleet),
                         row -> row.bool("found"))
                 .orElse(false);
     }
