@@ -135,6 +135,7 @@ function textsOf({
     case 'config_differs':
       return {
         text: `${plural(count, 'agent')} ${count === 1 ? "isn't" : "aren't"} running the desired configuration`,
+        details: "Each agent's page has the cause, such as a local file or a database restore.",
         runbook: 'drift',
       };
     default:
