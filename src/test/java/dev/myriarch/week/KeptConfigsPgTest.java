@@ -95,7 +95,9 @@ final class KeptConfigsPgTest {
                 .contains("\"configProof\":\"differs\"")
                 .doesNotContain("\"configProof\":\"unknown\"", "\"configProof\":\"verified\"");
 
-        myrctl(0, "agent resync pay-production-1");
+        assertThat(myrctl(0, "agent resync web-production-1")).doesNotContain("backup");
+        assertThat(myrctl(0, "agent resync pay-production-1"))
+                .contains("gets the restored backup's configuration");
         assertThat(differing()).doesNotContain("pay-production-1");
         world.hosts().forEach(Host::poll);
         run("wait 1; expect pay-production-1.queue=v0; expect pay-production-2.queue=v2");
@@ -182,6 +184,9 @@ final class KeptConfigsPgTest {
     @Test
     void aRollbackSaysThatItSkipsKeptHosts() {
         reconnect();
+        assertThat(myrctl(0, "rollout rollback pay-staging --dry-run"))
+                .contains("no earlier configuration")
+                .doesNotContain("loses");
         run("rollback pay-staging; wait 1; expect pay.queue=v2");
 
         assertThat(
@@ -192,6 +197,16 @@ final class KeptConfigsPgTest {
                 .singleElement()
                 .asString()
                 .contains("skipped, and not rolled back");
+    }
+
+    @Test
+    void aKeptHostStillWarnsOfAResyncAfterItsRolloutWasAborted() {
+        world.replaceLeader();
+        myrctl(0, "system stop-changes --reason test");
+        run("return; abort pay-staging; wait 1");
+
+        assertThat(myrctl(0, "get agents -q fleet=pay-staging -o wide"))
+                .contains("was aborted", "a resync sends the backup's");
     }
 
     @Test

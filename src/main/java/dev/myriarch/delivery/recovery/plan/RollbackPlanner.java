@@ -83,7 +83,8 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                         .filter(each ->
                                 !each.refs().from().isEmpty() && !kept.contains(each.agent()))
                         .toList();
-        Optional<String> previous = RolloutPurpose.previousRevision(rollout);
+        boolean skipsAll = returning.isEmpty() && !due.isEmpty();
+        Optional<String> previous = RolloutPurpose.previousRevision(rollout).filter(_ -> !skipsAll);
         AssignmentHistory history = planner.context().revisions().before(active);
         Optional<FleetSource> source =
                 previous.flatMap(each -> history.source(each, history.of(fleet).nameIn(each)));
@@ -100,7 +101,10 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                                 planner.commits(active, fleet, ActionPlanner.CONFIG, from, each)
                                         .from(from)
                                         .to(each))
-                        .orElse(CommitDelta.UNKNOWN),
+                        .orElse(
+                                skipsAll
+                                        ? new CommitDelta(List.of(), List.of(), List.of(), true)
+                                        : CommitDelta.UNKNOWN),
                 diff(rollout, returning.size(), changes(returning), joined),
                 source.flatMap(each -> active.fleet(fleet).map(now -> each.unenforced(active, now)))
                         .orElse(List.of()),

@@ -118,7 +118,12 @@ final class AgentActions {
                     return true;
                 });
         bus.publish(new BusEvent.AgentCommanded(agents));
-        return accepted(event(action, agent.id(), principal, reason, now).text());
+        String done = event(action, agent.id(), principal, reason, now).text();
+        return accepted(
+                action == AgentAction.RESYNC && agent.keepsConfig()
+                        ? done
+                                + "; the agent gets the restored backup's configuration, without later commits and their masking"
+                        : done);
     }
 
     /** Also by the host's credentials, because the link ends when only one agent is re-enrolled. */

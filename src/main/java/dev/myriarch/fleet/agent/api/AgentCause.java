@@ -57,7 +57,7 @@ final class AgentCause {
                 .or(() -> update(standing))
                 .or(() -> refusedLink(agent))
                 .or(() -> differs(agent))
-                .or(() -> restored(agent).filter(_ -> stopped.isEmpty()))
+                .or(() -> restored(agent))
                 .or(() -> drift(agent.assignment(), stopped))
                 .or(() -> pending(agent))
                 .or(() ->
