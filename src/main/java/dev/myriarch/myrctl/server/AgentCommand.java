@@ -44,7 +44,10 @@ public final class AgentCommand {
 
     @Command(
             name = "resync",
-            description = "Requests the full state of agents, and retries a failed configuration.")
+            description = {
+                "Requests the full state of agents, and retries a failed configuration.",
+                "An agent that keeps its configuration after a restore gets the backup's, without later masking."
+            })
     int resync(@Mixin AgentSelection agents, @Mixin ReasonOption reason) {
         return agents.run(cli, "resync", Operation.RESYNC_AGENT, reason.body());
     }
