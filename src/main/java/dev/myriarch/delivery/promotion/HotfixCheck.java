@@ -71,7 +71,7 @@ public final class HotfixCheck {
     private Optional<String> refusalAfterRestore(Promotion promotion) {
         return revisions.isBehindHosts(promotion.fleet(), promotion.base().revision())
                 ? Optional.of(
-                        "the promoted revision is from a restored backup, so hosts could lose later commits and their masking; first promote the commits since the backup")
+                        "the promoted revision is from a restored backup, so hosts could lose later commits and their masking; first promote the commits since the backup, or, if there are none, delete the agents that have not reconnected")
                 : Optional.empty();
     }
 

@@ -46,13 +46,13 @@ public final class RestoredOfferSql {
 
     /**
      * Has a row if a fleet's agents may be ahead of a revision from before the review: one keeps
-     * its configuration, or none has reconnected. One dead host among others does not count. The
-     * parameters are the fleet and the revision's first digits.
+     * its configuration, or has not reconnected since. The parameters are the fleet and the
+     * revision's first digits.
      */
     public static final String AHEAD_OF_REVISION =
             """
             SELECT true AS found FROM agents a WHERE a.fleet_name = ? AND a.offer_restored_at IS NOT NULL
-            HAVING CASE WHEN bool_or(%s) OR bool_and(a.connected_at < a.offer_restored_at)
+            HAVING CASE WHEN bool_or(%s OR a.connected_at < a.offer_restored_at)
               THEN (max(a.offer_restored_at) <= (SELECT min(at) FROM gitops_syncs WHERE starts_with(revision, ?))) IS NOT TRUE END
             """
                     .formatted(KEPT);
