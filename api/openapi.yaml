@@ -900,6 +900,10 @@ paths:
         reconnects.
       parameters:
         - {$ref: "#/components/parameters/agentId"}
+        - name: backupConfig
+          in: query
+          description: After a restore, send the backup's configuration, without later commits and their masking
+          schema: {type: boolean, default: false}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody:
         content:

@@ -77,14 +77,6 @@ const TEXTS: Record<Name, Texts> = {
   },
 };
 
-const RESYNC_AFTER_RESTORE: Texts = {
-  ...TEXTS.resync,
-  question: {
-    title: "Send the backup's configuration?",
-    explanation: 'The agent loses the commits since the restored backup, and their masking.',
-  },
-};
-
 /** What an operator can do to the agent; what is seldom needed is in a menu. */
 export function AgentActions({ agent }: { agent: AgentDetail }) {
   const known = agent.actions.filter((action) => action.name in TEXTS);
@@ -109,9 +101,7 @@ function ActionButton({ agent, action }: { agent: AgentDetail; action: AgentActi
   const name = action.name as Name;
   const revokes = name === 'revoke' || name === 'decommission';
   const deletes = name === 'delete' || name === 'decommission';
-  // A configuration that is kept after a restore differs without a comparison.
-  const isKept = agent.proof.result === 'differs' && agent.proof.differences.length === 0;
-  const texts = name === 'resync' && isKept ? RESYNC_AFTER_RESTORE : TEXTS[name];
+  const texts = TEXTS[name];
   const refused = useRefusal(action.permission, { ...action, fleet });
   const [asking, setAsking] = useState(false);
   const client = useQueryClient();

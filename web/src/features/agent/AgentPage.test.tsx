@@ -239,16 +239,6 @@ describe('the page of an agent', () => {
     await waitFor(() => expect(resync.title).toBe("Your role doesn't include agents:operate."));
   });
 
-  it("asks before a resync sends a backup's configuration", async () => {
-    const api = await startApi();
-    const agent = api.state.agents.get(idOf(api, 'gw-fra-003'));
-    if (!agent) throw new Error('no such agent');
-    Object.assign(agent.detail.proof, { result: 'differs', differences: [] });
-    show(api, 'gw-fra-003');
-    await press('Resync');
-    expect((await screen.findByRole('dialog')).textContent).toContain('their masking');
-  });
-
   it('keeps the question open when the action is refused', async () => {
     const api = await startApi();
     const id = idOf(api, 'gw-fra-003');

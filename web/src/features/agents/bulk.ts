@@ -29,8 +29,7 @@ export const BULK_ACTIONS: readonly BulkAction[] = [
     verb: 'Resync',
     done: 'Resync requested for',
     permission: 'agents:operate',
-    explanation:
-      'The agents send a full report, and a failed configuration is retried. An agent that keeps its configuration after a restore loses the commits since the backup, and their masking.',
+    explanation: 'The agents send a full report, and a failed configuration is retried.',
     send: (id) => post('/agents/{id}/actions/resync', undefined, { path: { id } }),
   },
   {

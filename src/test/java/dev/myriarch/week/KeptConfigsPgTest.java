@@ -82,7 +82,7 @@ final class KeptConfigsPgTest {
     }
 
     @Test
-    void keptHostsDifferUntilAResyncOrThePromotion() {
+    void keptHostsDifferUntilTheyGetTheBackupOrThePromotion() {
         reconnect();
         run("push web.batch=v3; expect pay.queue=v2");
         assertThat(differing())
@@ -95,8 +95,9 @@ final class KeptConfigsPgTest {
                 .contains("\"configProof\":\"differs\"")
                 .doesNotContain("\"configProof\":\"unknown\"", "\"configProof\":\"verified\"");
 
-        assertThat(myrctl(0, "agent resync web-production-1")).doesNotContain("backup");
-        assertThat(myrctl(0, "agent resync pay-production-1"))
+        assertThat(myrctl(0, "agent resync web-production-1")).doesNotContain("restore");
+        assertThat(myrctl(0, "agent resync pay-production-2")).contains("keeps its configuration");
+        assertThat(myrctl(0, "agent resync pay-production-1 --backup-config"))
                 .contains("gets the restored backup's configuration");
         assertThat(differing()).doesNotContain("pay-production-1");
         world.hosts().forEach(Host::poll);
@@ -200,13 +201,33 @@ final class KeptConfigsPgTest {
     }
 
     @Test
-    void aKeptHostStillWarnsOfAResyncAfterItsRolloutWasAborted() {
+    void statusNamesTheRestoreWhileChangesAreStoppedAndAfterAnAbort() {
         world.replaceLeader();
         myrctl(0, "system stop-changes --reason test");
         run("return; abort pay-staging; wait 1");
 
         assertThat(myrctl(0, "get agents -q fleet=pay-staging -o wide"))
-                .contains("was aborted", "a resync sends the backup's");
+                .contains("was aborted", "keeps its configuration after a restore");
+        assertThat(myrctl(0, "status pay-production"))
+                .contains("keeps its configuration after a restore", "stopped all changes");
+    }
+
+    @Test
+    void aHostThatHasNotReconnectedCountsAsAheadAlthoughAnotherRunsTheBackup() {
+        world.replaceLeader();
+        myrctl(0, "agent resync pay-production-1 --backup-config");
+        myrctl(0, "agent resync pay-production-2");
+        run("return pay-production-1; until pay-production-1.queue=v0");
+        database.update(
+                "UPDATE agents SET offer_restored_at = (SELECT reviewed_at FROM restore_state) WHERE host_name = 'pay-production-1'",
+                Jdbc.Binder.NONE);
+
+        String hotfix =
+                "fleet promote pay-production --reason test --only " + run("push all.batch=v3");
+        assertThat(myrctl(1, hotfix)).contains("agents that have not reconnected");
+        assertThat(myrctl(1, "fleet revert pay-production --reason test"))
+                .contains("their previous revision is unknown");
+        run("return pay-production-2; wait 1; expect pay-production-2.queue=v2");
     }
 
     @Test

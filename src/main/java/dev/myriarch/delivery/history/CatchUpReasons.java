@@ -75,7 +75,12 @@ final class CatchUpReasons {
             return ofHost(host.lack());
         }
         if (facts.followed().areChangesStopped()) {
-            return FleetReasons.CHANGES_STOPPED;
+            HistoryReason stopped = FleetReasons.CHANGES_STOPPED;
+            return host.lack() == Lack.KEPT
+                    ? stopped.code()
+                            .because(ofHost(Lack.KEPT).text() + ", and " + stopped.text())
+                            .withActions(stopped.actions())
+                    : stopped;
         }
         Optional<CatchUpWait> waiting =
                 facts.catchUps().stream()
@@ -148,8 +153,7 @@ final class CatchUpReasons {
                             .withActions(
                                     List.of(
                                             HistoryAction.manual(
-                                                    Kind.OTHER,
-                                                    "roll out a new commit; a resync of the agent sends the backup's configuration, which can be older")));
+                                                    Kind.OTHER, "roll out a new commit")));
             case APPLYING ->
                     Code.NOT_APPLIED.because("it has not reported its configuration as applied");
             case OFFLINE ->

@@ -25,7 +25,7 @@ public enum AgentAction {
         }
     },
 
-    /** Takes the mark of a failed or restored configuration away and asks for the full state. */
+    /** Takes the mark of a failed configuration away and asks for the full state. */
     RESYNC("resync", "agents:operate") {
         @Override
         public Optional<Obstacle> obstacle(Agent agent, Optional<String> stopped) {

@@ -141,6 +141,9 @@ public interface AgentStore {
     /** Asks for the full state, and takes the mark of a failed configuration away. */
     boolean requestResync(AgentId id, Instant now);
 
+    /** Lets the server send a restored backup's configuration to an agent that runs another. */
+    void confirmRestoredOffer(AgentId id, Instant now);
+
     /** Takes the wish for the full state of that time; true for one caller only. */
     boolean takeResync(AgentId id, Instant requested);
 

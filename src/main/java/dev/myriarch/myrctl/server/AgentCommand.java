@@ -44,12 +44,18 @@ public final class AgentCommand {
 
     @Command(
             name = "resync",
-            description = {
-                "Requests the full state of agents, and retries a failed configuration.",
-                "An agent that keeps its configuration after a restore gets the backup's, without later masking."
-            })
-    int resync(@Mixin AgentSelection agents, @Mixin ReasonOption reason) {
-        return agents.run(cli, "resync", Operation.RESYNC_AGENT, reason.body());
+            description = "Requests the full state of agents, and retries a failed configuration.")
+    int resync(
+            @Mixin AgentSelection agents,
+            @Option(
+                            names = "--backup-config",
+                            description =
+                                    "After a restore, sends the backup's configuration, without later commits and their masking.")
+                    boolean backupConfig,
+            @Mixin ReasonOption reason) {
+        List<Parameter> query =
+                backupConfig ? List.of(new Parameter("backupConfig", "true")) : List.of();
+        return agents.run(cli, "resync", Operation.RESYNC_AGENT, query, reason.body());
     }
 
     @Command(

@@ -42,17 +42,24 @@ final class RestoredOffersPgTest {
     }
 
     @Test
-    void theReviewMarksAllOffersUntilAResync() {
+    void theReviewMarksAllOffersUntilAnOperatorConfirmsOne() {
         RestoreReview.begin(fleet.database(), fleet.clock(), false)
                 .review(RevocationLog.read(List.of(), fleet.database(), fleet.clock()), true);
         assertThat(marked()).containsExactly(UNCHANGED, AHEAD, OFFLINE);
 
-        assertThat(
-                        new AgentStorePg(fleet.database())
-                                .requestResync(id(AHEAD), fleet.clock().instant()))
-                .isTrue();
+        new AgentStorePg(fleet.database()).confirmRestoredOffer(id(AHEAD), fleet.clock().instant());
         new OldOffersPg(fleet.database()).markUnconfirmedConfigs(fleet.clock().instant());
         assertThat(marked()).containsExactly(UNCHANGED, OFFLINE);
+    }
+
+    @Test
+    void aResyncNeitherPreventsNorRemovesTheMark() {
+        AgentStorePg agents = new AgentStorePg(fleet.database());
+        assertThat(agents.requestResync(id(AHEAD), fleet.clock().instant())).isTrue();
+        new OldOffersPg(fleet.database()).markUnconfirmedConfigs(fleet.clock().instant());
+        assertThat(agents.requestResync(id(AHEAD), fleet.clock().instant())).isTrue();
+
+        assertThat(marked()).contains(AHEAD);
     }
 
     @Test

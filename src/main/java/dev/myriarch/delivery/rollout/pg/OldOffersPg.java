@@ -29,11 +29,11 @@ public final class OldOffersPg {
     private static final String OFFERED =
             "SELECT id FROM agents WHERE desired_config_hash IS NOT NULL";
 
-    /** A resync or an offer since the given time is not from the backup. */
+    /** An offer since the given time is not from the backup. A resync only sets 'infinity'. */
     private static final String UNMARKED =
             OFFERED
                     + """
-                     AND offer_restored_at IS NULL AND (failures_count_from >= ?) IS NOT TRUE
+                     AND offer_restored_at IS NULL AND (isfinite(failures_count_from) AND failures_count_from >= ?) IS NOT TRUE
                       AND (NOT online OR remote_config_hash <> desired_config_hash)
                     """;
 

@@ -87,11 +87,19 @@ final class AgentActions {
                         && (agent.isRevoked()
                                 || AgentQueries.flag(request.required(Query.class), "wholeHost")
                                         .orElse(false));
+        boolean sendsBackup =
+                action == AgentAction.RESYNC
+                        && AgentQueries.flag(request.required(Query.class), "backupConfig")
+                                .orElse(false);
         // The host's other agent may still be bound, and scripts name the two one after the other.
         AuditEvent audited =
                 isWholeHost && agent.credential().isEmpty()
                         ? audited(action, agent, principal, reason, now, Optional.empty())
                         : permitted(action, agent, principal, reason, now);
+        Map<String, Value> details = new TreeMap<>(audited.details().entries());
+        if (sendsBackup) {
+            details.put("backupConfig", Value.of("true"));
+        }
         List<AgentId> agents =
                 isWholeHost
                         ? transactions.run(stores -> wholeHost(agent, stores.credentials()))
@@ -109,21 +117,27 @@ final class AgentActions {
                                                             audited.actor(),
                                                             id.toString(),
                                                             true,
-                                                            audited.details()));
+                                                            new Value.Mapping(details)));
                         } else if (id.equals(agent.id())) {
                             throw new MyriarchException(
                                     ErrorCode.NOT_FOUND, "there is no agent " + id);
                         }
                     }
+                    if (sendsBackup) {
+                        stores.agents().confirmRestoredOffer(agent.id(), now);
+                    }
                     return true;
                 });
         bus.publish(new BusEvent.AgentCommanded(agents));
         String done = event(action, agent.id(), principal, reason, now).text();
+        if (action != AgentAction.RESYNC || !agent.keepsConfig()) {
+            return accepted(done);
+        }
         return accepted(
-                action == AgentAction.RESYNC && agent.keepsConfig()
-                        ? done
-                                + "; the agent gets the restored backup's configuration, without later commits and their masking"
-                        : done);
+                done
+                        + (sendsBackup
+                                ? "; the agent gets the restored backup's configuration, without later commits and their masking"
+                                : "; the agent keeps its configuration after a restore, until a new commit rolls out"));
     }
 
     /** Also by the host's credentials, because the link ends when only one agent is re-enrolled. */

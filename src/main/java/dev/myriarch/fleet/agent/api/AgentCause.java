@@ -204,8 +204,7 @@ final class AgentCause {
     private static Optional<String> restored(Agent agent) {
         return Optional.of(agent)
                 .filter(Agent::keepsConfig)
-                .map(_ ->
-                        "keeps its configuration after a restore, until a new commit rolls out; a resync sends the backup's, which can be older");
+                .map(_ -> "keeps its configuration after a restore, until a new commit rolls out");
     }
 
     private static Optional<String> drift(Assignment assignment, Optional<StoppedRollout> stopped) {

@@ -259,8 +259,15 @@ final class AgentSql {
     static final String REQUEST_RESYNC =
             """
             UPDATE agents SET resync_requested_at = ?, failed_config_hash = NULL,
-              failures_count_from = 'infinity', offer_restored_at = NULL
+              failures_count_from = 'infinity'
             WHERE id = ?
+            """;
+
+    /** This counts as a new offer, so that drop-old-offers does not mark it again. */
+    static final String CONFIRM_RESTORED_OFFER =
+            """
+            UPDATE agents SET offer_restored_at = NULL, failures_count_from = ?
+            WHERE id = ? AND offer_restored_at IS NOT NULL
             """;
 
     static final String TAKE_RESYNC =

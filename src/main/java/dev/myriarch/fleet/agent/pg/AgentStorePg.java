@@ -377,6 +377,15 @@ public final class AgentStorePg implements AgentStore {
     }
 
     @Override
+    public void confirmRestoredOffer(AgentId id, Instant now) {
+        boolean _ =
+                hit(
+                        id,
+                        AgentSql.CONFIRM_RESTORED_OFFER,
+                        parameters -> parameters.instant(now).uuid(id.uuid()));
+    }
+
+    @Override
     public boolean takeResync(AgentId id, Instant requested) {
         return take(AgentSql.TAKE_RESYNC, id, requested);
     }
