@@ -204,7 +204,11 @@ final class KeptConfigsPgTest {
     void statusNamesTheRestoreWhileChangesAreStoppedAndAfterAnAbort() {
         world.replaceLeader();
         myrctl(0, "system stop-changes --reason test");
-        run("return; abort pay-staging; wait 1");
+        run("return; wait 1");
+        assertThat(myrctl(0, "status pay-staging"))
+                .contains("after a restore, 1 host can run later commits");
+        assertThat(myrctl(0, "status web-staging")).doesNotContain("restore");
+        run("abort pay-staging; wait 1");
 
         assertThat(myrctl(0, "get agents -q fleet=pay-staging -o wide"))
                 .contains("was aborted", "keeps its configuration after a restore");

@@ -143,7 +143,8 @@ public record FleetObserver(
                                 own.stopped()
                                         .flatMap(FleetRevisions.Entry::rollout)
                                         .map(RolloutId::new),
-                                "")
+                                "",
+                                configs.kept())
                         : configs);
         String declared = FleetChange.Program.COLLECTOR.in(fleet);
         if (!declared.isEmpty()) {
@@ -178,7 +179,13 @@ public record FleetObserver(
                         .filter(id -> hosts.stopped().equals(Optional.of(id)))
                         .findFirst();
         return new Hosts(
-                hosts.current(), hosts.lacking(), hosts.examples(), false, stoppedRevert, "");
+                hosts.current(),
+                hosts.lacking(),
+                hosts.examples(),
+                false,
+                stoppedRevert,
+                "",
+                hosts.kept());
     }
 
     private Hosts stored(Fleet fleet, RolloutKind kind, List<Rollout> recent) {

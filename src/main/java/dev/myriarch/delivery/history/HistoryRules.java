@@ -11,6 +11,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.fleet.assignment.Pin;
+import dev.myriarch.lib.base.Plural;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -70,7 +71,12 @@ final class HistoryRules {
     private FleetHistory decided() {
         List<HistoryEntry> entries =
                 IntStream.range(0, history.entries().size())
-                        .mapToObj(index -> entry(index).with(status(index)))
+                        .mapToObj(index ->
+                                entry(index)
+                                        .with(
+                                                index > current
+                                                        ? withKeptHosts(status(index))
+                                                        : status(index)))
                         .toList();
         Map<RolloutKind, FleetHistory.Completed> completed = new EnumMap<>(RolloutKind.class);
         progress.forEach((kind, each) -> completed.put(kind, each.stored()));
@@ -92,6 +98,24 @@ final class HistoryRules {
                 limited(entries, running),
                 completed,
                 summary);
+    }
+
+    /** After a restore, hosts can already run a commit that the history shows as waiting. */
+    private Status withKeptHosts(Status status) {
+        int kept = facts.hostsOf(RolloutKind.CONFIG).kept();
+        if (kept == 0) {
+            return status;
+        }
+        String detail =
+                "after a restore, %s can run later commits than the fleet"
+                        .formatted(Plural.of(kept, "host"));
+        HistoryReason reason =
+                status.reason()
+                        .withDetails(
+                                Stream.concat(Stream.of(detail), status.reason().details().stream())
+                                        .toList());
+        return new Status(
+                status.state(), reason, status.ran(), status.failure(), status.rollouts());
     }
 
     /** An entry that changes only versions runs when they do. */

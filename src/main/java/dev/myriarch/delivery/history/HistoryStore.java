@@ -62,6 +62,7 @@ public interface HistoryStore {
      * @param hasUnplanned one of them awaits a rollout that does not exist yet
      * @param stopped an aborted or rolled back rollout of what one of them lacks
      * @param obstacle why no rollout can install the version; may be empty
+     * @param kept how many keep their configuration after a restore
      */
     record Hosts(
             int current,
@@ -69,11 +70,22 @@ public interface HistoryStore {
             List<LackingHost> examples,
             boolean hasUnplanned,
             Optional<RolloutId> stopped,
-            String obstacle) {
+            String obstacle,
+            int kept) {
         public static final Hosts NONE = new Hosts(0, 0, List.of(), false, Optional.empty(), "");
 
         public Hosts {
             examples = List.copyOf(examples);
+        }
+
+        public Hosts(
+                int current,
+                int lacking,
+                List<LackingHost> examples,
+                boolean hasUnplanned,
+                Optional<RolloutId> stopped,
+                String obstacle) {
+            this(current, lacking, examples, hasUnplanned, stopped, obstacle, 0);
         }
 
         boolean has(Lack lack) {

@@ -17,7 +17,8 @@ final class LackingHostsPg {
     /** At least one row; the examples have the order of {@link Lack}. */
     private static final String COUNTED =
             """
-            SELECT counts.*, example.* FROM (SELECT count(*) - count(lack) AS have, count(lack) AS lacking FROM member) counts
+            SELECT counts.*, example.* FROM (SELECT count(*) - count(lack) AS have, count(lack) AS lacking,
+              count(lack) FILTER (WHERE is_kept) AS kept FROM member) counts
             LEFT JOIN (SELECT host_name, lack, array_position('{RENDER_ERROR,FAILED,NOT_OFFERED,KEPT,APPLYING,OFFLINE}', lack) AS rank
               FROM member WHERE lack IS NOT NULL ORDER BY rank, host_name LIMIT 10) example ON true
             ORDER BY rank, host_name
@@ -28,8 +29,8 @@ final class LackingHostsPg {
             WITH member AS (
               SELECT host_name, CASE WHEN assignment_error <> '' THEN 'RENDER_ERROR' WHEN config_sync = 'in_sync' THEN NULL
                 WHEN config_sync = 'failed' THEN 'FAILED' WHEN NOT online THEN 'OFFLINE'
-                WHEN config_sync = 'pending' AND %s THEN 'KEPT'
-                WHEN config_sync = 'pending' THEN 'APPLYING' ELSE 'NOT_OFFERED' END AS lack
+                WHEN config_sync = 'pending' AND %1$s THEN 'KEPT'
+                WHEN config_sync = 'pending' THEN 'APPLYING' ELSE 'NOT_OFFERED' END AS lack, %1$s AS is_kept
               FROM agents a WHERE fleet_name = ? AND (kind = 'collector' OR assigned_config_hash IS NOT NULL))
             """
                             .formatted(RestoredOfferSql.KEPT)
@@ -39,7 +40,7 @@ final class LackingHostsPg {
             """
             WITH member AS (
               SELECT host_name, CASE WHEN ltrim(version, 'v') = target_version THEN NULL
-                WHEN online THEN 'NOT_OFFERED' ELSE 'OFFLINE' END AS lack
+                WHEN online THEN 'NOT_OFFERED' ELSE 'OFFLINE' END AS lack, false AS is_kept
               FROM agents WHERE fleet_name = ? AND kind = 'collector' AND target_version IS NOT NULL AND version <> '')
             """
                     + COUNTED;
@@ -68,7 +69,7 @@ final class LackingHostsPg {
                 AND convert_to(target_version, 'UTF8') IS DISTINCT FROM (SELECT value FROM kv WHERE key = ?)) AS unplanned
             """;
 
-    private record Counted(int current, int lacking, Optional<LackingHost> example) {}
+    private record Counted(int current, int lacking, int kept, Optional<LackingHost> example) {}
 
     private LackingHostsPg() {}
 
@@ -82,6 +83,7 @@ final class LackingHostsPg {
                                 new Counted(
                                         row.integer("have"),
                                         row.integer("lacking"),
+                                        row.integer("kept"),
                                         row.optionalText("lack")
                                                 .map(lack ->
                                                         new LackingHost(
@@ -91,7 +93,14 @@ final class LackingHostsPg {
         List<LackingHost> examples =
                 rows.stream().flatMap(each -> each.example().stream()).toList();
         if (all.lacking() == 0 || isRollingOut) {
-            return new Hosts(all.current(), all.lacking(), examples, false, Optional.empty(), "");
+            return new Hosts(
+                    all.current(),
+                    all.lacking(),
+                    examples,
+                    false,
+                    Optional.empty(),
+                    "",
+                    all.kept());
         }
         Jdbc.Binder binder =
                 isConfig
@@ -107,7 +116,8 @@ final class LackingHostsPg {
                                         examples,
                                         row.bool("unplanned"),
                                         row.optionalUuid("stopped").map(RolloutId::new),
-                                        ""))
+                                        "",
+                                        all.kept()))
                 .orElseThrow();
     }
 }
