@@ -10,15 +10,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * nginx or HAProxy with the configuration that docs/operate/reverse-proxy.md shows; only addresses
  * and the places of files are others.
  */
 public final class ReverseProxy implements AutoCloseable {
+    /** The name that nginx expects in a replica's certificate. */
+    public static final String REPLICA_NAME = "myriarch.example.com";
+
+    private static final String ONE_WORKER = "worker_processes 1; events {}";
     private static final Path EXAMPLES = Path.of("examples/reverse-proxy");
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int ATTEMPTS = 5;
@@ -59,6 +65,21 @@ public final class ReverseProxy implements AutoCloseable {
         return start(kind, own -> command(kind, program, folder, own, port), folder, authority);
     }
 
+    /** Starts nginx with one worker in front of replicas that expect TLS. */
+    public static ReverseProxy reencryptingNginx(
+            Path program, Path folder, List<Integer> ports, TestAuthority authority) {
+        Optional<Path> replicaCa = Optional.of(authority.file());
+        return start(
+                Kind.NGINX,
+                own ->
+                        nginxCommand(
+                                program,
+                                folder,
+                                nginxFile(folder, own, ports, ONE_WORKER, replicaCa)),
+                folder,
+                authority);
+    }
+
     /**
      * Starts the nginx on the PATH in front of several replicas, with the limits raised as the
      * manual says.
@@ -75,20 +96,18 @@ public final class ReverseProxy implements AutoCloseable {
         String workers =
                 "worker_processes auto; worker_rlimit_nofile %1$d; events { worker_connections %1$d; }"
                         .formatted(Math.min(openFiles, 65_536));
+        Optional<Path> replicaCa = reencrypts ? Optional.of(authority.file()) : Optional.empty();
         // In a session of its own, as a service: Linux may share the processors among sessions
         // first.
         return start(
                 Kind.NGINX,
-                own ->
-                        List.of(
-                                "setsid",
-                                "nginx",
-                                "-e",
-                                "stderr",
-                                "-p",
-                                folder.toString(),
-                                "-c",
-                                nginxFile(folder, own, ports, workers, reencrypts).toString()),
+                own -> {
+                    Path file = nginxFile(folder, own, ports, workers, replicaCa);
+                    return Stream.concat(
+                                    Stream.of("setsid"),
+                                    nginxCommand(Path.of("nginx"), folder, file).stream())
+                            .toList();
+                },
                 folder,
                 authority);
     }
@@ -98,7 +117,7 @@ public final class ReverseProxy implements AutoCloseable {
             IntFunction<List<String>> commandForPort,
             Path folder,
             TestAuthority authority) {
-        authority.writeServerFiles(folder);
+        authority.writeServerFiles(folder, REPLICA_NAME);
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             int own = ListenPorts.next();
             List<String> command = commandForPort.apply(own);
@@ -139,20 +158,10 @@ public final class ReverseProxy implements AutoCloseable {
     private static List<String> command(Kind kind, Path program, Path folder, int own, int server) {
         return switch (kind) {
             case NGINX ->
-                    List.of(
-                            program.toString(),
-                            "-e",
-                            "stderr",
-                            "-p",
-                            folder.toString(),
-                            "-c",
-                            nginxFile(
-                                            folder,
-                                            own,
-                                            List.of(server),
-                                            "worker_processes 1; events {}",
-                                            false)
-                                    .toString());
+                    nginxCommand(
+                            program,
+                            folder,
+                            nginxFile(folder, own, List.of(server), ONE_WORKER, Optional.empty()));
             case HAPROXY ->
                     List.of(
                             program.toString(),
@@ -162,15 +171,16 @@ public final class ReverseProxy implements AutoCloseable {
         };
     }
 
+    private static List<String> nginxCommand(Path program, Path folder, Path file) {
+        return List.of(
+                program.toString(), "-e", "stderr", "-p", folder.toString(), "-c", file.toString());
+    }
+
     private static Path nginxFile(
-            Path folder, int own, List<Integer> servers, String workers, boolean reencrypts) {
-        String site = read("nginx.conf");
-        if (reencrypts) {
-            site =
-                    replace(
-                            site,
-                            "proxy_pass http://",
-                            "proxy_ssl_protocols TLSv1.3; proxy_pass https://");
+            Path folder, int own, List<Integer> servers, String workers, Optional<Path> replicaCa) {
+        String site = read(replicaCa.isPresent() ? "nginx-reencrypt.conf" : "nginx.conf");
+        if (replicaCa.isPresent()) {
+            site = replace(site, "/etc/nginx/tls/myriarch-ca.crt", replicaCa.get().toString());
         }
         site = replace(site, "listen 443 ", "listen 127.0.0.1:" + own + " ");
         site =

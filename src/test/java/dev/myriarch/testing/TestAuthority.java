@@ -31,7 +31,15 @@ public final class TestAuthority {
 
     /** Writes server.crt, server.key, and server.pem with both. */
     public void writeServerFiles(Path folder) {
-        TestCertificate server = authority.issue("server");
+        write(authority.issue("server"), folder);
+    }
+
+    /** As {@link #writeServerFiles(Path)}, also for this host name. */
+    public void writeServerFiles(Path folder, String host) {
+        write(authority.issueFor(host), folder);
+    }
+
+    private static void write(TestCertificate server, Path folder) {
         server.writeCertificate(folder, "server");
         server.writeKey(folder, "server");
         try {
