@@ -86,7 +86,7 @@ func (a *agent) stayConnected() {
 			a.read(socket)
 		}
 		if a.registered.Swap(false) {
-			a.load.connected.Add(-1)
+			a.load.disconnected()
 		}
 		a.load.lost.Add(1)
 		_ = socket.Close()

@@ -7,6 +7,7 @@
 //	report INTERVAL N    turns self-telemetry on; running collectors share at most N connections
 //	histories            answers with the collector starts of each agent instead
 //	stop-reports         returns when the last report has its response
+//	reset-fewest         starts the count fewestConnected again
 //	counts               does nothing else
 //
 // With -record, it writes the file of -recording from a real supervisor instead.
@@ -49,6 +50,9 @@ type load struct {
 	connected, configured, heartbeats             atomic.Int64
 	starts, rejected, fullStates                  atomic.Int64
 	handshakes, refused, unanswered, lost, errors atomic.Int64
+
+	// fewestConnected is the exact minimum of connected, which samples would miss.
+	fewestConnected atomic.Int64
 }
 
 func main() {
@@ -105,6 +109,8 @@ func (l *load) run(line string) map[string]any {
 		return map[string]any{"histories": histories}
 	case "stop-reports":
 		l.reports.stop()
+	case "reset-fewest":
+		l.fewestConnected.Store(l.connected.Load())
 	case "counts":
 	default:
 		exitOn(fmt.Errorf("unknown command %q", line))
@@ -118,6 +124,16 @@ func (l *load) connect(agents int, pause time.Duration) {
 		l.agents = append(l.agents, a)
 		time.AfterFunc(time.Duration(i)*pause, a.start)
 		go a.sendHeartbeats(l.heartbeating, l.interval)
+	}
+}
+
+func (l *load) disconnected() {
+	now := l.connected.Add(-1)
+	for {
+		fewest := l.fewestConnected.Load()
+		if now >= fewest || l.fewestConnected.CompareAndSwap(fewest, now) {
+			return
+		}
 	}
 }
 
@@ -141,6 +157,7 @@ func (l *load) counts() map[string]any {
 	}
 	return map[string]any{
 		"connected":       l.connected.Load(),
+		"fewestConnected": l.fewestConnected.Load(),
 		"configured":      l.configured.Load(),
 		"starts":          l.starts.Load(),
 		"rejected":        l.rejected.Load(),

@@ -10,11 +10,13 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -88,11 +90,27 @@ final class BrowserProbe implements AutoCloseable {
                         "GET %s got %s".formatted(page.page(), page.failure().get()));
             }
         }
+        Map<String, List<Double>> byPage = new TreeMap<>();
+        for (Request page : pages) {
+            byPage.computeIfAbsent(RequestText.target(page.page()), _ -> new ArrayList<>())
+                    .add(page.millis());
+        }
+        byPage.forEach((target, millis) -> figures.note(latency(target, millis)));
         return figures.put(Figure.PAGES, pages.size())
                 .put(
                         Figure.PAGE_P99_MILLIS,
                         ScaleProbe.percentile(pages.stream().map(Request::millis).toList(), 0.99))
                 .failed(Figures.count(pages.stream().flatMap(page -> page.failure().stream())));
+    }
+
+    private static String latency(String target, List<Double> millis) {
+        return ProductionTable.text(
+                "GET %s, %,d times: p50 %,.0f ms, p90 %,.0f ms, p99 %,.0f ms",
+                target,
+                millis.size(),
+                ScaleProbe.percentile(millis, 0.5),
+                ScaleProbe.percentile(millis, 0.9),
+                ScaleProbe.percentile(millis, 0.99));
     }
 
     private static Request request(URI page, boolean offerHttp2) {

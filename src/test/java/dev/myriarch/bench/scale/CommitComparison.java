@@ -22,7 +22,7 @@ final class CommitComparison {
     }
 
     private static Figures measure(String name, SingleReplica.Setup setup, Fleets fleets) {
-        try (var cluster = new ProductionCluster(name, setup, fleets, Optional.empty())) {
+        try (var cluster = new ProductionCluster(name, setup, fleets, Optional.empty(), true)) {
             return measure(cluster);
         }
     }

@@ -1,6 +1,7 @@
 package dev.myriarch.bench.scale;
 
 import dev.myriarch.lib.base.Value;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 final class Figures {
     private final Map<Figure, Double> values = new EnumMap<>(Figure.class);
     private final Map<String, Long> failures = new TreeMap<>();
+    private final List<String> notes = new ArrayList<>();
 
     Figures put(Figure figure, double value) {
         if (!Double.isFinite(value)) {
@@ -34,6 +36,16 @@ final class Figures {
     Figures failed(Map<String, Long> byReason) {
         failures.putAll(byReason);
         return put(Figure.FAILURES, failures.values().stream().mapToLong(each -> each).sum());
+    }
+
+    /** Adds a measurement that has no goal, for the table's details. */
+    Figures note(String line) {
+        notes.add(line);
+        return this;
+    }
+
+    List<String> notes() {
+        return List.copyOf(notes);
     }
 
     static Map<String, Long> count(Stream<String> texts) {
@@ -78,7 +90,9 @@ final class Figures {
                         "figures",
                         new Value.Mapping(figures),
                         "failures",
-                        new Value.Mapping(reasons)));
+                        new Value.Mapping(reasons),
+                        "notes",
+                        new Value.Sequence(notes.stream().<Value>map(Value::of).toList())));
     }
 
     static Figures of(Value json) {
@@ -86,6 +100,7 @@ final class Figures {
         numbers(json.at("figures")).forEach((name, value) -> read.put(Figure.valueOf(name), value));
         numbers(json.at("failures"))
                 .forEach((reason, count) -> read.failures.put(reason, count.longValue()));
+        read.notes.addAll(json.at("notes").textsOrEmpty());
         return read;
     }
 

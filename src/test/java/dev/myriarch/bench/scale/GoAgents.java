@@ -127,6 +127,11 @@ final class GoAgents implements AutoCloseable {
         return ask("stop-reports");
     }
 
+    /** From now on, {@code fewestConnected} is the minimum of {@code connected}. */
+    Counts resetFewestConnected() {
+        return ask("reset-fewest");
+    }
+
     Counts counts() {
         return ask("counts");
     }

@@ -44,7 +44,7 @@ final class Production implements Callable<Integer> {
             paramLabel = "PART",
             split = ",",
             description =
-                    "Measures only these, and takes the others from the last run of this size: ${COMPLETION-CANDIDATES} (default: the first five).")
+                    "Measures only these, and takes the others from the last run of this size: ${COMPLETION-CANDIDATES} (default: the first three).")
     private Set<ProductionPart> parts =
             EnumSet.range(ProductionPart.RESTART, ProductionPart.FLEETS);
 
@@ -69,6 +69,18 @@ final class Production implements Callable<Integer> {
     private Optional<Path> earlier = Optional.empty();
 
     @Option(
+            names = "--release",
+            paramLabel = "JAR",
+            description = "The build that the part restart-cpu compares with (default: 03ced3f2).")
+    private Optional<Path> release = Optional.empty();
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "NUMBER",
+            description = "Runs of each build in the part restart-cpu (default: 2).")
+    private int rounds = 2;
+
+    @Option(
             names = "--jfr",
             description =
                     "Profiles each replica with Flight Recorder, and counts SQL statements. Runs the classes of this build, with results of its own.")
@@ -83,6 +95,10 @@ final class Production implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         ProductionOptions.check(command.commandLine(), server, agents, seconds);
+        if (rounds < 1) {
+            throw new CommandLine.ParameterException(
+                    command.commandLine(), "give at least 1 round");
+        }
         if (flightRecorder && server.isPresent()) {
             throw new CommandLine.ParameterException(
                     command.commandLine(),
@@ -146,15 +162,16 @@ final class Production implements Callable<Integer> {
         Files.deleteIfExists(file);
         System.err.println("measuring: " + part);
         Instant start = Instant.now();
+        Optional<Path> baseline = part == ProductionPart.RESTART_CPU ? release : earlier;
         List<Value> runs =
-                part.measure(setup, agents, earlier).stream().map(Figures::json).toList();
+                part.measure(setup, agents, baseline, rounds).stream().map(Figures::json).toList();
         String origin =
                 "measured at %s in %d s, with %s"
                         .formatted(
                                 start.truncatedTo(ChronoUnit.SECONDS),
                                 Duration.between(start, Instant.now()).toSeconds(),
-                                part == ProductionPart.REPORT
-                                        ? "the jar of this build against " + earlier.orElseThrow()
+                                part == ProductionPart.REPORT || part == ProductionPart.RESTART_CPU
+                                        ? "the jar of this build against " + baseline.orElseThrow()
                                         : server.map(Path::toString)
                                                 .orElse("the classes of this build"));
         Value results =

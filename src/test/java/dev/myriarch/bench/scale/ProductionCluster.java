@@ -6,7 +6,9 @@ import dev.myriarch.bench.scale.ProductionRepository.Fleets;
 import dev.myriarch.bench.scale.ProductionRepository.Role;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.ApiClient;
+import dev.myriarch.testing.JavaCommand;
 import dev.myriarch.testing.ListenPorts;
+import dev.myriarch.testing.ProcessUnderTest;
 import dev.myriarch.testing.ReverseProxy;
 import dev.myriarch.testing.Seeds;
 import dev.myriarch.testing.TestAuthority;
@@ -38,11 +40,16 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
     /** Enrollment only prepares a run, so it stays below the admission rate. */
     private static final Duration ENROLLMENT_PAUSE = Duration.ofMillis(10);
 
+    /** As {@code myriarchd init} writes it. */
+    private static final String SHUTDOWN_TIMEOUT = "260s";
+
+    private static final String WEBSOCKETS = "myriarch_opamp_connections{transport=\"websocket\"}";
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private final Random random = new Random(Seeds.get());
     private final String name;
     private final Fleets fleets;
+    private final Optional<Path> jar;
     private final Diagnostics diagnostics;
     private final Path folder = BenchProgram.newFolder();
     private final Path recording = SupervisorRecording.file();
@@ -71,13 +78,20 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
     /**
      * @param name for its logs
      * @param jar of any build, to run instead of the setup's program
+     * @param strict see {@link ProductionRepository#write}
      */
-    ProductionCluster(String name, SingleReplica.Setup setup, Fleets fleets, Optional<Path> jar) {
+    ProductionCluster(
+            String name,
+            SingleReplica.Setup setup,
+            Fleets fleets,
+            Optional<Path> jar,
+            boolean strict) {
+        this.jar = jar;
         this.name = name;
         this.fleets = fleets;
         diagnostics = setup.diagnostics();
         watch = new ScaleWatch(Duration.ofMinutes(10).plus(setup.period().multipliedBy(60)), false);
-        repository = ProductionRepository.write(folder.resolve("gitops"), fleets, jar.isEmpty());
+        repository = ProductionRepository.write(folder.resolve("gitops"), fleets, strict);
         database =
                 new ScaleDatabase(
                         folder.resolve("postgres"), fleets.agents(), diagnostics.flightRecorder());
@@ -97,6 +111,11 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
         settings.put("MYRIARCH_GITOPS_POLL_INTERVAL", "60s");
     }
 
+    /** Before {@link #begin}. */
+    void useRecommendedShutdownTimeout() {
+        settings.put("MYRIARCH_SERVER_SHUTDOWN_TIMEOUT", SHUTDOWN_TIMEOUT);
+    }
+
     /** Returns when the replicas have the fleets. No agent has connected yet. */
     void begin(int replicas, Termination tls) {
         boolean behindNginx = tls != Termination.REPLICA;
@@ -105,7 +124,7 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
             settings.put("MYRIARCH_SERVER_TRUSTED_PROXIES", "127.0.0.1/32");
         }
         if (tls != Termination.NGINX) {
-            authority.writeServerFiles(folder);
+            authority.writeServerFiles(folder, ReverseProxy.REPLICA_NAME);
             settings.put("MYRIARCH_SERVER_TLS_TERMINATED_UPSTREAM", "false");
             settings.put("MYRIARCH_SERVER_TLS_CERT_FILE", folder.resolve("server.crt").toString());
             settings.put("MYRIARCH_SERVER_TLS_KEY_FILE", folder.resolve("server.key").toString());
@@ -137,13 +156,35 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
     public GoAgents newAgents() {
         return new GoAgents(
                 entrance(),
-                cluster.enrollmentToken(name),
+                jar.map(this::enrollmentToken).orElseGet(() -> cluster.enrollmentToken(name)),
                 List.of(
                         "-recording=" + recording,
                         "-own-addresses",
                         "-report-interval=%ds".formatted(fleets.interval().toSeconds()),
                         "-site-size=" + fleets.size(),
                         "-apply-timeout=%ds".formatted(fleets.interval().toSeconds())));
+    }
+
+    /** By the build that owns the database, because this one may need a newer schema. */
+    private String enrollmentToken(Path build) {
+        List<String> arguments =
+                List.of(
+                        "auth",
+                        "create-enrollment-token",
+                        "--config=" + cluster.config(),
+                        "--name=" + name);
+        List<String> command =
+                JavaCommand.custom(
+                        build.toAbsolutePath().toString(),
+                        List.of(),
+                        JavaCommand.SERVER,
+                        arguments);
+        try (ProcessUnderTest run = ProcessUnderTest.start(command, folder, Map.of())) {
+            if (run.awaitEnd(Duration.ofMinutes(2)) != 0) {
+                throw new AssertionError("no enrollment token: " + run.errors());
+            }
+            return run.output().getFirst();
+        }
     }
 
     /** Returns at once. */
@@ -218,6 +259,17 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
         List<URI> ready = endpoints;
         return proxy.map(ReverseProxy::url)
                 .orElseGet(() -> ready.get(random.nextInt(ready.size())));
+    }
+
+    /** The agents of each replica, and those that rollouts are changing. */
+    String distribution() {
+        return ProductionTable.text(
+                "at %d s, agents per replica %s, %,d changing",
+                watch.elapsed().toSeconds(),
+                running.stream()
+                        .map(each -> each.id() + ": " + (long) metric(each, WEBSOCKETS))
+                        .toList(),
+                rollouts().targetsUnderWay());
     }
 
     Replica leader() {
@@ -343,6 +395,10 @@ final class ProductionCluster implements MeasuredServer, Footprint.Source {
         List<String> lines =
                 new ArrayList<>(List.of("%s %s; %s".formatted(Instant.now(), event, cpu())));
         agents.ifPresent(all -> lines.add("  " + Json.write(all.counts().json())));
+        if (diagnostics.flightRecorder()) {
+            diagnostics.keep(name + "-statements.log", List.of("", "until " + lines.getFirst()));
+            diagnostics.keep(name + "-statements.log", database.statementsByCalls());
+        }
         database.takeStatements().forEach(statement -> lines.add("  " + statement));
         diagnostics.keep(name + "-timeline.log", lines);
     }

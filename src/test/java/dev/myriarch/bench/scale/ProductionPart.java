@@ -10,33 +10,31 @@ import java.util.Optional;
 /** What {@link Production} can measure on its own. */
 enum ProductionPart {
     RESTART,
+    RESTART_CPU,
+    FLEETS,
     NGINX,
+    REENCRYPT,
     REPORT,
     COMPARE,
-    FLEETS,
-    REENCRYPT,
     STORM,
     ROLLOUT,
     CAPACITY;
 
     /**
      * @param agents 5,000 for the goals, whose other sizes keep their ratio to it
-     * @param earlier the jar that reports are compared with
+     * @param earlier the jar that this build is compared with
+     * @param rounds of {@link #RESTART_CPU}
      * @return its runs, in the order in which {@link ProductionTable} reads them
      */
-    List<Figures> measure(SingleReplica.Setup setup, int agents, Optional<Path> earlier) {
+    List<Figures> measure(
+            SingleReplica.Setup setup, int agents, Optional<Path> earlier, int rounds) {
         return switch (this) {
             case RESTART -> RestartRun.measure(setup, agents, "direct", Termination.REPLICA);
             case NGINX -> RestartRun.measure(setup, agents, "nginx", Termination.NGINX);
             case REENCRYPT -> RestartRun.measure(setup, agents, "reencrypt", Termination.BOTH);
-            case REPORT ->
-                    ReportComparison.measure(
-                            setup,
-                            agents,
-                            earlier.filter(Files::isRegularFile)
-                                    .orElseThrow(() ->
-                                            new AssertionError(
-                                                    "--earlier must name the jar of a build")));
+            case RESTART_CPU ->
+                    RestartComparison.measure(setup, agents, jar(earlier, "--release"), rounds);
+            case REPORT -> ReportComparison.measure(setup, agents, jar(earlier, "--earlier"));
             case FLEETS -> CommitComparison.measure(setup, Math.ceilDiv(agents, 250));
             case STORM -> List.of(StormRun.measure(setup, agents));
             case COMPARE ->
@@ -50,8 +48,13 @@ enum ProductionPart {
         };
     }
 
+    private static Path jar(Optional<Path> file, String option) {
+        return file.filter(Files::isRegularFile)
+                .orElseThrow(() -> new AssertionError(option + " must name the jar of a build"));
+    }
+
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 
 /** Judges measured figures against the goals, and prints them with the costs for sizing. */
 final class ProductionTable {
-    static final double MAX_TIME_FACTOR = 1.5;
-
+    private static final double MAX_TIME_FACTOR = 1.5;
     private static final int MAX_LISTED = 10;
     private static final double MAX_REST_FACTOR = 2;
     private static final double MAX_HANDSHAKES = 1.2;
@@ -63,6 +62,7 @@ final class ProductionTable {
             case RESTART -> rows.restart("direct", runs.get(0), runs.get(1), runs.get(2));
             case NGINX, REENCRYPT ->
                     rows.restart(part.toString(), runs.get(0), runs.get(1), runs.get(2));
+            case RESTART_CPU -> rows.restartCpu(firstHalf, secondHalf);
             case REPORT -> rows.report(firstHalf, secondHalf);
             case FLEETS -> rows.commit(runs.getFirst(), runs.getLast());
             case STORM -> storm(runs.getFirst());
@@ -70,6 +70,7 @@ final class ProductionTable {
             case ROLLOUT -> rollout(runs.getFirst(), runs.getLast());
             case CAPACITY -> capacity(runs.getFirst());
         }
+        runs.forEach(run -> run.notes().forEach(note -> detail(part + ", " + note)));
     }
 
     private void storm(Figures run) {

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.lib.json.Json;
+import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -61,18 +64,49 @@ class ProductionTableTest {
     @Test
     void restartMeetsAGoalOnlyIfBothPathsDo() {
         ProductionTable table = new ProductionTable();
-        table.add(ProductionPart.RESTART, List.of(run(), run().put(Figure.SECONDS, 18.7), run()));
-        assertThat(table.markdown()).contains("| direct: 18.7 s | yes |");
+        table.add(
+                ProductionPart.RESTART,
+                List.of(run().put(Figure.FEWEST_CONNECTED, 4950), run(), run()));
+        assertThat(table.markdown()).contains("| direct: 4,950 of 5,000 | yes |");
         assertThat(table.hasWrongVerdicts()).isFalse();
         table.add(
                 ProductionPart.NGINX,
                 List.of(
+                        run().put(Figure.FEWEST_CONNECTED, 4949),
                         run(),
-                        run().put(Figure.SECONDS, 18.8),
                         run().failed(Map.of("web paused", 1L))));
         assertThat(table.markdown())
-                .contains("| direct: 18.7 s; nginx: 18.8 s | no |", "web paused");
+                .contains("| direct: 4,950 of 5,000; nginx: 4,949 of 5,000 | no |", "web paused");
         assertThat(table.hasWrongVerdicts()).isTrue();
+    }
+
+    @Test
+    void timeUntilAgentsAreBackHasNoGoal() {
+        Figures slow = run().put(Figure.FEWEST_CONNECTED, 5000).put(Figure.SECONDS, 999);
+        assertThat(met(ProductionPart.RESTART, slow, slow, slow)).containsExactly(true, true);
+    }
+
+    @Test
+    void restartCpuComparesTheMeansOfBothBuilds() {
+        ProductionPart part = ProductionPart.RESTART_CPU;
+        assertThat(met(part, used(70), used(50), used(80), used(100))).containsExactly(true);
+        assertThat(met(part, used(50), used(71), used(100), used(80))).containsExactly(false);
+    }
+
+    @Test
+    void latencyIsListedByPageAcrossReplicas() {
+        Figures pages =
+                BrowserProbe.put(
+                        List.of(page("//a/x?n=1", 700), page("//b/x?n=1", 700), page("//a/x", 5)),
+                        run());
+        assertThat(table(ProductionPart.RESTART, pages, run(), run()))
+                .contains(
+                        "GET /x?n=1, 2 times: p50 700 ms",
+                        "GET /x, 1 times: p50 5 ms, p90 5 ms, p99 5 ms");
+    }
+
+    private static BrowserProbe.Request page(String url, double millis) {
+        return new BrowserProbe.Request(Instant.EPOCH, URI.create(url), millis, Optional.empty());
     }
 
     @Test

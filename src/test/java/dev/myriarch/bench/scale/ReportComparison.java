@@ -28,9 +28,11 @@ final class ReportComparison {
                                 "this",
                                 setup,
                                 fleets,
-                                Optional.of(Path.of("target/myriarch.jar")));
+                                Optional.of(Path.of("target/myriarch.jar")),
+                                false);
                 ProductionCluster earlier =
-                        new ProductionCluster("earlier", setup, fleets, Optional.of(earlierJar))) {
+                        new ProductionCluster(
+                                "earlier", setup, fleets, Optional.of(earlierJar), false)) {
             List<ProductionCluster> both = List.of(ours, earlier);
             for (ProductionCluster each : both) {
                 each.begin(1, ProductionCluster.Termination.REPLICA);

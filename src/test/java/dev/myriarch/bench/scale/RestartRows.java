@@ -15,21 +15,19 @@ import java.util.stream.Stream;
 
 /** Judges the parts that run on a {@link ProductionCluster}, and adds their rows to the table. */
 record RestartRows(ProductionTable table) {
+    private static final int MIN_CONNECTED_PERCENT = 99;
     private static final double MAX_REPORT_FACTOR = 0.5;
     private static final double MAX_COMMIT_FACTOR = 1.5;
 
     void restart(String path, Figures inTurn, Figures atOnce, Figures whole) {
         double agents = whole.get(AGENTS);
         table.pages("Pages during the restarts in turn", path, inTurn);
-        double limit =
-                ProductionTable.MAX_TIME_FACTOR
-                        * agents
-                        / (RestartRun.REPLICAS * SingleReplica.ADMISSION_RATE);
+        double fewest = inTurn.get(Figure.FEWEST_CONNECTED);
         table.goal(
-                "All agents back after both restart",
-                text("%.1f s, 1.5 times what the admission rate of two replicas allows", limit),
-                text("%s: %.1f s", path, atOnce.get(SECONDS)),
-                atOnce.get(SECONDS) <= limit);
+                "Fewest agents connected during the restarts in turn",
+                MIN_CONNECTED_PERCENT + "%",
+                text("%s: %,.0f of %,.0f", path, fewest, agents),
+                100 * fewest >= MIN_CONNECTED_PERCENT * agents);
         table.verdicts(
                 text("%s, %,.0f agents in %.0f fleets", path, agents, whole.get(FLEETS)), whole);
         table.cpu(
@@ -43,22 +41,46 @@ record RestartRows(ProductionTable table) {
                 atOnce);
         table.detail(
                 text(
-                        "%s: the first replica was ready %.1f s after SIGTERM to both. The longest backoff of an agent had %.1f s left.",
+                        "%s: the first replica was ready %.1f s after SIGTERM to both. The longest backoff of an agent had %.1f s left. All agents were back %.1f s later.",
                         path,
                         atOnce.get(Figure.OUTAGE_SECONDS),
-                        atOnce.get(Figure.BACKOFF_SECONDS)));
+                        atOnce.get(Figure.BACKOFF_SECONDS),
+                        atOnce.get(SECONDS)));
         used(path + ": the rollouts with all restarts", whole.get(SECONDS), whole);
         table.memory(path + ": two replicas after the rollouts", whole);
+    }
+
+    void restartCpu(List<Figures> ours, List<Figures> released) {
+        double now = meanRestartCpu("this build", ours);
+        double before = meanRestartCpu("the release", released);
+        table.goal(
+                "CPU of a restart of both",
+                "two thirds of the release's, in alternating runs",
+                text(
+                        "%.2f times (%.1f against %.1f s; runs of each: %d)",
+                        now / before, now, before, ours.size()),
+                3 * now <= 2 * before);
+    }
+
+    private double meanRestartCpu(String build, List<Figures> runs) {
+        for (Figures run : runs) {
+            event(
+                    text("%s: restart of both for %.1f s of CPU", build, total(run)),
+                    run.get(Figure.OUTAGE_SECONDS) + run.get(SECONDS),
+                    run);
+        }
+        return runs.stream().mapToDouble(RestartRows::total).average().orElseThrow();
     }
 
     private void event(String what, double seconds, Figures run) {
         used(what, seconds, run);
         table.detail(
                 text(
-                        "%s, with %,.0f agents changing. OpAMP: %,.0f handshakes, %,.0f attempts refused, %,.0f without a response, %,.0f full states."
+                        "%s, with %,.0f agents changing. OpAMP: %,.0f connections closed, %,.0f handshakes, %,.0f attempts refused, %,.0f without a response, %,.0f full-state requests."
                                 + " Reports: %,.0f accepted, %,.0f failed. Other CPU: agents %.1f s, nginx %.1f s.",
                         what,
                         run.get(Figure.TARGETS),
+                        run.get(Figure.LOST_CONNECTIONS),
                         run.get(Figure.HANDSHAKES),
                         run.get(Figure.REFUSALS),
                         run.get(Figure.UNANSWERED),

@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  * soak.
  */
 final class RestartRun {
-    static final int REPLICAS = 2;
-
+    private static final int REPLICAS = 2;
     private static final int FLEET_SIZE = 25;
     private static final List<Role> FIRST_FLEETS =
             List.of(Role.STAGING, Role.PRODUCTION, Role.BAD_IN_TURN, Role.BAD_AT_ONCE);
@@ -54,6 +53,23 @@ final class RestartRun {
      */
     static List<Figures> measure(
             SingleReplica.Setup setup, int count, String name, ProductionCluster.Termination tls) {
+        try (var cluster =
+                new ProductionCluster(name, setup, fleets(setup, count), Optional.empty(), true)) {
+            cluster.useRecommendedShutdownTimeout();
+            cluster.begin(REPLICAS, tls);
+            return new RestartRun(cluster).run(tls != ProductionCluster.Termination.REPLICA);
+        }
+    }
+
+    /** Only the restart of both, under the same load. It does not wait for the verdicts. */
+    static Figures measureAtOnce(ProductionCluster cluster) {
+        cluster.begin(REPLICAS, ProductionCluster.Termination.REPLICA);
+        RestartRun run = new RestartRun(cluster);
+        Figures _ = run.prepare();
+        return run.restartAtOnceDuringWaves(run.passCanaries());
+    }
+
+    static Fleets fleets(SingleReplica.Setup setup, int count) {
         if (ScaleMachine.here().replicas(count, 3, 1).size() > 1) {
             throw new ScaleMachine.TooSmallException(
                     "a process has too few open files or ports for %d connections"
@@ -62,13 +78,7 @@ final class RestartRun {
         List<Role> roles = new ArrayList<>(FIRST_FLEETS);
         roles.addAll(
                 Collections.nCopies(Math.max(2, count / FLEET_SIZE - roles.size()), Role.APPROVED));
-        Fleets fleets =
-                new Fleets(roles, Math.max(2, count / roles.size()), setup.period().dividedBy(2));
-        try (ProductionCluster cluster =
-                new ProductionCluster(name, setup, fleets, Optional.empty())) {
-            cluster.begin(REPLICAS, tls);
-            return new RestartRun(cluster).run(tls != ProductionCluster.Termination.REPLICA);
-        }
+        return new Fleets(roles, Math.max(2, count / roles.size()), setup.period().dividedBy(2));
     }
 
     private List<Figures> run(boolean behindNginx) {
@@ -76,17 +86,13 @@ final class RestartRun {
         Figures whole = prepare();
         Cpu beforeCommit = cluster.cpu();
         long committed = System.nanoTime();
-        cluster.commit(Role.APPROVED);
-        int good = Collections.frequency(fleets.roles(), Role.APPROVED) + 1;
-        cluster.await("the canaries have passed", () -> cluster.rollouts().areSettled(good));
+        List<UUID> waiting = passCanaries();
         checkSoak("before the restarts");
-        List<UUID> waiting = cluster.rollouts().waitingForApproval();
 
         startWaves(waiting.subList(0, waiting.size() / 2), Role.BAD_IN_TURN);
         Figures inTurn = measured(() -> restartInTurn(behindNginx));
         checkSoak("after the restarts in turn");
-        startWaves(waiting.subList(waiting.size() / 2, waiting.size()), Role.BAD_AT_ONCE);
-        Figures atOnce = measured(this::restartAtOnce);
+        Figures atOnce = restartAtOnceDuringWaves(waiting);
         checkSoak("after the restart of both");
 
         // A regression needs three reports. The verdicts name what is unfinished after the wait.
@@ -95,7 +101,7 @@ final class RestartRun {
                 eventually(
                         "the rollouts have ended",
                         () ->
-                                cluster.rollouts().areSettled(good + 2)
+                                cluster.rollouts().areSettled(goodRollouts() + 2)
                                         && agents.histories().stream()
                                                 .noneMatch(starts -> starts.endsWith("rejected")));
         whole.put(Figure.SECONDS, secondsSince(committed))
@@ -113,6 +119,7 @@ final class RestartRun {
         violations.addAll(
                 ExpectedVerdicts.violations(
                         fleets, cluster.rollouts().outcomes(cluster.api()), agents.histories()));
+        whole.note("at the end: " + cluster.distribution());
         empty.putGrowth(cluster, fleets.agents(), whole);
         whole.put(
                 Figure.PEAK_RESIDENT,
@@ -137,6 +144,27 @@ final class RestartRun {
                         Figure.REST_SERVER,
                         Figure.REST_DATABASE,
                         cluster.cores(fleets.interval().multipliedBy(2)).per(fleets.agents()));
+    }
+
+    /** Includes that of staging. */
+    private int goodRollouts() {
+        return Collections.frequency(fleets.roles(), Role.APPROVED) + 1;
+    }
+
+    /** Returns the rollouts whose second wave waits for approval. */
+    private List<UUID> passCanaries() {
+        cluster.commit(Role.APPROVED);
+        cluster.await(
+                "the canaries have passed", () -> cluster.rollouts().areSettled(goodRollouts()));
+        return cluster.rollouts().waitingForApproval();
+    }
+
+    private Figures restartAtOnceDuringWaves(List<UUID> waiting) {
+        String before = cluster.distribution();
+        startWaves(waiting.subList(waiting.size() / 2, waiting.size()), Role.BAD_AT_ONCE);
+        return measured(this::restartAtOnce)
+                .note("before the waves of the restart of both: " + before)
+                .note("after the restart of both: " + cluster.distribution());
     }
 
     /**
@@ -168,6 +196,7 @@ final class RestartRun {
      * As the upgrade runbook says: the leader last, and the next when the agents are online again.
      */
     private Figures restartInTurn(boolean behindNginx) {
+        Figures figures = new Figures();
         Replica leader = cluster.leader();
         // The chart's 10 seconds, at the default interval.
         Duration preStop = fleets.interval().dividedBy(3);
@@ -177,14 +206,16 @@ final class RestartRun {
                     cluster.replicas().stream()
                             .sorted(Comparator.comparing(leader::equals))
                             .toList()) {
+                figures.note("before %s stops: %s".formatted(replica.id(), cluster.distribution()));
                 cluster.start(stop(List.of(replica), preStop), () -> {});
                 awaitOnline(Instant.EPOCH);
             }
+            figures.note("after the restarts in turn: " + cluster.distribution());
             // The last replica's first pages count too.
             cluster.rest(preStop);
             List<BrowserProbe.Request> pages = probe.finish();
             cluster.diagnostics().keep("pages.log", pages.stream().map(Object::toString).toList());
-            return BrowserProbe.put(pages, new Figures().put(Figure.SECONDS, secondsSince(start)));
+            return BrowserProbe.put(pages, figures.put(Figure.SECONDS, secondsSince(start)));
         }
     }
 
@@ -223,7 +254,7 @@ final class RestartRun {
         long underWay = cluster.rollouts().targetsUnderWay();
         Cpu cpu = cluster.cpu();
         double proxy = cluster.proxyCpuSeconds();
-        GoAgents.Counts before = agents.counts();
+        GoAgents.Counts before = agents.resetFewestConnected();
         Figures figures = restart.get();
         cluster.say(Json.write(figures.json()));
         GoAgents.Counts after = agents.counts();
@@ -234,6 +265,8 @@ final class RestartRun {
                         "refused",
                         Figure.UNANSWERED,
                         "unanswered",
+                        Figure.LOST_CONNECTIONS,
+                        "lost",
                         Figure.FULL_STATES,
                         "fullStates",
                         Figure.REPORTS,
@@ -242,6 +275,7 @@ final class RestartRun {
                         (figure, count) -> figures.put(figure, after.of(count) - before.of(count)));
         return figures.put(Figure.AGENTS, fleets.agents())
                 .put(Figure.TARGETS, underWay)
+                .put(Figure.FEWEST_CONNECTED, after.of("fewestConnected"))
                 .put(Figure.FAILED_REPORTS, after.allFailedReports() - before.allFailedReports())
                 .put(
                         Figure.USED_SERVER,

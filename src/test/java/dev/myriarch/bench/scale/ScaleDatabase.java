@@ -63,6 +63,13 @@ final class ScaleDatabase implements AutoCloseable {
             FROM pg_stat_statements ORDER BY total_exec_time DESC LIMIT 15
             """;
 
+    private static final String STATEMENTS_BY_CALLS =
+            """
+            SELECT format('%s calls, %s ms, %s rows: %s', sum(calls), round(sum(total_exec_time)), sum(rows),
+              COALESCE(regexp_replace(query, '\\s+', ' ', 'g'), 'all statements')) AS line
+            FROM pg_stat_statements GROUP BY ROLLUP (query) HAVING sum(calls) > 0 ORDER BY sum(calls) DESC
+            """;
+
     private final Path folder;
     private final boolean statements;
     private final EmbeddedPostgres primary;
@@ -235,6 +242,11 @@ final class ScaleDatabase implements AutoCloseable {
         return database.list(
                 "SELECT format('%s with %s (%s)', count(*), reason, min(message)) AS line FROM rollout_targets WHERE status = 'failed' GROUP BY reason",
                 Jdbc.Binder.NONE, row -> row.text("line"));
+    }
+
+    /** The total and every statement since {@link #takeStatements}, the most frequent first. */
+    List<String> statementsByCalls() {
+        return database.list(STATEMENTS_BY_CALLS, Jdbc.Binder.NONE, row -> row.text("line"));
     }
 
     /** Those that took longest since the last time; none unless they are counted. */
