@@ -95,7 +95,7 @@ networkPolicy:
 
 # Between "not ready" and the stop, so that load balancers know before it.
 preStopSleepSeconds: 10
-# For ending connections of agents, 100 a second, and requests that run.
+# Time to drain agents and finish requests. Set 260 for 5,000 agents; a small fleet stops sooner.
 shutdownSeconds: 30
 
 resources:

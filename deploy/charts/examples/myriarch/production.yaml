@@ -29,7 +29,7 @@ enrollmentTokens:
 service: {type: LoadBalancer, port: 443}
 networkPolicy:
   metricsFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
-shutdownSeconds: 60
+shutdownSeconds: 260
 resources:
   requests: {cpu: "1", memory: 2Gi}
   limits: {memory: 2Gi}

@@ -2,6 +2,7 @@ package dev.myriarch.app.module;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -15,6 +16,7 @@ public final class Lifecycle implements AutoCloseable {
     private record Component(String name, AutoCloseable stop) {}
 
     private final Deque<Component> started = new ArrayDeque<>();
+    private long closingSince;
 
     /** Remembers how to stop what was just started. */
     public <T extends AutoCloseable> T add(String name, T component) {
@@ -22,9 +24,15 @@ public final class Lifecycle implements AutoCloseable {
         return component;
     }
 
+    /** For a component that is being stopped: how long those before it have taken. */
+    public Duration closingFor() {
+        return Duration.ofNanos(System.nanoTime() - closingSince);
+    }
+
     /** Stops every component, even if stopping an earlier component fails. */
     @Override
     public void close() {
+        closingSince = System.nanoTime();
         while (!started.isEmpty()) {
             Component component = started.pop();
             LOG.log(Level.DEBUG, "stopping " + component.name);

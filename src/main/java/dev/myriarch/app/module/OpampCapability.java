@@ -81,7 +81,6 @@ public final class OpampCapability implements Capability {
                         authenticator.recorder());
         readOnly.onRelease(server::resume);
         lifecycle.add("OpAMP", server);
-        lifecycle.add("agents", () -> server.drain(settings.timings().drainLimit()));
     }
 
     /** The endpoint, and what it knows of its connections. */

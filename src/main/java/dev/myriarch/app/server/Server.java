@@ -11,6 +11,7 @@ import dev.myriarch.app.module.Capability;
 import dev.myriarch.app.module.CatalogueCapability;
 import dev.myriarch.app.module.Core;
 import dev.myriarch.app.module.DataFlowCapability;
+import dev.myriarch.app.module.DrainCapability;
 import dev.myriarch.app.module.EnrollmentCapability;
 import dev.myriarch.app.module.EvidenceCapability;
 import dev.myriarch.app.module.FleetsCapability;
@@ -26,6 +27,7 @@ import dev.myriarch.app.module.OpampCapability;
 import dev.myriarch.app.module.PipelinesCapability;
 import dev.myriarch.app.module.PreviewCapability;
 import dev.myriarch.app.module.ReadOnlyCapability;
+import dev.myriarch.app.module.RebalanceCapability;
 import dev.myriarch.app.module.RefusalCapability;
 import dev.myriarch.app.module.ReleasesCapability;
 import dev.myriarch.app.module.ReplicasCapability;
@@ -46,7 +48,7 @@ import java.util.List;
 
 /**
  * Starts the jobs and endpoints of one replica on top of {@link Core}. At shutdown the replica
- * stops accepting connections, then disconnects agents and streams, then ends its jobs.
+ * drains its agents, then ends streams and requests, then its jobs.
  */
 public final class Server {
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
@@ -86,7 +88,13 @@ public final class Server {
         JobRunner jobs = hold.jobs();
         SecretsCapability secrets = new SecretsCapability(core, lifecycle);
         AuthCapability auth = new AuthCapability(settings, core, lifecycle);
-        lifecycle.add("listeners", () -> listeners.stop(settings.timings().stopLimit()));
+        lifecycle.add(
+                "listeners",
+                () ->
+                        listeners.stop(
+                                settings.timings()
+                                        .shutdown()
+                                        .requestLimit(lifecycle.closingFor())));
         ReadOnlyCapability readOnly = new ReadOnlyCapability(core, hold.monitor(), lifecycle);
         GitopsCapability gitops =
                 new GitopsCapability(
@@ -167,6 +175,7 @@ public final class Server {
                 new HostConnectionCapability(
                         settings, core, readOnly.readOnly()::isOn, listeners::certificateChain);
         rollouts.hostPackages().register(connections.hostPackage());
+        DrainCapability drain = new DrainCapability(settings, core, opamp.server());
         List<Capability> capabilities =
                 List.of(
                         secrets,
@@ -210,6 +219,8 @@ public final class Server {
                                 settings.auth().developmentUsers().isEmpty(),
                                 lifecycle),
                         replicas,
+                        drain,
+                        new RebalanceCapability(settings, core, opamp.server()),
                         new SystemCapability(
                                 settings,
                                 core,
@@ -245,6 +256,8 @@ public final class Server {
                         },
                         notifications::notifyOfRestore));
         capabilities.forEach(capability -> capability.start(jobs));
+        // Added last, so it stops first: rollouts, downloads and pages work throughout the drain.
+        lifecycle.add("agents", drain::drain);
         listeners.start();
         LOG.log(
                 Level.INFO,

@@ -81,7 +81,7 @@ public record OpampConfig(
     /**
      * @param heartbeatInterval what the server expects of agents
      * @param staleApplyingAfter zero: off
-     * @param drainRate connections closed per second at shutdown
+     * @param drainRate closes per second that a drain exceeds only to end in time
      */
     public record Timing(
             Duration heartbeatInterval,

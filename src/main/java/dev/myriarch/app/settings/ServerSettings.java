@@ -205,13 +205,10 @@ public record ServerSettings(
 
     /**
      * @param replicaTimeout silence after which a replica counts as gone
-     * @param drainLimit how long agents may take to be sent away at the stop
-     * @param stopLimit how long running requests may take to end at the stop
      */
     public record Timings(
             Duration heartbeat,
             Duration replicaTimeout,
             Duration lastSeenFlush,
-            Duration drainLimit,
-            Duration stopLimit) {}
+            ShutdownBudget shutdown) {}
 }

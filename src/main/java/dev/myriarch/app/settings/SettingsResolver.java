@@ -117,7 +117,6 @@ public final class SettingsResolver {
                         ? ReplicaId.create(hostName(), new SecureRandom()).text()
                         : config.ha().replicaId();
         ServerConfig server = config.server();
-        Duration half = server.shutdownTimeout().dividedBy(2);
         return new ServerSettings(
                 replica,
                 new ServerSettings.Web(
@@ -148,8 +147,7 @@ public final class SettingsResolver {
                         config.ha().heartbeatInterval(),
                         config.ha().replicaTimeout(),
                         config.opamp().timing().lastSeenFlushInterval(),
-                        half,
-                        half),
+                        new ShutdownBudget(server.shutdownTimeout())),
                 retention(),
                 outbound(),
                 HostConnectionSettings.of(config.hosts().connection()),

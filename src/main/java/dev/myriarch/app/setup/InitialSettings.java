@@ -36,12 +36,10 @@ record InitialSettings(SettingsDirectory directory, Set<SetupFile> files) {
           publicUrl: %s
           listenAddr: %s
           metricsListenAddr: %s  # has no authentication
-          shutdownTimeout: 260s  # keep it below the unit's TimeoutStopSec
+          shutdownTimeout: 260s  # drains 5,000 agents; keep it below the unit's TimeoutStopSec
           tls:
             certFile: %s
             keyFile: %s
-        opamp:
-          drainRate: 40  # agents a second, for half of shutdownTimeout: enough for 5,000
         database:
           dsnFile: %s
         auth:

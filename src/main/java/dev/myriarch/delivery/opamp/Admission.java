@@ -202,6 +202,8 @@ final class Admission implements AdmissionCapacity {
             BooleanSupplier mayWait) {
         Instant now = clock.instant();
         if (stopping) {
+            // A load balancer that ignores /readyz can keep an agent away for the whole drain.
+            lastDelay = now;
             return refused(503, AFTER_SHUTDOWN, "shutdown");
         }
         String key = ClientKey.of(client);

@@ -164,6 +164,10 @@ final class OpampEndpoint implements HttpHandler {
         if (refused.status() == 401) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
         }
+        if (admission.isStopping()) {
+            // Behind a TCP load balancer, only a new connection can reach another replica.
+            exchange.getResponseHeaders().set("Connection", "close");
+        }
         PlainHttp.refuse(exchange, refused.status(), refused.reason());
     }
 

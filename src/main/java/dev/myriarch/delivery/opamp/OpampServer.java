@@ -32,10 +32,12 @@ import dev.myriarch.platform.domain.Severity;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /**
@@ -50,9 +52,6 @@ public final class OpampServer implements AutoCloseable {
 
     /** While replicas delay agents, a silent one is offline after this many times the usual. */
     private static final int OVERLOAD_GRACE = 3;
-
-    private static final Duration DRAIN_STEP = Duration.ofMillis(100);
-    private static final int DRAIN_STEPS_PER_SECOND = 10;
 
     private final OpampPorts ports;
     private final OpampSettings settings;
@@ -159,6 +158,29 @@ public final class OpampServer implements AutoCloseable {
         connections.all().forEach(connection -> manager.pushes().later(connection::goAway));
     }
 
+    /**
+     * Closes the connections of the first {@code limit} candidates that have a WebSocket of their
+     * own here, and returns these agents.
+     */
+    public List<AgentId> disconnect(List<AgentId> candidates, int limit) {
+        Function<Peer, Optional<OpampConnection>> byPeer = connections.byPeer();
+        List<AgentId> closed = new ArrayList<>();
+        for (AgentId id : candidates) {
+            if (closed.size() == limit) {
+                break;
+            }
+            sessions.find(id)
+                    .map(AgentSession::peer)
+                    .filter(peer -> !peer.credential().multiplex())
+                    .flatMap(byPeer)
+                    .ifPresent(connection -> {
+                        manager.pushes().later(connection::goAway);
+                        closed.add(id);
+                    });
+        }
+        return closed;
+    }
+
     /** Sends every agent what was held back while changes were stopped. */
     public void resume() {
         // Pushes queue up, and a heartbeat that comes first must not be answered with a dropped
@@ -213,29 +235,20 @@ public final class OpampServer implements AutoCloseable {
     }
 
     /**
-     * Planned stop: refuses newcomers, closes the connections at the configured rate, writes what
-     * is in memory and takes the agents of this replica offline. Returns when that is done or
-     * {@code atMost} is over.
+     * Planned stop: refuses new agents, closes the connections within {@code limit}, writes what is
+     * in memory and takes the agents of this replica offline. An agent gets responses and pushes
+     * until its connection is closed.
+     *
+     * @param hasPeer whether another replica accepts agents at the moment; must not block
      */
-    public void drain(Duration atMost) throws InterruptedException {
+    public void drain(Duration limit, BooleanSupplier hasPeer) throws InterruptedException {
         admission.stop();
+        ConnectionDrain.run(
+                connections,
+                new DrainSchedule(limit, settings.drainRate()),
+                hasPeer,
+                manager.pushes()::later);
         manager.stop();
-        int perStep = Math.max(1, settings.drainRate() / DRAIN_STEPS_PER_SECOND);
-        Duration step =
-                settings.drainRate() >= DRAIN_STEPS_PER_SECOND
-                        ? DRAIN_STEP
-                        : Duration.ofSeconds(1).dividedBy(settings.drainRate());
-        Instant end = ports.clock().instant().plus(atMost);
-        Iterator<OpampConnection> open = connections.all().iterator();
-        while (open.hasNext() && ports.clock().instant().isBefore(end)) {
-            for (int i = 0; i < perStep && open.hasNext(); i++) {
-                manager.pushes().later(open.next()::goAway);
-            }
-            if (open.hasNext()) {
-                Thread.sleep(step);
-            }
-        }
-        open.forEachRemaining(connection -> manager.pushes().later(connection::goAway));
         manager.flushAll();
         publish(
                 store.markReplicaOffline(

@@ -2,13 +2,16 @@ package dev.myriarch.delivery.opamp;
 
 import dev.myriarch.delivery.opamp.wire.Peer;
 import java.time.Instant;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 
 /**
  * The WebSockets of this replica. What they were let in with is counted as they come and go, so
@@ -42,6 +45,17 @@ final class OpenConnections {
 
     List<OpampConnection> all() {
         return List.copyOf(open);
+    }
+
+    boolean contains(OpampConnection connection) {
+        return open.contains(connection);
+    }
+
+    /** A snapshot by identity, because the peers of two connections can be equal. */
+    Function<Peer, Optional<OpampConnection>> byPeer() {
+        IdentityHashMap<Peer, OpampConnection> index = new IdentityHashMap<>();
+        open.forEach(connection -> index.put(connection.peer(), connection));
+        return peer -> Optional.ofNullable(index.get(peer));
     }
 
     Set<UUID> tokens() {

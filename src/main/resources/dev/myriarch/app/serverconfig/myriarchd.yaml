@@ -59,7 +59,7 @@ opamp:
   sendTimeout: 10s                  # for writing a message to an agent
   staleApplyingAfter: 90s           # an agent stuck in APPLYING for this long gets its offer again, once; 0: off
   autoRebindOnTokenRotation: false  # true: an agent whose token was revoked or expired may move to a valid one
-  drainRate: 100                    # connections closed per second on shutdown
+  drainRate: 100                    # most connections per second that a drain moves to other replicas; exceeded, with a warning, to end in time
 
 gitops:
   enabled: true                     # false: no syncing; the last accepted revision stays active

@@ -40,7 +40,7 @@ public final class TestAgent implements WebSocket.Listener, AutoCloseable {
     private static final long FULL_STATE =
             ServerToAgentFlags.ServerToAgentFlags_ReportFullState_VALUE;
 
-    private final AgentId id = new AgentId(UuidV7.create(Instant.now()));
+    private final AgentId id;
     private final ReentrantLock sending = new ReentrantLock();
     private final List<String> configs = new CopyOnWriteArrayList<>();
     private final ByteArrayOutputStream partial = new ByteArrayOutputStream();
@@ -54,7 +54,8 @@ public final class TestAgent implements WebSocket.Listener, AutoCloseable {
     private volatile Optional<ComponentHealth> health = Optional.empty();
     private volatile Optional<RemoteConfigStatus> status = Optional.empty();
 
-    private TestAgent(HttpClient client, URI endpoint, String token, String hostName) {
+    private TestAgent(HttpClient client, URI endpoint, String token, String hostName, AgentId id) {
+        this.id = id;
         this.client = client;
         this.hostName = hostName;
         socket =
@@ -73,7 +74,20 @@ public final class TestAgent implements WebSocket.Listener, AutoCloseable {
     /** As {@link #connect(URI, String, String)} with a client of its own, which it closes. */
     public static TestAgent connect(
             HttpClient client, URI endpoint, String token, String hostName) {
-        TestAgent agent = new TestAgent(client, endpoint, token, hostName);
+        TestAgent agent =
+                new TestAgent(
+                        client,
+                        endpoint,
+                        token,
+                        hostName,
+                        new AgentId(UuidV7.create(Instant.now())));
+        WebSocket _ = agent.send(agent.fullState()).join();
+        return agent;
+    }
+
+    /** The same agent on a new connection of the same client, as after its restart. */
+    public TestAgent reconnect(URI endpoint, String token) {
+        TestAgent agent = new TestAgent(client, endpoint, token, hostName, id);
         WebSocket _ = agent.send(agent.fullState()).join();
         return agent;
     }

@@ -38,7 +38,7 @@ final class StartAndDrainPgTest {
     private static final String API_TOKEN = "myra_" + "t".repeat(32);
     private static final String ENROLLMENT_TOKEN = "myre_" + "t".repeat(32);
 
-    /** The drain closes one connection a second. */
+    /** With a drainRate of 1, their drain takes over two seconds. */
     private static final int AGENTS = 4;
 
     @TempDir private Path folder;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.myriarch.app.serverconfig.Config;
 import dev.myriarch.app.serverconfig.ConfigLoader;
 import dev.myriarch.app.serverconfig.Mode;
+import dev.myriarch.app.settings.ShutdownBudget;
 import dev.myriarch.app.settings.StartupException;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.settings.ListenAddress;
@@ -96,7 +97,14 @@ final class SetupRulesTest {
         long seconds = config.server().shutdownTimeout().toSeconds();
         String unit = Files.readString(Path.of("deploy/systemd/myriarchd.service"));
 
-        assertThat(seconds / 2 * config.opamp().timing().drainRate()).isGreaterThanOrEqualTo(5000);
+        assertThat(new ShutdownBudget(config.server().shutdownTimeout()).warning(5000, 21))
+                .isEmpty();
+        assertThat(Path.of("docs/operate/kubernetes.md"))
+                .content()
+                .contains("shutdownSeconds: " + seconds);
+        assertThat(Path.of("docs/operate/sizing.md"))
+                .content()
+                .containsPattern("\\| 5,000 .*`" + seconds + "s`");
         assertThat(Long.parseLong(unit.replaceFirst("(?s).*\nTimeoutStopSec=(\\d+)\n.*", "$1")))
                 .isGreaterThan(seconds);
     }

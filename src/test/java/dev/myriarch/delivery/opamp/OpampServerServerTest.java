@@ -251,12 +251,33 @@ class OpampServerServerTest {
     void aPlannedStopTellsTheAgentsAndTakesThemOffline() throws InterruptedException {
         TestReplica.Socket socket = connect();
         socket.ask(described(0));
-        replica.server.drain(Duration.ofSeconds(5));
+        replica.server.drain(Duration.ofSeconds(5), () -> true);
         assertThat(socket.closeCode()).isEqualTo(1001);
         assertThat(agent().connection().cause()).contains(DisconnectCause.REPLICA_STOPPED);
         HttpResponse<byte[]> refused = post(described(0).toByteArray(), "identity");
         assertThat(refused.statusCode()).isEqualTo(503);
         assertThat(refused.headers().firstValue("Retry-After")).contains("10");
+        assertThat(refused.headers().firstValue("Connection")).contains("close");
+        assertThat(replica.server.lastAdmissionDelay().toEpochMilli()).isPositive();
+    }
+
+    @Test
+    void anAgentGetsPushesUntilTheDrainReachesIt() throws InterruptedException {
+        TestReplica.Socket socket = connect();
+        socket.ask(described(0));
+
+        // The drain calls this before each of its steps.
+        replica.server.drain(
+                LIMIT,
+                () -> {
+                    want(id, ConfigHash.of(new byte[] {1}));
+                    bus.publish(new BusEvent.DesiredStateChanged(List.of(id)));
+                    assertThatNoException()
+                            .isThrownBy(() -> assertThat(socket.next().hasRemoteConfig()).isTrue());
+                    return true;
+                });
+
+        assertThat(socket.closeCode()).isEqualTo(1001);
     }
 
     private HttpResponse<byte[]> post(byte[] body, String encoding) {

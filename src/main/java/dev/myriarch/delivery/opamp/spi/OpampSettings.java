@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param offlineAfter silence after which an agent counts as lost
  * @param sendTimeout how long a peer may take to accept a message
  * @param staleApplyingAfter zero: the rule is off
- * @param drainRate connections closed per second at shutdown, at least 1
+ * @param drainRate closes per second that a drain exceeds only to end in time, at least 1
  * @param compression whether agents may compress their WebSocket messages
  * @param rebind an agent whose bound token was revoked or has expired moves to a valid one
  * @param certificateRequired whether agents need a verified client certificate, besides what they

@@ -27,6 +27,7 @@ public final class ReplicasPg implements Replicas {
               leader = excluded.leader,
               follows_pins = excluded.follows_pins,
               connections = excluded.connections,
+              started_at = excluded.started_at,
               heartbeat_at = excluded.heartbeat_at,
               knew_temporary_changes_at = excluded.knew_temporary_changes_at,
               knew_hotfixes_at = excluded.knew_hotfixes_at,
@@ -42,6 +43,26 @@ public final class ReplicasPg implements Replicas {
             FROM replicas
             WHERE heartbeat_at > clock_timestamp() - ? * interval '1 millisecond' ORDER BY id
             """;
+
+    /** Has the start time, so that it does not apply to the next process with the same ID. */
+    private static final String DRAINING_KEY =
+            "'replica/draining/' || id || '/' || extract(epoch FROM started_at)";
+
+    private static final String MARK_DRAINING =
+            """
+            INSERT INTO kv (key, value, updated_at, expires_at)
+            SELECT %s, '', now(), now() + interval '1 hour' FROM replicas WHERE id = ?
+            ON CONFLICT (key) DO NOTHING
+            """
+                    .formatted(DRAINING_KEY);
+
+    private static final String ACCEPTING_PEERS =
+            """
+            SELECT id, version, leader, connections, started_at, heartbeat_at FROM replicas
+            WHERE id <> ? AND heartbeat_at > clock_timestamp() - ? * interval '1 millisecond'
+              AND NOT EXISTS (SELECT FROM kv WHERE key = %s) ORDER BY id
+            """
+                    .formatted(DRAINING_KEY);
 
     private static final String WITHOUT_PINS =
             """
@@ -116,6 +137,19 @@ public final class ReplicasPg implements Replicas {
                                 .bool(fleets.isEmpty())
                                 .texts(fleets.orElse(Set.of()))
                                 .bigint(timeout.toMillis()),
+                ReplicasPg::replica);
+    }
+
+    /** Records that the replica's present process accepts no more agents. */
+    public void markDraining(String id) {
+        int _ = jdbc.update(MARK_DRAINING, parameters -> parameters.text(id));
+    }
+
+    /** The other live replicas that are not known to drain. */
+    public List<Replica> acceptingPeers(String id) {
+        return jdbc.list(
+                ACCEPTING_PEERS,
+                parameters -> parameters.text(id).bigint(timeout.toMillis()),
                 ReplicasPg::replica);
     }
 

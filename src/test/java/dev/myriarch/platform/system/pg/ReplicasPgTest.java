@@ -59,6 +59,23 @@ final class ReplicasPgTest {
         assertThat(replicas.remove("b")).isFalse();
     }
 
+    @Test
+    void peerAcceptsAgentsUnlessItsPresentProcessDrainsOrIsSilent() {
+        replicas.heartbeat("d", "1.0.0", false, 0, STARTED);
+        assertThat(replicas.acceptingPeers("d")).isEmpty();
+        assertThat(replicas.acceptingPeers("e")).hasSize(1);
+
+        replicas.markDraining("d");
+        replicas.heartbeat("d", "1.0.0", false, 0, STARTED);
+        assertThat(replicas.acceptingPeers("e")).isEmpty();
+
+        replicas.heartbeat("d", "1.0.0", false, 0, STARTED.plusSeconds(1));
+        assertThat(replicas.acceptingPeers("e")).hasSize(1);
+        age("d", "1 hour");
+        assertThat(replicas.acceptingPeers("e")).isEmpty();
+        assertThat(replicas.remove("d")).isTrue();
+    }
+
     /** Otherwise they would tell how large the fleets of others are. */
     @Test
     void whoSeesSomeFleetsIsToldOfTheirConnectionsOnly() {
