@@ -58,7 +58,8 @@ public final class AgentReports {
         return store.disconnect(
                 id,
                 new AgentStore.Holder(replica, Optional.empty()),
-                new AgentStore.Disconnection(cause, "", Optional.empty(), List.of()),
+                new AgentStore.Disconnection(
+                        cause, "", Optional.empty(), List.of(), Optional.empty()),
                 now);
     }
 

@@ -38,7 +38,8 @@ public final class InventoryAgents {
                         Optional.empty(),
                         Optional.empty(),
                         "",
-                        0),
+                        0,
+                        Optional.empty()),
                 new Reported(
                         Optional.empty(),
                         Optional.empty(),

@@ -175,7 +175,10 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
             case OpampConversation.Reply.Answer(ServerToAgent answer) -> answer(answer);
             case OpampConversation.Reply.Close(ServerToAgent last, String reason) -> {
                 answer(last);
-                close(SessionManager.CLOSE_POLICY, reason);
+                // A message that crosses goAway finds its session ended, and has broken no rule.
+                if (!stopping) {
+                    close(SessionManager.CLOSE_POLICY, reason);
+                }
             }
         }
     }
@@ -269,8 +272,24 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
         close(SessionManager.CLOSE_POLICY, CredentialWatch.ENDED);
     }
 
-    /** The replica stops; the agent shall look for another one. */
+    /**
+     * Closes in order, so that the agent can resume on any replica. Waits for the database first,
+     * because a client reconnects without delay.
+     */
     void goAway() {
+        stopping = true;
+        closing = true;
+        try {
+            conversation.handOver();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            disconnect();
+        }
+    }
+
+    /** Closes without a resume point, so the agent's next connection brings its full state. */
+    void disconnect() {
         stopping = true;
         close(CLOSE_GOING_AWAY, "the server stops");
     }

@@ -153,9 +153,9 @@ public final class OpampServer implements AutoCloseable {
         manager.onlyReplica(isOnly);
     }
 
-    /** Closes all WebSocket connections, as a stop of the server does. */
+    /** Closes all WebSocket connections; their agents cannot resume. */
     public void disconnectAll() {
-        connections.all().forEach(connection -> manager.pushes().later(connection::goAway));
+        connections.all().forEach(connection -> manager.pushes().later(connection::disconnect));
     }
 
     /**
@@ -183,6 +183,7 @@ public final class OpampServer implements AutoCloseable {
 
     /** Sends every agent what was held back while changes were stopped. */
     public void resume() {
+        sessions.countChangeOfAll();
         // Pushes queue up, and a heartbeat that comes first must not be answered with a dropped
         // offer.
         sessions.all().forEach(AgentSession::wantRefresh);
@@ -308,6 +309,7 @@ public final class OpampServer implements AutoCloseable {
                             agent -> sessions.find(agent).ifPresent(AgentSession::wantRefresh));
             case BusEvent.EnrollmentTokensChanged _ -> credentials.check();
             case BusEvent.BusReconnected _ -> {
+                sessions.all().forEach(AgentSession::suspectStore);
                 resume();
                 credentials.check();
             }
@@ -326,6 +328,7 @@ public final class OpampServer implements AutoCloseable {
     }
 
     private void push(AgentId id) {
+        sessions.countChange(id);
         sessions.find(id).ifPresent(this::push);
     }
 

@@ -214,7 +214,8 @@ public interface AgentStore {
             DisconnectCause cause,
             String reason,
             Optional<Instant> seen,
-            List<AgentEvent> events) {}
+            List<AgentEvent> events,
+            Optional<ResumePoint> resumePoint) {}
 
     /** An event with the number that it got when it was stored. */
     record StoredEvent(long id, AgentEvent event) {}

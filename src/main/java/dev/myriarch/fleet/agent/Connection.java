@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param remoteAddress address without port
  * @param reason why it ended, in words, where {@code cause} does not say it all; else empty
  * @param shortRuns how many connections in a row ended within {@link #SHORT_RUN}
+ * @param resumePoint present from an orderly close until the next connection
  */
 public record Connection(
         boolean online,
@@ -24,7 +25,8 @@ public record Connection(
         Optional<DisconnectCause> cause,
         Optional<Instant> lastSeenAt,
         String reason,
-        int shortRuns) {
+        int shortRuns,
+        Optional<ResumePoint> resumePoint) {
     /** The longest time between two connections that a rollout does not count as an outage. */
     public static final Duration SHORT_GAP = Duration.ofSeconds(30);
 

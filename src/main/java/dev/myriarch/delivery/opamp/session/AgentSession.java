@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.opamp.session;
 
 import dev.myriarch.delivery.opamp.decision.MessageDecider;
+import dev.myriarch.delivery.opamp.decision.ResumeRules;
 import dev.myriarch.delivery.opamp.decision.SessionState;
 import dev.myriarch.delivery.opamp.wire.AgentMessage;
 import dev.myriarch.delivery.opamp.wire.MessageCodec;
@@ -52,6 +53,7 @@ public final class AgentSession {
     private boolean assignmentOwed;
     private volatile boolean linkOwed;
     private volatile boolean reportsMissing;
+    private volatile boolean storeSuspect;
 
     /** The stored agent while nobody was told yet that it is connected here. */
     private volatile Optional<Agent> unannounced = Optional.empty();
@@ -143,6 +145,19 @@ public final class AgentSession {
 
     boolean missesReports() {
         return reportsMissing;
+    }
+
+    /** The database may have lost committed reports, as in a failover or a restore. */
+    public void suspectStore() {
+        storeSuspect = true;
+    }
+
+    /** Whether the agent's next connection can rely on the stored state. Only with the turn. */
+    boolean isResumable() {
+        return !storeSuspect
+                && rival.isEmpty()
+                && !reportsMissing
+                && ResumeRules.isSettled(state());
     }
 
     /** When it began, as exactly as the database keeps it. */

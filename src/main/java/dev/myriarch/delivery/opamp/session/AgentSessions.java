@@ -10,11 +10,17 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /** The sessions of this replica by agent; one for each agent. Thread-safe and bounded. */
 public final class AgentSessions {
+    private static final int CHANGE_COUNTERS = 4096;
+
+    /** Agents share counters, which at worst costs a needless read. */
+    private final AtomicIntegerArray changes = new AtomicIntegerArray(CHANGE_COUNTERS);
+
     private final int shared;
     private final int reserved;
     private final Map<AgentId, AgentSession> current = new ConcurrentHashMap<>();
@@ -68,6 +74,25 @@ public final class AgentSessions {
 
     public Optional<AgentSession> find(AgentId id) {
         return Optional.ofNullable(current.get(id));
+    }
+
+    /**
+     * Counts an event about the agent; call it before {@link #find}. A session that has read its
+     * agent but is not registered yet would otherwise miss the event.
+     */
+    public void countChange(AgentId id) {
+        changes.incrementAndGet(Math.floorMod(id.hashCode(), CHANGE_COUNTERS));
+    }
+
+    /** As {@link #countChange}, for every agent. */
+    public void countChangeOfAll() {
+        for (int i = 0; i < CHANGE_COUNTERS; i++) {
+            changes.incrementAndGet(i);
+        }
+    }
+
+    int changeCount(AgentId id) {
+        return changes.get(Math.floorMod(id.hashCode(), CHANGE_COUNTERS));
     }
 
     boolean isCurrent(AgentSession session) {

@@ -53,6 +53,8 @@ public final class OpampConversation {
     /** Whom the connection spoke for first, under the name that it goes by now. */
     private Optional<AgentId> speaker = Optional.empty();
 
+    private volatile Optional<AgentSession> latest = Optional.empty();
+
     private record Refusal(String reason, Instant until) {}
 
     public OpampConversation(
@@ -199,6 +201,7 @@ public final class OpampConversation {
                 speaker = Optional.of(message.id());
                 endRenamed(message.id());
                 remember(sessions, message.id(), session);
+                latest = Optional.of(session);
                 yield process(session, List.of(message));
             }
             case SessionManager.Opening.Clone _ -> {
@@ -316,6 +319,14 @@ public final class OpampConversation {
         map.put(id, value);
         if (map.size() > MAX_AGENTS + 1) {
             map.remove(map.keySet().iterator().next());
+        }
+    }
+
+    /** Prepares an orderly close; see {@link SessionManager#handOver}. Any thread may call it. */
+    public void handOver() throws InterruptedException {
+        Optional<AgentSession> session = latest;
+        if (session.isPresent()) {
+            manager.handOver(session.get());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentEvent;
 import dev.myriarch.fleet.agent.AgentEventType;
 import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.agent.ResumePoint;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.DisconnectCause;
@@ -133,11 +134,12 @@ public final class Presence {
     }
 
     /** The current session of an agent is over, and is none of the sessions any more. */
-    void disconnected(AgentSession session, Ending ending) {
-        events.inOrder(session.id(), () -> disconnectedInOrder(session, ending));
+    void disconnected(AgentSession session, Ending ending, Optional<ResumePoint> point) {
+        events.inOrder(session.id(), () -> disconnectedInOrder(session, ending, point));
     }
 
-    private void disconnectedInOrder(AgentSession session, Ending ending) {
+    private void disconnectedInOrder(
+            AgentSession session, Ending ending, Optional<ResumePoint> point) {
         AgentId id = session.id();
         Instant now = clock.instant();
         Optional<AgentSession> newer = sessions.find(id);
@@ -146,13 +148,24 @@ public final class Presence {
             writer.markOnline(newer.get(), now);
             return;
         }
+        if (ending.cause() == DisconnectCause.REPLICA_STOPPED) {
+            // The server asked the agent to reconnect, which deserves no warning.
+            boolean _ = wentOffline(session, ending, List.of(), point, now);
+            return;
+        }
         // A new connection of the agent waits for this one to end before it reports itself.
-        events.add(ending.event(id, now), written -> wentOffline(session, ending, written, now));
+        events.add(
+                ending.event(id, now),
+                written -> wentOffline(session, ending, written, point, now));
     }
 
     /** False when the agent belongs to another connection. */
     private boolean wentOffline(
-            AgentSession session, Ending ending, List<AgentEvent> written, Instant now) {
+            AgentSession session,
+            Ending ending,
+            List<AgentEvent> written,
+            Optional<ResumePoint> point,
+            Instant now) {
         AgentId id = session.id();
         boolean offline =
                 lastSeen.write(
@@ -161,7 +174,11 @@ public final class Presence {
                                 writer.disconnected(
                                         session,
                                         new AgentStore.Disconnection(
-                                                ending.cause(), ending.reason(), seen, written),
+                                                ending.cause(),
+                                                ending.reason(),
+                                                seen,
+                                                written,
+                                                point),
                                         now));
         if (offline) {
             // A connection that began meanwhile did not write its row, so that is done here.

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.opamp.session;
 
 import dev.myriarch.delivery.opamp.decision.IdentityRules;
+import dev.myriarch.delivery.opamp.decision.ResumeRules;
 import dev.myriarch.delivery.opamp.decision.SessionState;
 import dev.myriarch.delivery.opamp.spi.OpampMetrics;
 import dev.myriarch.delivery.opamp.spi.OpampPorts;
@@ -9,8 +10,10 @@ import dev.myriarch.delivery.opamp.throttle.MessageConcurrencyLimiter;
 import dev.myriarch.delivery.opamp.wire.AgentMessage;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
 import dev.myriarch.delivery.opamp.wire.Peer;
+import dev.myriarch.delivery.opamp.wire.ReportFingerprint;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.agent.AgentStore;
+import dev.myriarch.fleet.agent.ResumePoint;
 import dev.myriarch.fleet.agent.Upkeep;
 import dev.myriarch.lib.base.FailureLog;
 import dev.myriarch.lib.proto.ServerToAgent;
@@ -33,6 +36,8 @@ public final class SessionManager {
 
     /** Policy violation (RFC 6455 section 7.4.1). */
     public static final int CLOSE_POLICY = 1008;
+
+    private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(1);
 
     private static final String FLAPPING =
             "two machines under one host name use this instance UID at the same time; the newer"
@@ -73,6 +78,7 @@ public final class SessionManager {
     private final UidConflictRecorder conflicts;
     private final CrossReplicaCloneDetector cloneDetector;
     private final Duration mostForOlder;
+    private final String fingerprint;
     private final FailureLog failures;
     private volatile boolean stopping;
 
@@ -87,6 +93,8 @@ public final class SessionManager {
         this.writer = new ChangeWriter(store, ports.inventory().audited(), settings.replica());
         this.failures = new FailureLog(LOG, ports.clock());
         this.mostForOlder = settings.sendTimeout();
+        this.fingerprint =
+                ReportFingerprint.of(ports.redactor(), settings.limits().maxEffectiveConfigBytes());
         this.presence = new Presence(ports, sessions, writer);
         this.conflicts = new UidConflictRecorder(store, writer);
         this.cloneDetector =
@@ -188,6 +196,16 @@ public final class SessionManager {
         if (pooled.isPresent()) {
             return new Opening.Opened(pooled.get());
         }
+        int changesBefore = sessions.changeCount(message.id());
+        Opening opening = openNew(peer, channel, message);
+        if (opening instanceof Opening.Opened(AgentSession session)
+                && sessions.changeCount(message.id()) != changesBefore) {
+            session.wantRefresh();
+        }
+        return opening;
+    }
+
+    private Opening openNew(Peer peer, Optional<PushChannel> channel, AgentMessage message) {
         Instant now = ports.clock().instant();
         Optional<Agent> stored = store.find(message.id());
         if (stored.filter(Agent::isRevoked).isPresent()) {
@@ -259,13 +277,20 @@ public final class SessionManager {
         Peer peer = claim.peer();
         Optional<Agent> stored = claim.stored();
         Instant now = claim.now();
+        boolean resumes =
+                stored.isPresent()
+                        && sessions.find(message.id()).isEmpty()
+                        && ResumeRules.resumes(stored.get(), peer, message, fingerprint, now);
+        SessionState state =
+                packages.read(SessionState.start(message.id(), peer.transport(), stored, now));
         AgentSession session =
                 new AgentSession(
                         peer,
                         channel,
                         rival,
-                        packages.read(
-                                SessionState.start(message.id(), peer.transport(), stored, now)));
+                        resumes
+                                ? ResumeRules.resumed(state, message)
+                                : ResumeRules.notResumed(state, message));
         session.opensWith(message);
         if (hasMoved) {
             session.beginsWithAssignment();
@@ -519,6 +544,10 @@ public final class SessionManager {
 
     /** The connection of the agent is over. Only the current session takes it offline. */
     void end(AgentSession session, Presence.Ending ending) {
+        end(session, ending, Optional.empty());
+    }
+
+    private void end(AgentSession session, Presence.Ending ending, Optional<ResumePoint> point) {
         releasePermitIfBusy(session);
         session.turn.lock();
         try {
@@ -528,10 +557,34 @@ public final class SessionManager {
             }
             // At a planned stop all agents of the replica go offline in one statement.
             if (!stopping) {
-                presence.disconnected(session, ending);
+                presence.disconnected(session, ending, point);
             }
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "agent " + session.id() + ": could not be marked offline", e);
+        } finally {
+            session.turn.unlock();
+        }
+    }
+
+    /**
+     * Ends a session whose agent is about to reconnect, after its message in progress, and stores
+     * its resume point. A gateway's or a blocked session ends with its socket.
+     */
+    void handOver(AgentSession session) throws InterruptedException {
+        if (session.connection().isEmpty()
+                || !session.turn.tryLock(HANDOVER_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+            return;
+        }
+        try {
+            end(
+                    session,
+                    Presence.Ending.of(DisconnectCause.REPLICA_STOPPED),
+                    session.isResumable()
+                            ? Optional.of(
+                                    new ResumePoint(
+                                            session.state().lastSequence().orElseThrow(),
+                                            fingerprint))
+                            : Optional.empty());
         } finally {
             session.turn.unlock();
         }

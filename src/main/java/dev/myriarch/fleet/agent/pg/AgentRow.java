@@ -8,6 +8,7 @@ import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.Connection;
 import dev.myriarch.fleet.agent.Description;
 import dev.myriarch.fleet.agent.Reported;
+import dev.myriarch.fleet.agent.ResumePoint;
 import dev.myriarch.fleet.agent.Upkeep;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Row;
@@ -35,7 +36,9 @@ final class AgentRow {
             failures_count_from, desired_fleet, config_sync, created_at, restart_requested_at,
             resync_requested_at, temporary_change, conflict_at,
             conflict_count, conflict_reason, config_proof, config_proof_offer, config_proof_report,
-            config_proof_paths, linked_collector, link_refusal, short_runs,
+            config_proof_paths, linked_collector, link_refusal, short_runs, resume_fingerprint,
+            CASE WHEN resume_connection = connection_id AND disconnect_cause = 'replica_stopped'
+              THEN resume_sequence END AS resume_sequence,
             CASE WHEN kind = 'collector' THEN (
               SELECT updater.id FROM agents AS updater WHERE updater.linked_collector = agents.id
               ORDER BY updater.online DESC, updater.connected_at DESC NULLS LAST, updater.id LIMIT 1)
@@ -108,7 +111,9 @@ final class AgentRow {
                 row.optionalText("disconnect_cause").map(DisconnectCause::of),
                 row.optionalInstant("last_seen_at"),
                 row.text("disconnect_reason"),
-                row.integer("short_runs"));
+                row.integer("short_runs"),
+                row.optionalBigint("resume_sequence")
+                        .map(last -> new ResumePoint(last, row.text("resume_fingerprint"))));
     }
 
     private static Reported reported(Row row) {

@@ -12,7 +12,7 @@ final class AgentSql {
 
     /** Counts a connection that ended at the time in the placeholder. */
     private static final String COUNT_SHORT_RUN =
-            "short_runs = CASE WHEN %%s < connected_at + interval '%d seconds' THEN short_runs + 1 ELSE 0 END"
+            "CASE WHEN %%s < connected_at + interval '%d seconds' THEN short_runs + 1 ELSE 0 END"
                     .formatted(Connection.SHORT_RUN.toSeconds());
 
     static final String FIND = "SELECT " + AgentRow.COLUMNS + " FROM agents WHERE id = ?";
@@ -118,7 +118,9 @@ final class AgentSql {
             """
             UPDATE agents SET online = FALSE, disconnected_at = given.at, disconnect_cause = given.cause,
               disconnect_reason = given.reason, last_seen_at = GREATEST(%s, given.seen),
-              updated_at = given.at, %s
+              updated_at = given.at, resume_connection = given.holder, resume_sequence = given.sequence,
+              resume_fingerprint = given.fingerprint,
+              short_runs = CASE WHEN given.cause = 'replica_stopped' THEN short_runs ELSE %s END
             FROM %s WHERE agents.id = given.id
               AND (online, agents.replica, connection_id) IS NOT DISTINCT FROM (TRUE, given.replica, given.holder)
             RETURNING agents.id
@@ -127,7 +129,8 @@ final class AgentSql {
                             LAST_SEEN,
                             COUNT_SHORT_RUN.formatted("given.at"),
                             BatchRow.table(
-                                    "replica text, holder uuid, at timestamptz, cause text, reason text, seen timestamptz"));
+                                    "replica text, holder uuid, at timestamptz, cause text, reason text, seen timestamptz,"
+                                            + " sequence bigint, fingerprint text"));
 
     static final String OF_REPLICA =
             "SELECT id FROM agents WHERE replica = ? AND online ORDER BY id";
@@ -163,7 +166,7 @@ final class AgentSql {
     static final String STALE_OFFLINE =
             """
             UPDATE agents SET online = FALSE, disconnected_at = ?, disconnect_cause = 'network',
-              disconnect_reason = '', last_seen_at = %1$s, updated_at = ?, %2$s
+              disconnect_reason = '', last_seen_at = %1$s, updated_at = ?, short_runs = %2$s
             WHERE online AND COALESCE(%1$s, connected_at, created_at) < ? AND id = ANY (?)
             RETURNING id
             """

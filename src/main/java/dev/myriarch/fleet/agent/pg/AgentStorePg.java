@@ -12,6 +12,7 @@ import dev.myriarch.fleet.agent.AgentVocabulary;
 import dev.myriarch.fleet.agent.AgentWrite;
 import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.ListPosition;
+import dev.myriarch.fleet.agent.ResumePoint;
 import dev.myriarch.fleet.agent.SharedTrouble;
 import dev.myriarch.fleet.agent.Workload;
 import dev.myriarch.lib.base.Value;
@@ -233,6 +234,10 @@ public final class AgentStorePg implements AgentStore {
                         .text("cause", end.cause().text())
                         .text("reason", end.reason())
                         .text("seen", end.seen().map(Instant::toString))
+                        .text(
+                                "sequence",
+                                end.resumePoint().map(point -> Long.toString(point.sequence())))
+                        .text("fingerprint", end.resumePoint().map(ResumePoint::fingerprint))
                         .in(AgentSql.OFFLINE));
         for (AgentEvent event : end.events()) {
             writes.add(EventWrites.ofChange(event));

@@ -183,7 +183,8 @@ final class AgentCauseTest {
                         lost.cause(),
                         lost.lastSeenAt(),
                         "its enrollment token was revoked or has expired",
-                        0);
+                        0,
+                        Optional.empty());
         assertThat(cause(with(healthy(), revoked)))
                 .contains(
                         "offline: its enrollment token was revoked or has expired; it needs a new one to"
@@ -345,7 +346,8 @@ final class AgentCauseTest {
                 Optional.of(cause),
                 Optional.empty(),
                 "",
-                0);
+                0,
+                Optional.empty());
     }
 
     private static Reported health(String tree) {

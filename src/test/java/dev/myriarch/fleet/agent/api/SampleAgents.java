@@ -61,7 +61,8 @@ public final class SampleAgents {
                 Optional.empty(),
                 Optional.of(NOW),
                 "",
-                0);
+                0,
+                Optional.empty());
     }
 
     static Reported reported() {

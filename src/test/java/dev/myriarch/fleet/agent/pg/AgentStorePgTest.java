@@ -194,7 +194,8 @@ class AgentStorePgTest {
                 DisconnectCause.NETWORK,
                 "its token was revoked",
                 Optional.of(seen),
-                List.of(event(id, "disconnected")));
+                List.of(event(id, "disconnected")),
+                Optional.empty());
     }
 
     @Test
