@@ -96,6 +96,10 @@ public final class ReplicasCapability implements Capability {
                 core.availability().poll(replicas::heartbeats, replicas::hasAgents);
         detector.look(heartbeats, System.nanoTime());
         opamp.onlyReplica(heartbeats.size() <= 1);
+        // A draining replica sends heartbeats for minutes, so the poll shows no interruption.
+        if (heartbeats.size() > 1 && replicas.hasDrainedAgentsAway()) {
+            core.availability().recordInterruption();
+        }
     }
 
     private void heartbeat() {

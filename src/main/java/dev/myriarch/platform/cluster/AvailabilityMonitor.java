@@ -109,6 +109,11 @@ public final class AvailabilityMonitor {
         assumeOutageFrom(Instant.MIN);
     }
 
+    /** Records that some agents are away because of the server, while the others are served. */
+    public synchronized void recordInterruption() {
+        restoredAt = clock.instant();
+    }
+
     private synchronized void assumeOutageFrom(Instant at) {
         outageFrom = at.isBefore(outageFrom) ? at : outageFrom;
     }

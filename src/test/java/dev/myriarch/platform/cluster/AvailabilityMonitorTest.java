@@ -53,6 +53,17 @@ final class AvailabilityMonitorTest {
     }
 
     @Test
+    void aRecordedInterruptionAwaitsAbsentAgentsAndConfirmsTheOthers() {
+        pollAfter(0, Map.of());
+        assertThat(pollAfter(600, Map.of()).isRecovering(now)).isFalse();
+
+        monitor.recordInterruption();
+        assertThat(pollAfter(10, Map.of()).isRecovering(START, now)).isTrue();
+        assertThat(monitor.current().confirmsAll()).isTrue();
+        assertThat(pollAfter(120, Map.of()).isRecovering(now)).isFalse();
+    }
+
+    @Test
     void aReplicaInACrashLoopInterruptsOnlyForAWhile() {
         for (int poll = 0; poll < 80; poll++) {
             pollAfter(10, Map.of("dead-" + poll, now.minusSeconds(30)));

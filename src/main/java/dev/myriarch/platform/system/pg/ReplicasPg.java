@@ -64,6 +64,17 @@ public final class ReplicasPg implements Replicas {
             """
                     .formatted(DRAINING_KEY);
 
+    /** The scalar subquery reads agents only during a drain. */
+    private static final String DRAINED_AGENTS_AWAY =
+            """
+            SELECT true AS found FROM replicas JOIN kv ON key = %s
+            WHERE (SELECT true FROM agents a
+              WHERE a.replica = replicas.id AND NOT a.online AND a.disconnect_cause = 'replica_stopped'
+                AND a.disconnected_at BETWEEN kv.updated_at - interval '5 seconds' AND now() - interval '5 seconds' LIMIT 1)
+            LIMIT 1
+            """
+                    .formatted(DRAINING_KEY);
+
     private static final String WITHOUT_PINS =
             """
             SELECT id FROM replicas
@@ -143,6 +154,12 @@ public final class ReplicasPg implements Replicas {
     /** Records that the replica's present process accepts no more agents. */
     public void markDraining(String id) {
         int _ = jdbc.update(MARK_DRAINING, parameters -> parameters.text(id));
+    }
+
+    /** Whether a drain that is under way has disconnected an agent that did not return at once. */
+    public boolean hasDrainedAgentsAway() {
+        return jdbc.one(DRAINED_AGENTS_AWAY, Jdbc.Binder.NONE, row -> row.bool("found"))
+                .isPresent();
     }
 
     /** The other live replicas that are not known to drain. */

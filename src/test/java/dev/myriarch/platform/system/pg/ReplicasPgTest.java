@@ -38,6 +38,38 @@ final class ReplicasPgTest {
     }
 
     @Test
+    void findsOnlyAgentsThatTheRunningDrainHasLeftOffline() {
+        try (TestDatabase own = TestDatabase.create()) {
+            Jdbc jdbc = own.database();
+            ReplicasPg draining = new ReplicasPg(jdbc, Duration.ofHours(1));
+            AgentPopulation.fill(own.database(), 1);
+            draining.heartbeat("a", "1.0.0", false, 1, STARTED);
+            disconnect(jdbc, "replica_stopped", "1 minute");
+            assertThat(draining.hasDrainedAgentsAway()).isFalse();
+
+            draining.markDraining("a");
+            assertThat(draining.hasDrainedAgentsAway()).as("left before the drain").isFalse();
+            int _ =
+                    jdbc.update(
+                            "UPDATE kv SET updated_at = now() - interval '2 minutes'",
+                            Jdbc.Binder.NONE);
+            assertThat(draining.hasDrainedAgentsAway()).isTrue();
+
+            disconnect(jdbc, "network", "1 minute");
+            assertThat(draining.hasDrainedAgentsAway()).isFalse();
+            disconnect(jdbc, "replica_stopped", "0");
+            assertThat(draining.hasDrainedAgentsAway()).as("is reconnecting").isFalse();
+        }
+    }
+
+    private static void disconnect(Jdbc jdbc, String cause, String ago) {
+        int _ =
+                jdbc.update(
+                        "UPDATE agents SET online = FALSE, replica = 'a', disconnect_cause = ?, disconnected_at = now() - ?::interval",
+                        parameters -> parameters.text(cause).text(ago));
+    }
+
+    @Test
     void aReplicaIsAliveWhileItIsHeard() {
         replicas.heartbeat("b", "1.0.0", true, 5, STARTED);
         replicas.heartbeat("a", "1.0.0", false, 0, STARTED);
