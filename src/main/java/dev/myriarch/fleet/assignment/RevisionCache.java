@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.assignment;
 
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import dev.myriarch.fleet.gitops.parse.ParsedFileCache;
 import dev.myriarch.fleet.gitops.parse.RepositoryParser;
 import dev.myriarch.lib.base.Coalesced;
 import dev.myriarch.lib.base.CoalescedByKey;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,8 +37,10 @@ public final class RevisionCache {
     private final AtomicLong changes = new AtomicLong();
     private final Coalesced<Map<String, Pin>> loadingPins = new Coalesced<>(this::loadPins);
     private final Function<String, Cached> loadingState = new CoalescedByKey<>(this::load);
-    private final Map<String, Optional<Snapshot>> parsed = new ConcurrentHashMap<>();
-    private final Map<UUID, Map<ConfigHash, ConfigHash>> replaced = new ConcurrentHashMap<>();
+    private final RecentValues<String, Optional<Snapshot>> parsed = new RecentValues<>(MAX_CACHED);
+    private final ParsedFileCache parsedFiles = new ParsedFileCache();
+    private final RecentValues<UUID, Map<ConfigHash, ConfigHash>> replaced =
+            new RecentValues<>(MAX_CACHED);
     private volatile Optional<Map<String, Pin>> pins = Optional.empty();
     private volatile Optional<Cached> cached = Optional.empty();
 
@@ -142,14 +144,18 @@ public final class RevisionCache {
                 evaluated,
                 known,
                 state,
-                revision -> once(parsed, revision, _ -> parse(revision, evaluated), stays),
-                rollout -> once(replaced, rollout, store::replaced, _ -> false));
+                revision -> parsed.get(revision, _ -> parse(revision, evaluated), stays),
+                rollout -> replaced.get(rollout, store::replaced, _ -> false));
     }
 
+    /** Revisions share their unchanged objects, so the heap does not hold a repository for each. */
     private Optional<Snapshot> parse(String revision, Snapshot evaluated) {
-        return store.files(revision)
-                .flatMap(files -> RepositoryParser.parseStored(revision, files))
-                .map(earlier -> earlier.sharingInventoriesWith(evaluated));
+        Optional<Snapshot> stored =
+                store.files(revision)
+                        .flatMap(files ->
+                                RepositoryParser.parseStored(revision, files, parsedFiles));
+        parsedFiles.forgetInventories();
+        return stored.map(earlier -> earlier.sharingInventoriesWith(evaluated));
     }
 
     private RevisionStore.State state(String revision) {
@@ -166,22 +172,9 @@ public final class RevisionCache {
         Instant at = clock.instant();
         Cached read = new Cached(store.read(), revision, known, at);
         // A revision whose files were missing may have been applied again.
-        parsed.values().removeIf(Optional::isEmpty);
+        parsed.removeIf(Optional::isEmpty);
         cached = Optional.of(read);
         return read;
-    }
-
-    private static <K, V> V once(
-            Map<K, V> cache, K key, Function<K, V> source, Predicate<K> stays) {
-        V known = cache.get(key);
-        if (known != null) {
-            return known;
-        }
-        cache.keySet().stream()
-                .filter(each -> !each.equals(key) && !stays.test(each))
-                .skip(MAX_CACHED - 1)
-                .forEach(cache::remove);
-        return cache.computeIfAbsent(key, source);
     }
 
     /** Every evaluation of a member needs the pinned or promoted revision of its fleet. */

@@ -40,6 +40,11 @@ public final class ParsedFileCache {
                 file.path(), new Known(Sha256.hex(file.content()), objects, nodes, inventoryNodes));
     }
 
+    /** For a caller that has its own copy of the inventories, which can be large. */
+    public void forgetInventories() {
+        files.values().removeIf(known -> known.inventoryNodes() > 0);
+    }
+
     /** Forgets files that are not there any more. */
     void retain(List<RepositoryFile> current) {
         Set<String> paths = new HashSet<>();
