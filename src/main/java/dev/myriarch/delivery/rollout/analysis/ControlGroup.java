@@ -44,8 +44,17 @@ final class ControlGroup {
 
     /**
      * @param others such as restarting and failed targets, which count only for the fleet's sum
+     * @param restarting of the others that are applying the change, the reports from before it
      */
-    record Members(List<Sample> unchanged, List<Sample> changed, List<Sample> others) {}
+    record Members(
+            List<Sample> unchanged,
+            List<Sample> changed,
+            List<Sample> others,
+            List<Peer> restarting) {
+        Members(List<Sample> unchanged, List<Sample> changed, List<Sample> others) {
+            this(unchanged, changed, others, List.of());
+        }
+    }
 
     /**
      * @param all its whole history
@@ -231,7 +240,7 @@ final class ControlGroup {
     private Optional<Double> factorUntilChanged(SeriesKey metric, Comparison.Deviation own) {
         Series.Period since = new Series.Period(own.before().to(), own.after().to());
         return median(
-                untilChanged().stream()
+                Stream.concat(untilChanged().stream(), members().restarting().stream())
                         .filter(peer -> !peer.hasRestartedSince(since.from()))
                         .map(peer -> peer.stable().series(metric))
                         .filter(each -> each.over(since).covers(APART * grain))

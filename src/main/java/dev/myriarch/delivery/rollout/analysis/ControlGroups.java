@@ -76,8 +76,27 @@ final class ControlGroups {
                                                 changedById.get(agent),
                                                 flow,
                                                 logs.getOrDefault(agent, List.of())));
+        List<ControlGroup.Peer> restarting =
+                targets.stream()
+                        .filter(each -> each.status() == TargetStatus.IN_PROGRESS)
+                        .flatMap(each ->
+                                Stream.ofNullable(flows.get(each.agent()))
+                                        .map(flow -> beforeOffer(each, flow)))
+                        .toList();
         return new ControlGroup.Members(
-                loaded(unchanged, peers), loaded(changedSample, peers), loaded(others, peers));
+                loaded(unchanged, peers),
+                loaded(changedSample, peers),
+                loaded(others, peers),
+                restarting);
+    }
+
+    private static ControlGroup.Peer beforeOffer(AnalyzedTarget target, AgentFlow flow) {
+        AgentSeries before =
+                new AgentSeries(
+                        flow.samples().stream()
+                                .filter(each -> each.from().isBefore(target.startedAt()))
+                                .toList());
+        return new ControlGroup.Peer(before, before, false, List.of());
     }
 
     private static boolean isUnchanged(AnalyzedTarget target) {

@@ -314,6 +314,22 @@ final class RoundTest {
         assertThat(findings(fleet.round(27, 1))).isEmpty();
     }
 
+    /** The second wave of a small fleet takes all hosts that the canary was compared with. */
+    @ParameterizedTest
+    @CsvSource({"25, 0", "100, 1"})
+    void aRestartingHostShowsWhatTheTrafficDidUntilItsChange(int rate, int pauses) {
+        fleet.add(0, SUCCEEDED, CHANGE, report -> receiving(report < 0 ? 100 : 25));
+        fleet.add(
+                                1,
+                                TargetStatus.IN_PROGRESS,
+                                CHANGE,
+                                report -> receiving(report < 0 ? 100 : report < 8 ? rate : 0))
+                        .startsAt =
+                8;
+
+        assertThat(findings(fleet.round(12, 1))).hasSize(pauses);
+    }
+
     @Test
     void aHostThatWasChangedLaterMustHaveKeptItsLevelSinceTheBaseline() {
         fleet.add(
