@@ -74,7 +74,8 @@ final class RevisionCacheTest {
                 kind: Fleet
                 metadata: {name: %1$s}
                 spec: {selector: {matchAttributes: {role: %1$s}}, blueprint: base}
-                """;
-        return new RepositoryFile(path, text.formatted(name).getBytes(StandardCharsets.UTF_8));
+                """
+                        .formatted(name);
+        return new RepositoryFile(path, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -79,6 +79,7 @@ final class ControlGroups {
         List<ControlGroup.Peer> restarting =
                 targets.stream()
                         .filter(each -> each.status() == TargetStatus.IN_PROGRESS)
+                        .filter(each -> each.state().startedAt().isPresent())
                         .flatMap(each ->
                                 Stream.ofNullable(flows.get(each.agent()))
                                         .map(flow -> beforeOffer(each, flow)))
