@@ -166,7 +166,7 @@ public final class OpampCapability implements Capability {
      */
     public SecretRedactor reportRedactor() {
         HostSecrets hostSecrets = core.hostSecrets();
-        return redactor().removing(text -> hostSecrets.fingerprints().removeFrom(text));
+        return redactor().removing(hostSecrets::fingerprints);
     }
 
     private OpampPorts.Packages packages() {

@@ -37,11 +37,17 @@ final class CommonSections {
     /** Counts the overhead of an entry. */
     private static final int MIN_ENTRY_SIZE = 256;
 
-    private final Map<String, Value> harmless = new ConcurrentHashMap<>();
+    private final Map<Key, Value> harmless = new ConcurrentHashMap<>();
     private int characters;
 
-    /** Empty when the text has to be read as a whole. */
-    Optional<Value> read(String text, UnaryOperator<Value> redact) {
+    private record Key(String text, long secrets) {}
+
+    /**
+     * Empty when the text has to be read as a whole.
+     *
+     * @param secrets the checksum of the values that {@code redact} removes
+     */
+    Optional<Value> read(String text, long secrets, UnaryOperator<Value> redact) {
         if (text.isEmpty()
                 || text.length() > LONGEST_TEXT
                 || mayHaveAnchor(text)
@@ -54,7 +60,8 @@ final class CommonSections {
         }
         Map<String, Value> entries = new LinkedHashMap<>();
         for (String section : sections) {
-            if (!(section(section, redact).orElse(null) instanceof Value.Mapping read)) {
+            if (!(section(new Key(section, secrets), redact).orElse(null)
+                    instanceof Value.Mapping read)) {
                 return Optional.empty();
             }
             entries.putAll(read.entries());
@@ -101,29 +108,29 @@ final class CommonSections {
         return names.stream().anyMatch(section::startsWith);
     }
 
-    private Optional<Value> section(String text, UnaryOperator<Value> redact) {
-        Value known = harmless.get(text);
+    private Optional<Value> section(Key key, UnaryOperator<Value> redact) {
+        Value known = harmless.get(key);
         if (known != null) {
             return Optional.of(known);
         }
-        return ConfigText.parse(text)
+        return ConfigText.parse(key.text())
                 .map(tree -> {
                     Value redacted = redact.apply(tree);
-                    if (isAmong(SHARED, text) && redacted.equals(tree)) {
+                    if (isAmong(SHARED, key.text()) && redacted.equals(tree)) {
 
-                        cache(text, redacted);
+                        cache(key, redacted);
                     }
                     return redacted;
                 });
     }
 
-    private synchronized void cache(String text, Value tree) {
-        int size = Math.max(text.length(), MIN_ENTRY_SIZE);
+    private synchronized void cache(Key key, Value tree) {
+        int size = Math.max(key.text().length(), MIN_ENTRY_SIZE);
         if (characters + size > MAX_CHARACTERS) {
             harmless.clear();
             characters = 0;
         }
-        if (harmless.put(text, tree) == null) {
+        if (harmless.put(key, tree) == null) {
             characters += size;
         }
     }

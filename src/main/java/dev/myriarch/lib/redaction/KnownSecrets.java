@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * postgres} everywhere would damage other texts and reveal the password. Immutable.
  */
 public final class KnownSecrets {
-    public static final KnownSecrets NONE = new KnownSecrets(List.of(), List.of(), true, false);
+    public static final KnownSecrets NONE = new KnownSecrets(List.of(), List.of(), 0, true, false);
 
     /** Of all values and their encodings, which then take about 20 MB. */
     static final int MAX_CHARACTERS = 8 << 20;
@@ -36,16 +36,19 @@ public final class KnownSecrets {
 
     private final List<TextIndex> indexes;
     private final List<String> values;
+    private final long checksum;
     private final boolean isComplete;
     private final boolean removesCutCopies;
 
     private KnownSecrets(
             List<TextIndex> indexes,
             List<String> values,
+            long checksum,
             boolean isComplete,
             boolean removesCutCopies) {
         this.indexes = indexes;
         this.values = values;
+        this.checksum = checksum;
         this.isComplete = isComplete;
         this.removesCutCopies = removesCutCopies;
     }
@@ -68,7 +71,11 @@ public final class KnownSecrets {
         return values.isEmpty()
                 ? NONE
                 : new KnownSecrets(
-                        List.of(new TextIndex(forms)), List.copyOf(values), room >= 0, false);
+                        List.of(new TextIndex(forms)),
+                        List.copyOf(values),
+                        forms.hashCode(),
+                        room >= 0,
+                        false);
     }
 
     /**
@@ -121,6 +128,7 @@ public final class KnownSecrets {
         return new KnownSecrets(
                 Stream.concat(indexes.stream(), other.indexes.stream()).toList(),
                 values,
+                checksum + other.checksum,
                 isComplete && other.isComplete,
                 removesCutCopies);
     }
@@ -130,7 +138,12 @@ public final class KnownSecrets {
      * viewer can both choose and read: they could extend a known start letter by letter.
      */
     public KnownSecrets withCutCopies() {
-        return new KnownSecrets(indexes, values, isComplete, true);
+        return new KnownSecrets(indexes, values, checksum, isComplete, true);
+    }
+
+    /** Equal in every process that has the same secrets, in any order. */
+    long checksum() {
+        return checksum;
     }
 
     public boolean isEmpty() {

@@ -35,6 +35,7 @@ public final class SecretFingerprints {
     private final byte[] key;
     private final Map<Integer, List<Fingerprint>> byStart = new HashMap<>();
     private final BitSet starts = new BitSet();
+    private final long checksum;
 
     /**
      * Identifies one spelling of a secret. Store it only encrypted: the first two hashes have no
@@ -48,6 +49,7 @@ public final class SecretFingerprints {
 
     public SecretFingerprints(byte[] key, Collection<Fingerprint> fingerprints) {
         this.key = key.clone();
+        this.checksum = fingerprints.stream().mapToLong(Fingerprint::digest).distinct().sum();
         for (Fingerprint each : new LinkedHashSet<>(fingerprints)) {
             byStart.computeIfAbsent(each.start(), _ -> new ArrayList<>()).add(each);
             starts.set(each.start() & FILTER_MASK);
@@ -81,6 +83,11 @@ public final class SecretFingerprints {
                                 form.length(),
                                 digest(key, form)))
                 .toList();
+    }
+
+    /** Equal in every process that has the same fingerprints, in any order. */
+    long checksum() {
+        return checksum;
     }
 
     public boolean isEmpty() {

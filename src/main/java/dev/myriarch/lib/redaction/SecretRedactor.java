@@ -61,7 +61,7 @@ public final class SecretRedactor {
             HarmlessTexts harmless,
             HarmlessTrees harmlessTrees,
             CommonSections sections,
-            UnaryOperator<String> hostSecrets) {}
+            Supplier<SecretFingerprints> hostSecrets) {}
 
     private SecretRedactor(Optional<Mac> hash, DescribedLocation described) {
         this(
@@ -71,7 +71,7 @@ public final class SecretRedactor {
                         new HarmlessTexts(),
                         new HarmlessTrees(),
                         new CommonSections(),
-                        UnaryOperator.identity()),
+                        () -> SecretFingerprints.NONE),
                 Secrecy.PRIVATE,
                 () -> KnownSecrets.NONE,
                 _ -> {});
@@ -139,7 +139,7 @@ public final class SecretRedactor {
      * Also removes host secrets from reported configurations, messages and attributes. That happens
      * first, so that no marker has a hash of one.
      */
-    public SecretRedactor removing(UnaryOperator<String> hostSecrets) {
+    public SecretRedactor removing(Supplier<SecretFingerprints> hostSecrets) {
         Rules own =
                 new Rules(
                         rules.described(),
@@ -148,6 +148,14 @@ public final class SecretRedactor {
                         new CommonSections(),
                         hostSecrets);
         return new SecretRedactor(hash, own, threshold, known, observer);
+    }
+
+    /**
+     * Changes with the known values and the host secrets, so it tells whether an earlier result is
+     * current. Read it before redacting. Never show it: it would confirm a guess.
+     */
+    public long secretsChecksum() {
+        return known.get().checksum() + rules.hostSecrets().get().checksum();
     }
 
     /** Reports each secret that it replaces. As thread-safe as {@code listener}. */
@@ -245,14 +253,14 @@ public final class SecretRedactor {
         UnaryOperator<Value> redact = config -> finder.redactAt(withoutHostSecrets(config), root());
         Optional<Value> tree =
                 rules.sections()
-                        .read(text, redact)
+                        .read(text, rules.hostSecrets().get().checksum(), redact)
                         .or(() -> ConfigText.parse(text).map(redact))
                         .map(redacted -> withoutCopies(redacted, found));
         if (tree.isPresent()) {
             return new Redacted(
                     new String(CanonicalYaml.write(tree.get()), StandardCharsets.UTF_8), tree);
         }
-        String lines = new LineRedaction(finder).redact(rules.hostSecrets().apply(text));
+        String lines = new LineRedaction(finder).redact(rules.hostSecrets().get().removeFrom(text));
         return new Redacted(copies(found, Stream.of()).removeFrom(lines, this::marker), tree);
     }
 
@@ -274,7 +282,9 @@ public final class SecretRedactor {
             case Value.Mapping(Map<String, Value> entries) -> {
                 Map<String, Value> cleaned = LinkedHashMap.newLinkedHashMap(entries.size());
                 entries.forEach((key, entry) ->
-                        cleaned.put(rules.hostSecrets().apply(key), withoutHostSecrets(entry)));
+                        cleaned.put(
+                                rules.hostSecrets().get().removeFrom(key),
+                                withoutHostSecrets(entry)));
                 yield new Value.Mapping(cleaned);
             }
             case Value.Decimal _, Value.Bool _, Value.Null _ -> value;
@@ -282,7 +292,7 @@ public final class SecretRedactor {
     }
 
     private Value withoutHostSecrets(Value scalar, String text) {
-        String cleaned = rules.hostSecrets().apply(text);
+        String cleaned = rules.hostSecrets().get().removeFrom(text);
         return cleaned.equals(text) ? scalar : Value.of(cleaned);
     }
 
@@ -326,7 +336,7 @@ public final class SecretRedactor {
      * the result must not change with the repository.
      */
     public String redactAttribute(String name, String reported) {
-        String value = rules.hostSecrets().apply(reported);
+        String value = rules.hostSecrets().get().removeFrom(reported);
         if (!SecretNames.isSecretAttribute(name, value)) {
             return redactForms(value);
         }
@@ -369,7 +379,7 @@ public final class SecretRedactor {
 
     /** Removes only the known values. */
     public String removeKnown(String text) {
-        return known.get().removeFrom(rules.hostSecrets().apply(text), this::marker);
+        return known.get().removeFrom(rules.hostSecrets().get().removeFrom(text), this::marker);
     }
 
     String redactForms(String text) {

@@ -27,6 +27,8 @@ import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.metrics.MetricRegistry;
 import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.lib.proto.ServerToAgent;
+import dev.myriarch.lib.redaction.KnownSecrets;
+import dev.myriarch.lib.redaction.SecretFingerprints;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.lib.websocket.WebSocket;
 import dev.myriarch.platform.audit.AuditEvent;
@@ -106,6 +108,9 @@ public final class SessionHarness implements AutoCloseable {
 
     public boolean bridgeManaged;
 
+    public volatile KnownSecrets knownSecrets = KnownSecrets.NONE;
+    public volatile SecretFingerprints hostSecrets = SecretFingerprints.NONE;
+
     /** An administrator has stopped all changes. */
     public volatile boolean readOnly;
 
@@ -122,7 +127,9 @@ public final class SessionHarness implements AutoCloseable {
     public boolean assignmentFails;
 
     private final ExecutorService pushes = Executors.newVirtualThreadPerTaskExecutor();
-    private final SecretRedactor redactor = TestRedactor.create();
+    private final SecretRedactor redactor =
+            TestRedactor.create().knowing(() -> knownSecrets).removing(() -> hostSecrets);
+    private final MessageMapper mapper = new MessageMapper(redactor, 1 << 20);
 
     public SessionHarness(TestDatabase test) {
         this(test, TestSettings.of("r1"));
@@ -268,7 +275,7 @@ public final class SessionHarness implements AutoCloseable {
                 new Peer(credential, address, transport, Optional.empty()),
                 transport == OpampTransport.HTTP ? Optional.empty() : Optional.of(channel),
                 manager,
-                new MessageMapper(redactor, 1 << 20),
+                mapper,
                 clock);
     }
 

@@ -64,12 +64,13 @@ class CommonSectionsTest {
 
     @Test
     void ofTheNextAgentOnlyItsOwnSectionsAndThoseWithSecretsAreRead() {
-        assertThat(sections.read(CONFIG, redactor::redactTree)).isPresent();
+        assertThat(sections.read(CONFIG, 0, redactor::redactTree)).isPresent();
         List<String> read = new ArrayList<>();
 
         Optional<Value> next =
                 sections.read(
                         CONFIG.replace("one", "two"),
+                        0,
                         tree -> {
                             read.addAll(((Value.Mapping) tree).entries().keySet());
                             return redactor.redactTree(tree);
@@ -88,12 +89,13 @@ class CommonSectionsTest {
                         .out()
                         .replaceAll("(?m)^#.*\n", "");
         assertThat(config).contains("transform/mask");
-        assertThat(sections.read(config, redactor::redactTree)).isPresent();
+        assertThat(sections.read(config, 0, redactor::redactTree)).isPresent();
         List<String> read = new ArrayList<>();
 
         Optional<Value> next =
                 sections.read(
                         config,
+                        0,
                         tree -> {
                             read.addAll(tree.entriesOrEmpty().keySet());
                             return redactor.redactTree(tree);
@@ -119,6 +121,7 @@ class CommonSectionsTest {
             Optional<Value> read =
                     sections.read(
                             text,
+                            0,
                             tree -> {
                                 parsed.add(tree);
                                 return tree;
@@ -140,7 +143,7 @@ class CommonSectionsTest {
                         PIECES.get(random.nextInt(PIECES.size())));
             }
             String text = changed.toString();
-            Optional<Value> read = sections.read(text, redactor::redactTree);
+            Optional<Value> read = sections.read(text, 0, redactor::redactTree);
             if (read.isPresent()) {
                 divided++;
                 assertThat(read)

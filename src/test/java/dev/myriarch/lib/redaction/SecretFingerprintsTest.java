@@ -87,7 +87,7 @@ class SecretFingerprintsTest {
                 List.of(VALUE, "Teapot/19+grey").stream()
                         .map(secret -> {
                             SecretRedactor redactor =
-                                    TestRedactor.create().removing(of(secret)::removeFrom);
+                                    TestRedactor.create().removing(() -> of(secret));
                             String config =
                                     """
                                     exporters:

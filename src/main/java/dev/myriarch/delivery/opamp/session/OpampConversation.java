@@ -55,6 +55,9 @@ public final class OpampConversation {
 
     private volatile Optional<AgentSession> latest = Optional.empty();
 
+    /** Read before the first report is redacted, so it covers no secret that a report kept. */
+    private volatile String fingerprint = "";
+
     private record Refusal(String reason, Instant until) {}
 
     public OpampConversation(
@@ -112,6 +115,9 @@ public final class OpampConversation {
      * @return the reply to the last one
      */
     public Reply receive(List<AgentToServer> burst) {
+        if (fingerprint.isEmpty()) {
+            fingerprint = manager.fingerprint();
+        }
         List<AgentMessage> messages;
         try {
             messages = burst.stream().flatMap(wire -> mapper.map(wire).stream()).toList();
@@ -326,7 +332,7 @@ public final class OpampConversation {
     public void handOver() throws InterruptedException {
         Optional<AgentSession> session = latest;
         if (session.isPresent()) {
-            manager.handOver(session.get());
+            manager.handOver(session.get(), fingerprint);
         }
     }
 

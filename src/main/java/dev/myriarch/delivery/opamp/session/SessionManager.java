@@ -78,7 +78,7 @@ public final class SessionManager {
     private final UidConflictRecorder conflicts;
     private final CrossReplicaCloneDetector cloneDetector;
     private final Duration mostForOlder;
-    private final String fingerprint;
+    private final ReportFingerprint fingerprint;
     private final FailureLog failures;
     private volatile boolean stopping;
 
@@ -150,6 +150,10 @@ public final class SessionManager {
                                 verifier,
                                 requests));
         this.pushes = new PushSender(ports, sessions, processor, messageLimiter, metrics, failures);
+    }
+
+    String fingerprint() {
+        return fingerprint.current();
     }
 
     FailureLog failures() {
@@ -280,7 +284,7 @@ public final class SessionManager {
         boolean resumes =
                 stored.isPresent()
                         && sessions.find(message.id()).isEmpty()
-                        && ResumeRules.resumes(stored.get(), peer, message, fingerprint, now);
+                        && ResumeRules.resumes(stored.get(), peer, message, fingerprint(), now);
         SessionState state =
                 packages.read(SessionState.start(message.id(), peer.transport(), stored, now));
         AgentSession session =
@@ -569,8 +573,10 @@ public final class SessionManager {
     /**
      * Ends a session whose agent is about to reconnect, after its message in progress, and stores
      * its resume point. A gateway's or a blocked session ends with its socket.
+     *
+     * @param storedWith the {@link #fingerprint} from before the first report of the session
      */
-    void handOver(AgentSession session) throws InterruptedException {
+    void handOver(AgentSession session, String storedWith) throws InterruptedException {
         if (session.connection().isEmpty()
                 || !session.turn.tryLock(HANDOVER_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
             return;
@@ -583,7 +589,7 @@ public final class SessionManager {
                             ? Optional.of(
                                     new ResumePoint(
                                             session.state().lastSequence().orElseThrow(),
-                                            fingerprint))
+                                            storedWith))
                             : Optional.empty());
         } finally {
             session.turn.unlock();

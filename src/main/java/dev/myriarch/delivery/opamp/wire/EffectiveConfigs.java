@@ -41,9 +41,10 @@ final class EffectiveConfigs {
 
     /**
      * @param digest of the report as it was sent
+     * @param secrets the checksum of the secrets that were removed
      * @param hash of the redacted body
      */
-    private record LastReport(byte[] digest, ConfigHash hash) {}
+    private record LastReport(byte[] digest, long secrets, ConfigHash hash) {}
 
     EffectiveConfigs(SecretRedactor redactor, long maxBytes, LargeReportLimiter largeReports) {
         this.largeReports = largeReports;
@@ -80,8 +81,9 @@ final class EffectiveConfigs {
         String type = files.values().iterator().next().getContentType();
         String contentType = type.isEmpty() || type.length() > MAX_CONTENT_TYPE ? YAML : type;
         byte[] digest = Sha256.digest(config.toByteArray());
+        long secrets = redactor.secretsChecksum();
         LastReport last = lastReports.get(agent);
-        if (last != null && Arrays.equals(last.digest(), digest)) {
+        if (last != null && last.secrets() == secrets && Arrays.equals(last.digest(), digest)) {
             return Optional.of(
                     new EffectiveConfigReport(
                             last.hash(),
@@ -96,7 +98,7 @@ final class EffectiveConfigs {
         if (lastReports.size() >= MOST_AGENTS) {
             lastReports.clear();
         }
-        lastReports.put(agent, new LastReport(digest, hash));
+        lastReports.put(agent, new LastReport(digest, secrets, hash));
         return Optional.of(
                 new EffectiveConfigReport(
                         hash, () -> body, contentType, redacted.tree(), isTemporary));

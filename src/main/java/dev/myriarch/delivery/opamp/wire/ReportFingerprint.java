@@ -21,16 +21,23 @@ public final class ReportFingerprint {
 
     private static final int DIGITS = 12;
 
-    private ReportFingerprint() {}
+    private final SecretRedactor redactor;
+    private final String settings;
 
-    public static String of(SecretRedactor redactor, long maxEffectiveConfigBytes) {
-        return Sha256.hex(
-                        rules()
-                                + " "
-                                + maxEffectiveConfigBytes
-                                + " "
-                                + redactor.redactMessage(PROBE))
-                .substring(0, DIGITS);
+    private ReportFingerprint(SecretRedactor redactor, String settings) {
+        this.redactor = redactor;
+        this.settings = settings;
+    }
+
+    public static ReportFingerprint of(SecretRedactor redactor, long maxEffectiveConfigBytes) {
+        return new ReportFingerprint(
+                redactor,
+                rules() + " " + maxEffectiveConfigBytes + " " + redactor.redactMessage(PROBE));
+    }
+
+    /** Changes when the server learns or forgets a secret. */
+    public String current() {
+        return Sha256.hex(settings + " " + redactor.secretsChecksum()).substring(0, DIGITS);
     }
 
     private static String rules() {

@@ -2,24 +2,31 @@ package dev.myriarch.delivery.opamp.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.myriarch.delivery.opamp.SessionHarness;
 import dev.myriarch.delivery.opamp.wire.OpampTransport;
 import dev.myriarch.delivery.opamp.wire.ReportFingerprint;
 import dev.myriarch.delivery.opamp.wire.ServerMessages;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.proto.AgentConfigFile;
+import dev.myriarch.lib.proto.AgentConfigMap;
 import dev.myriarch.lib.proto.AgentDescription;
 import dev.myriarch.lib.proto.AgentToServer;
 import dev.myriarch.lib.proto.ComponentHealth;
+import dev.myriarch.lib.proto.EffectiveConfig;
 import dev.myriarch.lib.proto.RemoteConfigStatus;
 import dev.myriarch.lib.proto.RemoteConfigStatuses;
 import dev.myriarch.lib.proto.ServerToAgent;
 import dev.myriarch.lib.redaction.DescribedLocation;
+import dev.myriarch.lib.redaction.KnownSecrets;
+import dev.myriarch.lib.redaction.SecretFingerprints;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.TestDatabase;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ResumePgTest {
     private static final TestDatabase DATABASE = TestDatabase.create();
     private static final AgentId ID = new AgentId(new UUID(77, 1));
+    private static final String SECRET = "Teapot-19-grey";
 
     private final SessionHarness harness = new SessionHarness(DATABASE);
     private OpampConversation connection = harness.websocket();
@@ -145,6 +153,44 @@ class ResumePgTest {
     }
 
     @Test
+    void secretOfALaterCommitLeavesTheStoredHealthAtTheNextReconnect() throws InterruptedException {
+        ComponentHealth health =
+                ComponentHealth.newBuilder().setHealthy(true).setLastError("saw " + SECRET).build();
+        send(AgentMessages.of(ID, 3).setHealth(health));
+        assertThat(harness.rows()).anyMatch(row -> row.contains(SECRET));
+
+        harness.knownSecrets = KnownSecrets.of(List.of(SECRET, "Kettle-20-blue"));
+        reconnect();
+        assertThat(requestsFullState(4)).isTrue();
+        send(described(5).setHealth(health));
+        assertThat(harness.rows()).noneMatch(row -> row.contains(SECRET));
+
+        harness.knownSecrets = KnownSecrets.of(List.of("Kettle-20-blue", SECRET));
+        reconnect();
+        assertThat(requestsFullState(6)).isFalse();
+    }
+
+    @Test
+    void laterHostSecretLeavesTheEffectiveConfigAtTheNextReconnect() throws InterruptedException {
+        ByteString body = ByteString.copyFromUtf8("exporters:\n  file: {path: " + SECRET + "}\n");
+        AgentConfigFile file = AgentConfigFile.newBuilder().setBody(body).build();
+        EffectiveConfig config =
+                EffectiveConfig.newBuilder()
+                        .setConfigMap(AgentConfigMap.newBuilder().putConfigMap("", file))
+                        .build();
+        send(AgentMessages.of(ID, 3).setEffectiveConfig(config));
+        assertThat(harness.store.withEffectiveText(List.of(ID), SECRET)).containsExactly(ID);
+
+        byte[] key = new byte[32];
+        harness.hostSecrets = new SecretFingerprints(key, SecretFingerprints.of(key, SECRET));
+        reconnect();
+        assertThat(requestsFullState(4)).isTrue();
+        send(described(5).setEffectiveConfig(config));
+
+        assertThat(harness.store.withEffectiveText(List.of(ID), SECRET)).isEmpty();
+    }
+
+    @Test
     void pollDoesNotResume() throws InterruptedException {
         reconnect();
         connection =
@@ -187,7 +233,7 @@ class ResumePgTest {
 
     private static String fingerprint(String key, long limit) {
         byte[] bytes = key.repeat(16).getBytes(StandardCharsets.UTF_8);
-        return ReportFingerprint.of(new SecretRedactor(bytes, DescribedLocation.UNKNOWN), limit);
+        return ReportFingerprint.of(new SecretRedactor(bytes, DescribedLocation.UNKNOWN), limit).current();
     }
 
     private void reconnect() throws InterruptedException {
