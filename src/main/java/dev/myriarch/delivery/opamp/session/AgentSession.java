@@ -147,8 +147,12 @@ public final class AgentSession {
         return reportsMissing;
     }
 
-    /** The database may have lost committed reports, as in a failover or a restore. */
+    /**
+     * The database may have lost committed reports, as in a failover or a restore. The doubt lasts
+     * until the next request for the full state, which is compared with a fresh read.
+     */
     public void suspectStore() {
+        wantRefresh();
         storeSuspect = true;
     }
 
@@ -174,6 +178,9 @@ public final class AgentSession {
     /** Only with the turn. */
     void state(SessionState next) {
         checkTurn();
+        if (next.awaitsFullState() && !state.awaitsFullState()) {
+            storeSuspect = false;
+        }
         state = next;
     }
 

@@ -153,6 +153,18 @@ class ResumePgTest {
     }
 
     @Test
+    void fullStateAfterAFailoverRestoresLostReportsAndAllowsAResume() throws InterruptedException {
+        assertThat(DATABASE.database().update("UPDATE agents SET capabilities = 0", _ -> {})).isOne();
+        harness.sessions.all().forEach(AgentSession::suspectStore);
+        assertThat(requestsFullState(4)).as("after a gap").isTrue();
+        send(described(5));
+        assertThat(harness.agent(ID).description().capabilities()).isNotZero();
+
+        reconnect();
+        assertThat(requestsFullState(6)).isFalse();
+    }
+
+    @Test
     void secretOfALaterCommitLeavesTheStoredHealthAtTheNextReconnect() throws InterruptedException {
         ComponentHealth health =
                 ComponentHealth.newBuilder().setHealthy(true).setLastError("saw " + SECRET).build();
