@@ -5153,7 +5153,7 @@ components:
           enum: [agent, network, replica_stopped, replica_lost]
           description: >-
             Why the agent is offline: it closed the connection (agent), the connection broke or fell silent (network),
-            or its replica stopped or was lost
+            or its replica stopped, rebalanced (also replica_stopped) or was lost
         lastSeenAt: {type: string, format: date-time}
     AgentHealth:
       type: object

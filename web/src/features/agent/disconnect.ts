@@ -11,7 +11,7 @@ export function disconnectText(
     case 'network':
       return 'connection lost';
     case 'replica_stopped':
-      return 'its server replica shut down';
+      return 'its server replica shut down or rebalanced';
     case 'replica_lost':
       return 'its server replica went down';
     default:

@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.opamp;
 
+import dev.myriarch.delivery.opamp.session.Presence;
+import dev.myriarch.platform.domain.DisconnectCause;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -44,7 +46,7 @@ final class ConnectionDrain {
 
     private static void close(OpampConnection connection, Semaphore finished) {
         try {
-            connection.goAway();
+            connection.goAway(Presence.Ending.of(DisconnectCause.REPLICA_STOPPED));
         } finally {
             finished.release();
         }

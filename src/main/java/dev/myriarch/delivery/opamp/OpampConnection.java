@@ -276,11 +276,11 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
      * Closes in order, so that the agent can resume on any replica. Waits for the database first,
      * because a client reconnects without delay.
      */
-    void goAway() {
+    void goAway(Presence.Ending ending) {
         stopping = true;
         closing = true;
         try {
-            conversation.handOver();
+            conversation.handOver(ending);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
@@ -291,6 +291,6 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
     /** Closes without a resume point, so the agent's next connection brings its full state. */
     void disconnect() {
         stopping = true;
-        close(CLOSE_GOING_AWAY, "the server stops");
+        close(CLOSE_GOING_AWAY, "the server asks the agent to reconnect");
     }
 }

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.myriarch.delivery.opamp.session.AgentSession;
 import dev.myriarch.delivery.opamp.session.AgentSessions;
 import dev.myriarch.delivery.opamp.session.OpampConversation;
+import dev.myriarch.delivery.opamp.session.Presence;
 import dev.myriarch.delivery.opamp.session.PushChannel;
 import dev.myriarch.delivery.opamp.session.SessionManager;
 import dev.myriarch.delivery.opamp.session.SessionRefresh;
@@ -174,7 +175,8 @@ public final class OpampServer implements AutoCloseable {
                     .filter(peer -> !peer.credential().multiplex())
                     .flatMap(byPeer)
                     .ifPresent(connection -> {
-                        manager.pushes().later(connection::goAway);
+                        manager.pushes()
+                                .later(() -> connection.goAway(Presence.Ending.ofRebalancing()));
                         closed.add(id);
                     });
         }

@@ -16,7 +16,7 @@ public enum AgentEventType {
     REGISTERED("The agent connected for the first time.", Severity.INFO),
     CONNECTED("The agent connected.", Severity.INFO),
     DISCONNECTED(
-            "The connection ended; a warning unless the agent ended it.",
+            "The connection ended; a warning unless the agent or rebalancing ended it.",
             Severity.INFO,
             Severity.WARNING),
     ID_CHANGED(

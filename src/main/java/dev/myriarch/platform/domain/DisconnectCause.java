@@ -10,7 +10,7 @@ public enum DisconnectCause {
     AGENT,
     /** The connection broke, or nothing was heard for too long. */
     NETWORK,
-    /** The replica that held the connection was stopped. */
+    /** The replica that held the connection was stopped, or closed it to rebalance. */
     REPLICA_STOPPED,
     /** The replica that held the connection is gone. */
     REPLICA_LOST;

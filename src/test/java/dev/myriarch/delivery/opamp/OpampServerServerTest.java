@@ -79,6 +79,9 @@ class OpampServerServerTest {
     }
 
     private static AgentAuthentication authenticate(Optional<String> authorization) {
+        if (authorization.equals(Optional.of("Bearer gateway"))) {
+            return new AgentAuthentication.Accepted("token:2", Optional.empty(), Map.of(), true);
+        }
         return authorization.filter("Bearer good"::equals).isPresent()
                 ? new AgentAuthentication.Accepted(
                         "token:1", Optional.empty(), Map.of("site", "lab"), false)
@@ -245,6 +248,26 @@ class OpampServerServerTest {
                         .build();
         assertThat(socket.ask(other).hasErrorResponse()).isTrue();
         assertThat(socket.closeCode()).isEqualTo(1008);
+    }
+
+    @Test
+    void rebalancingSkipsAGatewayAndLeavesAnEventAndAResumePoint() throws InterruptedException {
+        AgentId relayed = new AgentId(UuidV7.create(clock.instant()));
+        ByteString uid = ByteString.copyFrom(relayed.toBytes());
+        replica.connect("gateway").ask(described(0).toBuilder().setInstanceUid(uid).build());
+        assertThat(store.find(relayed)).isPresent();
+        TestReplica.Socket socket = connect();
+        for (int sequence = 0; sequence < 3; sequence++) {
+            socket.ask(described(sequence));
+        }
+
+        assertThat(replica.server.disconnect(List.of(relayed, id), 1)).containsExactly(id);
+
+        assertThat(socket.closeCode()).isEqualTo(1001);
+        assertThat(agent().connection().resumePoint()).isPresent();
+        AgentEvent event = AgentEvents.latest(store, id, 1).getFirst();
+        assertThat(event.text()).contains("to rebalance");
+        assertThat(event.severity()).isEqualTo("info");
     }
 
     @Test

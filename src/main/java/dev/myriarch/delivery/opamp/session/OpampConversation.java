@@ -329,10 +329,10 @@ public final class OpampConversation {
     }
 
     /** Prepares an orderly close; see {@link SessionManager#handOver}. Any thread may call it. */
-    public void handOver() throws InterruptedException {
+    public void handOver(Presence.Ending ending) throws InterruptedException {
         Optional<AgentSession> session = latest;
         if (session.isPresent()) {
-            manager.handOver(session.get(), fingerprint);
+            manager.handOver(session.get(), ending, fingerprint);
         }
     }
 

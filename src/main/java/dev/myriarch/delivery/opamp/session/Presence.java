@@ -65,6 +65,14 @@ public final class Presence {
                     : of(DisconnectCause.AGENT);
         }
 
+        /** Has the cause of a drain, because rollouts and cleanup expect the agent back alike. */
+        public static Ending ofRebalancing() {
+            return new Ending(
+                    DisconnectCause.REPLICA_STOPPED,
+                    "the server closed the connection to rebalance its replicas",
+                    Map.of("rebalancing", "true"));
+        }
+
         /** We closed it, but no replica stopped: the agent will not come back by itself. */
         public static Ending ofToken() {
             return ofCredential("its enrollment token was revoked or has expired");
@@ -95,7 +103,7 @@ public final class Presence {
             return AgentEventType.DISCONNECTED.event(
                     id,
                     now,
-                    cause == DisconnectCause.AGENT ? Severity.INFO : Severity.WARNING,
+                    cause == DisconnectCause.NETWORK ? Severity.WARNING : Severity.INFO,
                     text,
                     all);
         }
@@ -148,8 +156,8 @@ public final class Presence {
             writer.markOnline(newer.get(), now);
             return;
         }
-        if (ending.cause() == DisconnectCause.REPLICA_STOPPED) {
-            // The server asked the agent to reconnect, which deserves no warning.
+        if (ending.equals(Ending.of(DisconnectCause.REPLICA_STOPPED))) {
+            // A stop affects every agent of the replica, so it is no event of this one.
             boolean _ = wentOffline(session, ending, List.of(), point, now);
             return;
         }

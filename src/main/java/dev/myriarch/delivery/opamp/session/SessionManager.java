@@ -576,7 +576,7 @@ public final class SessionManager {
      *
      * @param storedWith the {@link #fingerprint} from before the first report of the session
      */
-    void handOver(AgentSession session, String storedWith) throws InterruptedException {
+    void handOver(AgentSession session, Presence.Ending ending, String storedWith) throws InterruptedException {
         if (session.connection().isEmpty()
                 || !session.turn.tryLock(HANDOVER_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
             return;
@@ -584,7 +584,7 @@ public final class SessionManager {
         try {
             end(
                     session,
-                    Presence.Ending.of(DisconnectCause.REPLICA_STOPPED),
+                    ending,
                     session.isResumable()
                             ? Optional.of(
                                     new ResumePoint(

@@ -149,7 +149,7 @@ final class AgentCause {
         return switch (cause) {
             case AGENT -> ": disconnected cleanly";
             case NETWORK -> ": connection lost";
-            case REPLICA_STOPPED -> ": its server replica was stopped";
+            case REPLICA_STOPPED -> ": its server replica was stopped or rebalanced";
             case REPLICA_LOST -> ": its server replica was lost";
         };
     }

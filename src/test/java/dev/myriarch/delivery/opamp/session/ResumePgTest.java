@@ -103,7 +103,7 @@ class ResumePgTest {
 
     @Test
     void messageThatCrossesTheCloseIsAGapEvenBeforeADescription() throws InterruptedException {
-        connection.handOver();
+        connection.handOver(Presence.Ending.of(DisconnectCause.REPLICA_STOPPED));
         assertThat(connection.receive(AgentMessages.of(ID, 3).build()))
                 .isInstanceOf(OpampConversation.Reply.Close.class);
         connection = harness.websocket();
@@ -249,7 +249,7 @@ class ResumePgTest {
     }
 
     private void reconnect() throws InterruptedException {
-        connection.handOver();
+        connection.handOver(Presence.Ending.of(DisconnectCause.REPLICA_STOPPED));
         connection.end(Presence.Ending.of(DisconnectCause.REPLICA_STOPPED));
         connection = harness.websocket();
     }
