@@ -80,6 +80,7 @@ public final class SessionManager {
     private final Duration mostForOlder;
     private final ReportFingerprint fingerprint;
     private final FailureLog failures;
+    private final OpampMetrics metrics;
     private volatile boolean stopping;
 
     public SessionManager(
@@ -90,6 +91,7 @@ public final class SessionManager {
         this.ports = ports;
         this.store = ports.inventory().store();
         this.sessions = sessions;
+        this.metrics = metrics;
         this.writer = new ChangeWriter(store, ports.inventory().audited(), settings.replica());
         this.failures = new FailureLog(LOG, ports.clock());
         this.mostForOlder = settings.sendTimeout();
@@ -309,6 +311,9 @@ public final class SessionManager {
                     session.wantRefresh();
                 });
                 begin(session, message, stored);
+                if (stored.isPresent() && channel.isPresent()) {
+                    metrics.reconnected(resumes);
+                }
                 yield new Opening.Opened(session);
             }
         };

@@ -34,6 +34,7 @@ public final class OpampMetrics {
     private final Counter pushErrors;
     private final Counter restarts;
     private final Counter proofs;
+    private final Counter reconnects;
 
     public OpampMetrics(MetricRegistry registry) {
         this.registry = registry;
@@ -101,6 +102,13 @@ public final class OpampMetrics {
                         "myriarch_opamp_restarts_total",
                         "Restarts that operators asked for: sent, refused or expired.",
                         "result");
+        reconnects =
+                registry.counter(
+                        "myriarch_opamp_reconnects_total",
+                        "Known agents on a new WebSocket: resumed, or needing their full state"
+                                + " (full_state).",
+                        "result");
+        List.of("resumed", "full_state").forEach(reconnects::begin);
     }
 
     /**
@@ -182,6 +190,10 @@ public final class OpampMetrics {
 
     public void restarted(String result) {
         restarts.increment(result);
+    }
+
+    public void reconnected(boolean hasResumed) {
+        reconnects.increment(hasResumed ? "resumed" : "full_state");
     }
 
     public void pushFailed() {

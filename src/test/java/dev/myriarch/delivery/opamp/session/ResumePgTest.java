@@ -122,6 +122,9 @@ class ResumePgTest {
         send(described(6));
         reconnect();
         assertThat(requestsFullState(7)).isFalse();
+        assertThat(harness.registry.expose())
+                .contains("myriarch_opamp_reconnects_total{result=\"resumed\"} 1")
+                .contains("myriarch_opamp_reconnects_total{result=\"full_state\"} 2");
     }
 
     @Test
@@ -154,7 +157,8 @@ class ResumePgTest {
 
     @Test
     void fullStateAfterAFailoverRestoresLostReportsAndAllowsAResume() throws InterruptedException {
-        assertThat(DATABASE.database().update("UPDATE agents SET capabilities = 0", _ -> {})).isOne();
+        assertThat(DATABASE.database().update("UPDATE agents SET capabilities = 0", _ -> {}))
+                .isOne();
         harness.sessions.all().forEach(AgentSession::suspectStore);
         assertThat(requestsFullState(4)).as("after a gap").isTrue();
         send(described(5));
@@ -245,7 +249,8 @@ class ResumePgTest {
 
     private static String fingerprint(String key, long limit) {
         byte[] bytes = key.repeat(16).getBytes(StandardCharsets.UTF_8);
-        return ReportFingerprint.of(new SecretRedactor(bytes, DescribedLocation.UNKNOWN), limit).current();
+        return ReportFingerprint.of(new SecretRedactor(bytes, DescribedLocation.UNKNOWN), limit)
+                .current();
     }
 
     private void reconnect() throws InterruptedException {
