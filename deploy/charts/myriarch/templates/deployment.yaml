@@ -19,7 +19,7 @@ spec:
         {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
       serviceAccountName: {{ include "myriarch.name" . }}
-      terminationGracePeriodSeconds: {{ add .Values.preStopSleepSeconds .Values.shutdownSeconds 5 }}
+      terminationGracePeriodSeconds: {{ add .Values.preStopSleepSeconds .Values.shutdownSeconds 25 }}
       {{- include "myriarch.pod" . | nindent 6 }}
       containers:
         - name: myriarch

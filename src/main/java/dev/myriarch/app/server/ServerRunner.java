@@ -1,5 +1,6 @@
 package dev.myriarch.app.server;
 
+import dev.myriarch.app.settings.ShutdownBudget;
 import dev.myriarch.app.settings.StartupException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -19,9 +20,6 @@ import java.util.function.Function;
 public final class ServerRunner {
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
 
-    /** For what ends after the listener: jobs, subscriptions, the database. */
-    private static final Duration GRACE = Duration.ofSeconds(20);
-
     private ServerRunner() {}
 
     /**
@@ -38,7 +36,7 @@ public final class ServerRunner {
     public static int run(
             Duration timeout, Function<Consumer<String>, ? extends AutoCloseable> start) {
         CountDownLatch stopped = new CountDownLatch(1);
-        CountDownLatch stop = stopOnSignal(stopped, timeout.plus(GRACE));
+        CountDownLatch stop = stopOnSignal(stopped, timeout.plus(ShutdownBudget.FOR_CLEANUP));
         List<String> failures = new CopyOnWriteArrayList<>();
         Consumer<String> fail =
                 message -> {

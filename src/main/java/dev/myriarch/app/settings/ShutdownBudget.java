@@ -6,6 +6,9 @@ import java.util.Optional;
 
 /** Divides {@code server.shutdownTimeout} between the drain and the requests that end after it. */
 public record ShutdownBudget(Duration timeout) {
+    /** After the timeout, for jobs, subscriptions and the database; then the process exits. */
+    public static final Duration FOR_CLEANUP = Duration.ofSeconds(20);
+
     private static final Duration FOR_REQUESTS = Duration.ofSeconds(15);
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
@@ -29,8 +32,10 @@ public record ShutdownBudget(Duration timeout) {
         String advice =
                 connections > drainRate * MAX_TIMEOUT.minus(FOR_REQUESTS).toSeconds()
                         ? "add replicas, or raise opamp.drainRate"
-                        : "set it to %ds (chart: shutdownSeconds), and let systemd or the container runtime wait longer than that"
-                                .formatted(min(needed, MAX_TIMEOUT).toSeconds());
+                        : "set it to %ds (chart: shutdownSeconds), and let systemd or the container runtime wait %d seconds longer"
+                                .formatted(
+                                        min(needed, MAX_TIMEOUT).toSeconds(),
+                                        FOR_CLEANUP.toSeconds() + 5);
         return Optional.of(
                 "server.shutdownTimeout is too short for %d connections: a drain closes %d a second, above opamp.drainRate; %s"
                         .formatted(connections, rate, advice));

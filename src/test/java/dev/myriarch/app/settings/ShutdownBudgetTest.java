@@ -35,6 +35,18 @@ final class ShutdownBudgetTest {
     }
 
     @Test
+    void chartAndContainerGuideWaitUntilAHangingServerHasExited() {
+        long margin = ShutdownBudget.FOR_CLEANUP.toSeconds() + 5;
+
+        assertThat(Path.of("deploy/charts/myriarch/templates/deployment.yaml"))
+                .content()
+                .contains(".Values.shutdownSeconds " + margin + " }}");
+        assertThat(Path.of("docs/operate/containers.md"))
+                .content()
+                .contains("--stop-timeout " + (30 + margin));
+    }
+
+    @Test
     void advisedTimeoutIsValidAndEndsTheWarning() {
         Random random = Seeds.random();
         for (int run = 0; run < 500; run++) {

@@ -106,7 +106,7 @@ final class SetupRulesTest {
                 .content()
                 .containsPattern("\\| 5,000 .*`" + seconds + "s`");
         assertThat(Long.parseLong(unit.replaceFirst("(?s).*\nTimeoutStopSec=(\\d+)\n.*", "$1")))
-                .isGreaterThan(seconds);
+                .isGreaterThan(seconds + ShutdownBudget.FOR_CLEANUP.toSeconds());
     }
 
     @Test
