@@ -21,12 +21,13 @@ import java.util.concurrent.TimeUnit;
  */
 public final class DrainCapability implements Capability {
     private static final Logger LOG = System.getLogger("dev.myriarch.app");
-    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
+    private static final int HEARTBEATS_PER_CHECK = 6;
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** A drain that has had no response for this long assumes that no replica can store agents. */
     private final Duration databaseTimeout;
 
+    private final Duration checkInterval;
     private final String replica;
     private final ShutdownBudget budget;
     private final int drainRate;
@@ -41,6 +42,7 @@ public final class DrainCapability implements Capability {
 
     public DrainCapability(ServerSettings settings, Core core, OpampServer opamp) {
         this.databaseTimeout = settings.timings().replicaTimeout();
+        this.checkInterval = settings.timings().heartbeat().multipliedBy(HEARTBEATS_PER_CHECK);
         this.replica = settings.replica();
         this.budget = settings.timings().shutdown();
         this.drainRate = settings.opamp().drainRate();
@@ -50,7 +52,7 @@ public final class DrainCapability implements Capability {
 
     @Override
     public void start(JobRunner jobs) {
-        jobs.start(Job.everywhere("drain-time", CHECK_INTERVAL, this::checkTime));
+        jobs.start(Job.everywhere("drain-time", checkInterval, this::checkTime));
     }
 
     /** Warns again only when the fleet has grown by a quarter. */

@@ -3,6 +3,7 @@ package dev.myriarch.app.module;
 import dev.myriarch.app.settings.ServerSettings;
 import dev.myriarch.app.settings.Version;
 import dev.myriarch.delivery.opamp.OpampServer;
+import dev.myriarch.delivery.promotion.Promotion;
 import dev.myriarch.platform.cluster.Job;
 import dev.myriarch.platform.cluster.JobRunner;
 import dev.myriarch.platform.domain.AgentId;
@@ -14,6 +15,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
@@ -58,8 +60,9 @@ public final class RebalanceCapability implements Capability {
         if (quota == 0) {
             return;
         }
+        List<String> soaking = soakingFleets(PromotionWiring.store(core).all().values());
         List<AgentId> candidates =
-                agents.on(settings.replica(), soakingFleets()).stream()
+                agents.on(settings.replica(), soaking).stream()
                         .filter(id -> !policy.hasTried(id))
                         .map(AgentId::new)
                         .toList();
@@ -84,19 +87,26 @@ public final class RebalanceCapability implements Capability {
     }
 
     private boolean isCalm(List<Replica> peers) {
-        Instant recently = core.clock().instant().minus(RECENT);
-        ServerAvailability server = core.availability().current();
         return !opamp.isDraining()
-                && server.confirmsAll()
+                && isCalm(
+                        peers,
+                        core.stores().replicas().acceptingPeers(settings.replica()),
+                        core.availability().current(),
+                        core.clock().instant());
+    }
+
+    static boolean isCalm(
+            List<Replica> peers, List<Replica> accepting, ServerAvailability server, Instant now) {
+        Instant recently = now.minus(RECENT);
+        return server.confirmsAll()
                 && server.admissionDelayedAt().isBefore(recently)
                 && peers.stream().allMatch(peer -> peer.heartbeatAt().isAfter(recently))
-                && core.stores().replicas().acceptingPeers(settings.replica()).size()
-                        == peers.size();
+                && accepting.size() == peers.size();
     }
 
     /** A soak stands still while a host of an upstream fleet is away. */
-    private List<String> soakingFleets() {
-        return PromotionWiring.store(core).all().values().stream()
+    static List<String> soakingFleets(Collection<Promotion> promotions) {
+        return promotions.stream()
                 .filter(promotion -> !promotion.pending().isEmpty())
                 .flatMap(promotion -> promotion.after().fleets().stream())
                 .toList();

@@ -7,6 +7,7 @@ import dev.myriarch.app.scenario.TestAgent;
 import dev.myriarch.app.serverconfig.Mode;
 import dev.myriarch.app.settings.ConfigFiles;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.LogCapture;
 import dev.myriarch.testing.TestDatabase;
@@ -59,7 +60,7 @@ final class DrainAndRebalancePgTest {
         Await.until("20 agents have moved", LIMIT, () -> online("second") >= 20);
         int rebalanced = online("second");
         CompletableFuture<Void> firstStop = stop(first);
-        awaitLog("server.shutdownTimeout is too short");
+        awaitLog("connections within 35 s");
         Await.until("the drain moves agents", LIMIT, () -> online("second") >= rebalanced + 6);
         assertThat(online("first")).isGreaterThan(20);
 
@@ -85,6 +86,30 @@ final class DrainAndRebalancePgTest {
                 LIMIT,
                 () -> reconnected.size() >= 30 && online("first") == AGENTS);
         assertThat(reconnected).hasSize(30).noneMatch(agent -> agent.closed().isDone());
+    }
+
+    @Test
+    void replicaWarnsOnceBeforeAnyStopOfTheAgentsThatItWouldTakeOver() throws IOException {
+        ProductionServer first = start("first");
+        connect(first, first);
+        Await.until(
+                "the heartbeat has all connections",
+                LIMIT,
+                () ->
+                        new ReplicasPg(database.database(), LIMIT).alive().getFirst().connections()
+                                == AGENTS);
+        ProductionServer _ = start("second");
+        String warning = "server.shutdownTimeout is too short";
+
+        // That takes 15 heartbeats, so each replica has checked twice.
+        awaitLog("rebalancing stopped");
+        assertThat(log.lines()).filteredOn(line -> line.contains(warning)).hasSize(2);
+
+        CompletableFuture<Void> _ = stop(first);
+        Await.until(
+                "the drain warns again",
+                LIMIT,
+                () -> log.lines().stream().filter(line -> line.contains(warning)).count() == 3);
     }
 
     @Test
