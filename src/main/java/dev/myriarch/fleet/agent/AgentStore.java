@@ -159,6 +159,9 @@ public interface AgentStore {
     /** Present from a revocation until a re-enroll, also after the agent was deleted. */
     Optional<Revocation> revocation(AgentId id);
 
+    /** Whether the host credential is in use, is not revoked, and has this agent. */
+    boolean isHostMember(AgentId id, UUID credential);
+
     /** The credential and the fleet that an agent had until it was revoked; each may be empty. */
     record Revocation(String credential, String fleet) {}
 

@@ -69,6 +69,40 @@ class HostCredentialPgTest {
     }
 
     @Test
+    void aReconnectChecksItsCredentialWithoutATransaction() {
+        Secret own = hosts.exchange(token);
+        hosts.install(1, own);
+
+        for (AgentId agent : List.of(collector(1), updater(1))) {
+            OpampConversation connection = hosts.open(own, OpampTransport.WEBSOCKET);
+            hosts.harness.database.takeStatements();
+            assertThat(SessionHarness.answer(connection, hosts.hello(agent)).hasErrorResponse())
+                    .isFalse();
+            List<String> statements = hosts.harness.database.takeStatements();
+            assertThat(statements).filteredOn(sql -> sql.contains("enrolled_hosts")).hasSize(1);
+            assertThat(statements.stream().takeWhile(sql -> !sql.contains("enrolled_hosts")))
+                    .doesNotContain("BEGIN");
+        }
+    }
+
+    @Test
+    void aReconnectIsRefusedIfItsCredentialWasRevokedAfterTheHandshake() {
+        Secret own = hosts.exchange(token);
+        hosts.install(1, own);
+        OpampConversation connection = hosts.open(own, OpampTransport.WEBSOCKET);
+        assertThat(
+                        new HostCredentialStorePg(DATABASE.database())
+                                .revoke(List.of(hosts.id(own)), hosts.harness.clock.instant()))
+                .isOne();
+
+        assertThat(
+                        SessionHarness.answer(connection, hosts.hello(collector(1)))
+                                .getErrorResponse()
+                                .getErrorMessage())
+                .contains(FOREIGN);
+    }
+
+    @Test
     void aNewAgentDescribesItselfBeforeItTakesTheCredential() {
         OpampConversation connection = hosts.open(hosts.exchange(token), OpampTransport.WEBSOCKET);
         assertThat(

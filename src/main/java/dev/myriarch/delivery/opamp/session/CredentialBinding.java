@@ -32,6 +32,7 @@ import java.util.function.Predicate;
  */
 final class CredentialBinding {
     private final AgentAuthenticator authenticator;
+    private final AgentStore inventory;
     private final Transactions<OpampPorts.Audited> transactions;
     private final boolean autoRebind;
 
@@ -40,9 +41,11 @@ final class CredentialBinding {
      */
     CredentialBinding(
             AgentAuthenticator authenticator,
+            AgentStore inventory,
             Transactions<OpampPorts.Audited> transactions,
             boolean autoRebind) {
         this.authenticator = authenticator;
+        this.inventory = inventory;
         this.transactions = transactions;
         this.autoRebind = autoRebind;
     }
@@ -129,7 +132,8 @@ final class CredentialBinding {
 
     /** For a claim that {@link #refuses} let pass. */
     Outcome bind(Claim claim) {
-        if (claim.presented().host().isEmpty() && claim.agentToMove().isEmpty()) {
+        if (claim.agentToMove().isEmpty()
+                && (claim.presented().host().isEmpty() || hasJoined(claim))) {
             return new Outcome.Granted(false);
         }
         return transactions.run(stores -> {
@@ -154,6 +158,12 @@ final class CredentialBinding {
             }
             return new Outcome.Granted(true);
         });
+    }
+
+    /** Whether {@link #join} would accept the agent and write nothing, as in most reconnects. */
+    private boolean hasJoined(Claim claim) {
+        return claim.stored().isPresent()
+                && inventory.isHostMember(claim.id(), claim.presented().token().orElseThrow());
     }
 
     /**

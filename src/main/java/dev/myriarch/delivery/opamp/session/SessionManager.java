@@ -104,7 +104,10 @@ public final class SessionManager {
                         store, ports.bus(), conflicts, writer, settings.replica());
         this.binding =
                 new CredentialBinding(
-                        ports.authenticator(), ports.inventory().audited(), settings.rebind());
+                        ports.authenticator(),
+                        store,
+                        ports.inventory().audited(),
+                        settings.rebind());
         this.requests =
                 new OperatorRequests(
                         store,
@@ -581,7 +584,8 @@ public final class SessionManager {
      *
      * @param storedWith the {@link #fingerprint} from before the first report of the session
      */
-    void handOver(AgentSession session, Presence.Ending ending, String storedWith) throws InterruptedException {
+    void handOver(AgentSession session, Presence.Ending ending, String storedWith)
+            throws InterruptedException {
         if (session.connection().isEmpty()
                 || !session.turn.tryLock(HANDOVER_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
             return;

@@ -61,6 +61,7 @@ public final class AgentStorePg implements AgentStore {
     private final AgentListingPg listing;
     private final AgentStandingsPg standings;
     private final RevokedAgentsPg revoked;
+    private final HostMembersPg hostMembers;
     private final RequestBatcher<AgentId, Optional<Agent>> reads =
             new RequestBatcher<>(
                     new RequestBatcher.Limits(MOST_WAITING, MOST_TOGETHER, PATIENCE),
@@ -72,9 +73,9 @@ public final class AgentStorePg implements AgentStore {
         this.database = database;
         this.listing = new AgentListingPg(database);
         this.standings = new AgentStandingsPg(database);
-        this.revoked =
-                new RevokedAgentsPg(
-                        database, new RequestBatcher.Limits(MOST_WAITING, MOST_TOGETHER, PATIENCE));
+        var limits = new RequestBatcher.Limits(MOST_WAITING, MOST_TOGETHER, PATIENCE);
+        this.revoked = new RevokedAgentsPg(database, limits);
+        this.hostMembers = new HostMembersPg(database, limits);
     }
 
     @Override
@@ -415,6 +416,11 @@ public final class AgentStorePg implements AgentStore {
     @Override
     public Optional<Revocation> revocation(AgentId id) {
         return revoked.find(id);
+    }
+
+    @Override
+    public boolean isHostMember(AgentId id, UUID credential) {
+        return hostMembers.contains(credential, id);
     }
 
     @Override
