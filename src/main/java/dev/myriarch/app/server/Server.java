@@ -241,7 +241,10 @@ public final class Server {
                         capabilities,
                         new Endpoints.ForAgents(
                                 opamp.server().handler(),
-                                dataFlow.endpoint(),
+                                new KeepAliveDrain(
+                                        dataFlow.endpoint(),
+                                        opamp.server()::drainedPercent,
+                                        clients),
                                 temporaryChanges.endpoint(),
                                 opamp::authenticate,
                                 opamp.server()::isDraining));

@@ -66,6 +66,7 @@ public final class OpampServer implements AutoCloseable {
     private final OpenConnections connections = new OpenConnections();
     private final CredentialWatch credentials;
     private final EventBus.Subscription subscription;
+    private volatile int connectionsBeforeDrain;
 
     public OpampServer(OpampPorts ports, OpampSettings settings, RefusalRecorder refusals) {
         this.ports = ports;
@@ -122,6 +123,12 @@ public final class OpampServer implements AutoCloseable {
     /** Whether {@link #drain} has begun. */
     public boolean isDraining() {
         return admission.isStopping();
+    }
+
+    /** The percentage of connections that {@link #drain} has closed; 0 before it. */
+    public int drainedPercent() {
+        int before = connectionsBeforeDrain;
+        return before == 0 ? 0 : 100 * (before - connections()) / before;
     }
 
     /** How many new agents would be admitted now. */
@@ -246,6 +253,7 @@ public final class OpampServer implements AutoCloseable {
      */
     public void drain(Duration limit, BooleanSupplier hasPeer) throws InterruptedException {
         admission.stop();
+        connectionsBeforeDrain = connections();
         ConnectionDrain.run(
                 connections,
                 new DrainSchedule(limit, settings.drainRate()),

@@ -274,8 +274,10 @@ class OpampServerServerTest {
     void aPlannedStopTellsTheAgentsAndTakesThemOffline() throws InterruptedException {
         TestReplica.Socket socket = connect();
         socket.ask(described(0));
+        assertThat(replica.server.drainedPercent()).isZero();
         replica.server.drain(Duration.ofSeconds(5), () -> true);
         assertThat(socket.closeCode()).isEqualTo(1001);
+        Await.until("all are drained", LIMIT, () -> replica.server.drainedPercent() == 100);
         assertThat(agent().connection().cause()).contains(DisconnectCause.REPLICA_STOPPED);
         HttpResponse<byte[]> refused = post(described(0).toByteArray(), "identity");
         assertThat(refused.statusCode()).isEqualTo(503);

@@ -87,7 +87,7 @@ public final class ClientAddress {
     }
 
     /** Whether the peer is a trusted proxy of the listener that received the request. */
-    boolean isFromProxy(HttpExchange exchange) {
+    public boolean isFromProxy(HttpExchange exchange) {
         return ofListener(exchange).isTrusted(exchange.getRemoteAddress().getAddress());
     }
 
