@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class ResumeRules {
     /** Limits the time in which a restarted agent could count up to the stored number unheard. */
-    private static final Duration MAX_AGE = Duration.ofMinutes(2);
+    private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
     /** A client that starts sends its full state with the number 0 or 1. */
     private static final long MAX_INITIAL_SEQUENCE = 1;

@@ -26,6 +26,7 @@ import dev.myriarch.platform.domain.DisconnectCause;
 import dev.myriarch.testing.AgentMessages;
 import dev.myriarch.testing.TestDatabase;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -207,6 +208,14 @@ class ResumePgTest {
     }
 
     @Test
+    void agentResumesAtTheEndOfAReconnectStorm() throws InterruptedException {
+        reconnect();
+        harness.clock.advance(Duration.ofMinutes(4));
+
+        assertThat(requestsFullState(3)).isFalse();
+    }
+
+    @Test
     void pollDoesNotResume() throws InterruptedException {
         reconnect();
         connection =
@@ -224,7 +233,7 @@ class ResumePgTest {
             strings = {
                 "connection_id = gen_random_uuid()",
                 "connection_id = NULL",
-                "disconnected_at = disconnected_at - interval '2 minutes'",
+                "disconnected_at = disconnected_at - interval '5 minutes'",
                 "resume_fingerprint = 'other'",
                 "remote_address = '192.0.2.2'",
                 "credential = ''",
