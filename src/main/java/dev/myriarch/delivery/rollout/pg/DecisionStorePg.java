@@ -41,13 +41,6 @@ import java.util.stream.Collectors;
 
 /** Writes decisions over rollouts, agents, audit log and shared values. Thread-safe. */
 public final class DecisionStorePg implements DecisionStore {
-    /** Of two decisions on the same state only one finds the time that it has read. */
-    private static final String CLAIM =
-            """
-            UPDATE rollouts SET updated_at = GREATEST(?, updated_at + interval '1 microsecond'),
-              recorded_at = CASE WHEN ? AND recorded_at = updated_at THEN GREATEST(?, updated_at + interval '1 microsecond') END
-            WHERE id = ? AND updated_at = ?
-            """;
 
     /**
      * Agents repeat their last status. So when the same configuration is retried, a failure counts
@@ -187,28 +180,12 @@ public final class DecisionStorePg implements DecisionStore {
     }
 
     private static boolean write(Jdbc transaction, Change.OfRollout of, Instant now) {
-        // Most decisions only set the time to wake up, or store a round without a result.
-        List<RolloutChange> changes = of.changes();
-        if (!changes.isEmpty()
-                && changes.getLast() instanceof RolloutChange.SetProgress set
-                && !isProgress(of)
-                && keepsVerdict(of)) {
-            return new RolloutWriter(transaction, of.rollout(), now)
-                    .writeIfUnchanged(set, changes.subList(0, changes.size() - 1), of.readAt());
-        }
-        Instant at = isProgress(of) ? now : of.readAt();
-        int claimed =
-                transaction.update(
-                        CLAIM,
-                        parameters ->
-                                parameters
-                                        .instant(at)
-                                        .bool(keepsVerdict(of))
-                                        .instant(at)
-                                        .uuid(of.rollout().uuid())
-                                        .instant(of.readAt()));
-        return claimed == 1
-                && new RolloutWriter(transaction, of.rollout(), now).writeAll(of.changes());
+        return new RolloutWriter(transaction, of.rollout(), now)
+                .writeIfUnchanged(
+                        of.changes(),
+                        of.readAt(),
+                        isProgress(of) ? now : of.readAt(),
+                        keepsVerdict(of));
     }
 
     /**

@@ -129,17 +129,27 @@ final class RolloutSql {
                     + UPDATED
                     + " WHERE id = ? AND status = ?";
 
-    private static final String PROGRESS =
-            "current_wave = ?, wake_at = ?, annotations = ?,"
-                    + " recorded_at = recorded_at + interval '1 microsecond',"
-                    + " updated_at = updated_at + interval '1 microsecond' WHERE id = ? AND status = ?";
+    static final String SET_PROGRESS =
+            """
+            UPDATE rollouts SET current_wave = ?, wake_at = ?, annotations = ?,
+              recorded_at = recorded_at + interval '1 microsecond', updated_at = updated_at + interval '1 microsecond'
+            WHERE id = ? AND status = ?
+            """;
 
-    static final String SET_PROGRESS = "UPDATE rollouts SET " + PROGRESS;
+    /** Of two decisions on the same state only one finds the time that it has read. */
+    private static final String IF_UNCHANGED =
+            """
+            UPDATE rollouts SET analysis = COALESCE(?::jsonb, analysis),
+              updated_at = GREATEST(?, updated_at + interval '1 microsecond'),
+              recorded_at = CASE WHEN ? AND recorded_at = updated_at THEN GREATEST(?, updated_at + interval '1 microsecond') END
+              %s AND updated_at = ?
+            """;
 
-    static final String SET_PROGRESS_IF_UNCHANGED =
-            "UPDATE rollouts SET analysis = COALESCE(?::jsonb, analysis), "
-                    + PROGRESS
-                    + " AND updated_at = ?";
+    static final String CLAIM = IF_UNCHANGED.formatted("WHERE id = ?");
+
+    static final String CLAIM_WITH_PROGRESS =
+            IF_UNCHANGED.formatted(
+                    ", current_wave = ?, wake_at = ?, annotations = ? WHERE id = ? AND status = ?");
 
     static final String SET_WAVE_STATUS =
             """

@@ -239,23 +239,42 @@ final class RolloutWriter {
     }
 
     /**
-     * Writes the progress and a new analysis with one update, and then the other changes. False
-     * also when the rollout was written after {@code readAt}.
+     * Claims the rollout, and writes the changes. Each update of its row adds an entry to every
+     * index, so the claim includes a new analysis, and the progress if the status stays.
+     *
+     * @param at the earliest new {@code updated_at}
+     * @param staysRecorded whether {@link RevisionRecorderPg} can ignore the changes
+     * @return false also when the rollout was written after {@code readAt}
      */
     boolean writeIfUnchanged(
-            RolloutChange.SetProgress set, List<RolloutChange> others, Instant readAt) {
+            List<RolloutChange> changes, Instant readAt, Instant at, boolean staysRecorded) {
+        boolean keepsStatus = changes.stream().noneMatch(RolloutChange.SetStatus.class::isInstance);
+        Optional<RolloutChange.SetProgress> progress =
+                last(changes, RolloutChange.SetProgress.class).filter(_ -> keepsStatus);
         Optional<String> analysis =
-                others.stream()
-                        .filter(RolloutChange.SetAnalysis.class::isInstance)
-                        .map(each -> ((RolloutChange.SetAnalysis) each).analysis())
-                        .reduce((_, later) -> later)
-                        .map(each -> StoredText.json(AnalysisJson.write(each)));
-        return hit(
-                        RolloutSql.SET_PROGRESS_IF_UNCHANGED,
-                        parameters ->
-                                bind(parameters.json(analysis.orElse(null)), set).instant(readAt))
-                && others.stream()
-                        .allMatch(each -> each instanceof RolloutChange.SetAnalysis || write(each));
+                last(changes, RolloutChange.SetAnalysis.class)
+                        .map(each -> StoredText.json(AnalysisJson.write(each.analysis())));
+        List<RolloutChange> others = new ArrayList<>(changes);
+        others.removeIf(each ->
+                each instanceof RolloutChange.SetAnalysis
+                        || (keepsStatus && each instanceof RolloutChange.SetProgress));
+        Jdbc.Binder claim =
+                parameters -> {
+                    parameters
+                            .json(analysis.orElse(null))
+                            .instant(at)
+                            .bool(staysRecorded)
+                            .instant(at);
+                    progress.ifPresentOrElse(
+                            set -> bind(parameters, set), () -> parameters.uuid(id.uuid()));
+                    parameters.instant(readAt);
+                };
+        return hit(progress.isPresent() ? RolloutSql.CLAIM_WITH_PROGRESS : RolloutSql.CLAIM, claim)
+                && writeAll(others);
+    }
+
+    private static <T> Optional<T> last(List<RolloutChange> changes, Class<T> type) {
+        return changes.reversed().stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     private Parameters bind(Parameters parameters, RolloutChange.SetProgress set) {
