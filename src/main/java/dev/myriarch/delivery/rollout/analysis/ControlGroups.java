@@ -29,13 +29,15 @@ final class ControlGroups {
     /** Some hosts of one kind, and how many there are. */
     private record Stratum(List<AgentId> sampled, int agents) {}
 
+    /**
+     * @param reader leaves out agents that have gone offline
+     */
     static ControlGroup.Members load(
-            RoundInput input,
             AnalysisSource source,
             DistinctChanges changes,
             List<AnalyzedTarget> targets,
             List<AnalyzedTarget> changed,
-            TargetCache cache) {
+            Function<List<AgentId>, ReportPage> reader) {
         Map<DistinctChanges.Distinct, List<AgentId>> changedKinds =
                 grouped(
                         changed.stream().sorted(Comparator.comparing(AnalyzedTarget::startedAt)),
@@ -58,13 +60,13 @@ final class ControlGroups {
                         .filter(each -> !taken.contains(each))
                         .toList();
         List<Stratum> others = sample(List.of(between));
-        List<AgentId> all =
-                cache.stillOnline(
+        ReportPage reports =
+                reader.apply(
                         Stream.of(unchanged, changedSample, others)
                                 .flatMap(ControlGroups::agents)
                                 .toList());
-        Map<AgentId, AgentFlow> flows = source.flows(all);
-        Map<AgentId, List<CollectorLogEntry>> logs = source.logs(all, input.logsSince());
+        Map<AgentId, AgentFlow> flows = reports.flows();
+        Map<AgentId, List<CollectorLogEntry>> logs = reports.logs();
         Map<AgentId, AnalyzedTarget> changedById =
                 changed.stream()
                         .collect(Collectors.toMap(AnalyzedTarget::agent, Function.identity()));

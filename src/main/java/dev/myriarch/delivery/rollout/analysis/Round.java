@@ -18,8 +18,6 @@ import dev.myriarch.delivery.rollout.flow.ByteChange;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
-import dev.myriarch.fleet.dataflow.AgentFlow;
-import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,6 +66,9 @@ final class Round {
 
     /** The result of the last round, with the effects of an undo that this round has accepted. */
     private Analysis withAccepted;
+
+    /** Of the agents that are being judged, which are in the control group too. */
+    private ReportPage reports = ReportPage.EMPTY;
 
     private Instant nextBakeEnd = Instant.MAX;
     private boolean hasMore;
@@ -132,7 +133,9 @@ final class Round {
                         input, source, targets.stream().filter(recovery::follows).toList());
         ControlGroup control =
                 new ControlGroup(
-                        () -> ControlGroups.load(input, source, changes, targets, changed, cache),
+                        () ->
+                                ControlGroups.load(
+                                        source, changes, targets, changed, this::peerReports),
                         input.intervals(1));
         due.stream()
                 .gather(Gatherers.windowFixed(PAGE))
@@ -212,6 +215,10 @@ final class Round {
                 tally.suspected() > 0);
     }
 
+    private ReportPage peerReports(List<AgentId> peers) {
+        return reports.read(cache.stillOnline(peers), source, input.logsSince());
+    }
+
     private List<String> notChecked(List<CheckFinding> findings) {
         List<String> notes = new ArrayList<>(changes.notChecked());
         if (expectations.values().stream().anyMatch(Expectations::declaresRangeOfFalls)) {
@@ -234,8 +241,7 @@ final class Round {
     private void judge(List<AnalyzedTarget> page, ControlGroup control, SenderAnalysis senders) {
         List<AgentId> agents = page.stream().map(AnalyzedTarget::agent).toList();
         Map<AgentId, FlowBaseline> baselines = source.baselines(agents);
-        Map<AgentId, AgentFlow> flows = source.flows(agents);
-        Map<AgentId, List<CollectorLogEntry>> logs = source.logs(agents, input.logsSince());
+        reports = ReportPage.EMPTY.read(agents, source, input.logsSince());
         Judge judge = new Judge(input, control, outages);
         Map<AgentId, AnalysisSource.Original> originals = null;
         for (AnalyzedTarget target : page) {
@@ -245,8 +251,8 @@ final class Round {
                                     target,
                                     change.scope(),
                                     Optional.ofNullable(baselines.get(target.agent())),
-                                    Optional.ofNullable(flows.get(target.agent())),
-                                    logs.getOrDefault(target.agent(), List.of()))
+                                    Optional.ofNullable(reports.flows().get(target.agent())),
+                                    reports.logs().getOrDefault(target.agent(), List.of()))
                             .expecting(
                                     expectations.getOrDefault(target.configs(), Expectations.NONE));
             if (awaited.addIfSilent(seen)) {

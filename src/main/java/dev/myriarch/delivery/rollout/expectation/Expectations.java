@@ -98,6 +98,10 @@ public record Expectations(
      * @param limits of the policy, where a direction ends
      */
     public Optional<Range> factor(ComponentSignal key, Range limits) {
+        // Most changes declare nothing, and every judgement asks for each component of each path.
+        if (required.isEmpty() && possible.isEmpty() && undone.isEmpty()) {
+            return Optional.empty();
+        }
         Stream<Range> certain = factors(required, key, limits);
         Stream<Range> uncertain =
                 Stream.concat(

@@ -9,6 +9,7 @@ import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Row;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.Comparator;
@@ -52,9 +53,36 @@ record PlannedRestartsPg(Jdbc jdbc) {
             """
                     .formatted(StoredKey.KIND);
 
+    private static final String BOTH =
+            "SELECT *, true AS is_command FROM (%s) commands UNION ALL SELECT agent_id, since, until, is_temporary, false FROM (%s) periods"
+                    .formatted(COMMANDS, PERIODS);
+
+    private record Found(AgentId agent, boolean isCommand, PlannedRestarts.Period period) {
+        Found(Row row) {
+            this(
+                    new AgentId(row.uuid("agent_id")),
+                    row.bool("is_command"),
+                    new PlannedRestarts.Period(
+                            row.instant("since"), row.instant("until"), row.bool("is_temporary")));
+        }
+    }
+
     /** Hides the restarts of temporary changes, and marks the other planned ones. */
     Map<AgentId, AgentFlow> hiddenIn(Map<AgentId, AgentFlow> flows) {
         Map<AgentId, AgentFlow> result = new HashMap<>(flows);
+        List<Found> found = find(flows);
+        periods(found, true)
+                .forEach((agent, planned) ->
+                        result.computeIfPresent(
+                                agent, (_, flow) -> PlannedRestarts.mark(flow, planned)));
+        periods(found, false)
+                .forEach((agent, planned) ->
+                        result.computeIfPresent(
+                                agent, (_, flow) -> PlannedRestarts.hide(flow, planned)));
+        return result;
+    }
+
+    private List<Found> find(Map<AgentId, AgentFlow> flows) {
         List<UUID> restarted =
                 flows.entrySet().stream()
                         .filter(each ->
@@ -62,49 +90,28 @@ record PlannedRestartsPg(Jdbc jdbc) {
                                         < each.getValue().samples().size())
                         .map(each -> each.getKey().uuid())
                         .toList();
-        if (!restarted.isEmpty()) {
-            Instant since =
-                    flows.values().stream()
-                            .flatMap(each -> each.samples().stream().limit(1))
-                            .map(FlowSample::from)
-                            .min(Comparator.naturalOrder())
-                            .orElseThrow();
-            periods(
-                            COMMANDS,
-                            parameters ->
-                                    parameters
-                                            .uuids(restarted)
-                                            .instant(since)
-                                            .uuids(restarted)
-                                            .instant(since))
-                    .forEach((agent, planned) ->
-                            result.computeIfPresent(
-                                    agent, (_, flow) -> PlannedRestarts.mark(flow, planned)));
-        }
-        periods(
-                        PERIODS,
-                        parameters ->
-                                parameters.uuids(
-                                        flows.keySet().stream().map(AgentId::uuid).toList()))
-                .forEach((agent, planned) ->
-                        result.computeIfPresent(
-                                agent, (_, flow) -> PlannedRestarts.hide(flow, planned)));
-        return result;
+        Instant since =
+                flows.values().stream()
+                        .flatMap(each -> each.samples().stream().limit(1))
+                        .map(FlowSample::from)
+                        .min(Comparator.naturalOrder())
+                        .orElse(Instant.EPOCH);
+        return jdbc.list(
+                BOTH,
+                parameters ->
+                        parameters
+                                .uuids(restarted)
+                                .instant(since)
+                                .uuids(restarted)
+                                .instant(since)
+                                .uuids(flows.keySet().stream().map(AgentId::uuid).toList()),
+                Found::new);
     }
 
-    private Map<AgentId, List<PlannedRestarts.Period>> periods(String sql, Jdbc.Binder binder) {
-        return jdbc
-                .list(
-                        sql,
-                        binder,
-                        row ->
-                                Map.entry(
-                                        new AgentId(row.uuid("agent_id")),
-                                        new PlannedRestarts.Period(
-                                                row.instant("since"),
-                                                row.instant("until"),
-                                                row.bool("is_temporary"))))
-                .stream()
-                .collect(groupingBy(Map.Entry::getKey, mapping(Map.Entry::getValue, toList())));
+    private static Map<AgentId, List<PlannedRestarts.Period>> periods(
+            List<Found> found, boolean ofCommands) {
+        return found.stream()
+                .filter(each -> each.isCommand() == ofCommands)
+                .collect(groupingBy(Found::agent, mapping(Found::period, toList())));
     }
 }
