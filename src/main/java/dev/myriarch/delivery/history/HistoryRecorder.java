@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -117,6 +118,7 @@ public final class HistoryRecorder {
         private final Map<String, String> fingerprints = observer.store().fingerprints();
         private final boolean areChangesStopped = observer.surroundings().get().readOnly();
         private final Map<String, CommitLog> logs = new HashMap<>();
+        private final Map<Set<String>, Map<String, HistoryStore.Sync>> knownSyncs = new HashMap<>();
         private final Snapshot active;
         private final AssignmentHistory assignments;
         private final AssignmentHistory withPromotions;
@@ -141,6 +143,11 @@ public final class HistoryRecorder {
                             this::logSince,
                             sources.commits(),
                             now);
+        }
+
+        /** Fleets that got the same commits ask for the same revisions. */
+        private Map<String, HistoryStore.Sync> syncsOf(Set<String> named) {
+            return knownSyncs.computeIfAbsent(named, observer.store()::syncs);
         }
 
         private CommitLog logSince(String revision) {
@@ -236,23 +243,18 @@ public final class HistoryRecorder {
             FleetFacts.Followed followed = followed(own, promotion);
             List<String> named = named(own, followed, promotion);
             Map<String, HistoryStore.Sync> syncs =
-                    observer.store()
-                            .syncs(
-                                    Stream.of(
-                                                    named.stream(),
-                                                    Stream.of(active.revision()),
-                                                    rollouts.stream().map(FleetFacts::revisionOf),
-                                                    own.openMarks().stream()
-                                                            .flatMap(each ->
-                                                                    Stream.concat(
-                                                                            Stream.of(
-                                                                                    each
-                                                                                            .revision()),
-                                                                            each
-                                                                                    .lastGood()
-                                                                                    .stream())))
-                                            .flatMap(each -> each)
-                                            .collect(Collectors.toSet()));
+                    syncsOf(
+                            Stream.of(
+                                            named.stream(),
+                                            Stream.of(active.revision()),
+                                            rollouts.stream().map(FleetFacts::revisionOf),
+                                            own.openMarks().stream()
+                                                    .flatMap(each ->
+                                                            Stream.concat(
+                                                                    Stream.of(each.revision()),
+                                                                    each.lastGood().stream())))
+                                    .flatMap(each -> each)
+                                    .collect(Collectors.toSet()));
             FleetHistory known =
                     before.or(() ->
                                     Stream.of(HistoryIntake.names(own))

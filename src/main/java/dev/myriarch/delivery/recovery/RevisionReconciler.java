@@ -237,13 +237,27 @@ public final class RevisionReconciler {
         Predicate<FleetRevisions> exists = each -> active.fleet(each.fleet()).isPresent();
         Predicate<FleetRevisions> isPinned =
                 each -> each.pin().filter(pin -> !pin.releases(active.revision())).isPresent();
-        List<FleetRevisions> behind =
+        List<FleetRevisions> unsettled =
                 fleets.values().stream()
                         .filter(exists.and(isPinned.negate()))
                         .filter(each -> !active.revisionOf(each.fleet()).isEmpty())
                         .filter(each -> !each.isSettled(active.revisionOf(each.fleet())))
-                        // An unfinished change does not become good because its agents have left.
-                        .filter(each -> !each.endsUnfinished() || store.hasMembers(each.fleet()))
+                        .toList();
+        // One query for all leaves out the fleets whose rollout is under way.
+        Set<String> maySettle =
+                Set.copyOf(
+                        store.settled(
+                                unsettled.stream()
+                                        .filter(FleetRevisions::endsUnfinished)
+                                        .toList()));
+        Predicate<FleetRevisions> mayChange =
+                each -> maySettle.contains(each.fleet()) || !each.withheld().isEmpty();
+        // An unfinished change does not become good because its agents have left.
+        List<FleetRevisions> behind =
+                unsettled.stream()
+                        .filter(each ->
+                                !each.endsUnfinished()
+                                        || (mayChange.test(each) && store.hasMembers(each.fleet())))
                         .toList();
         compared.keySet().retainAll(fleets.keySet());
         Set<String> settled = Set.copyOf(store.settled(behind));

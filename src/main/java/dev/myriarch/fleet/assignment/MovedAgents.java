@@ -152,7 +152,7 @@ public final class MovedAgents {
     public boolean isAnyAmong(
             Snapshot active, String fleet, Map<AgentId, ConfigHash> previous, boolean isUnderWay) {
         AssignmentHistory history = revisions.before(active).readingOnce();
-        FleetRevisions own = history.of(fleet);
+        FleetRevisions own = revisions.of(active, fleet);
         Set<String> names = new HashSet<>(Set.of(fleet));
         own.entries().forEach(each -> names.add(each.declaredAs()));
         Map<AgentId, ConfigOrigin> origins = revisions.store().configuredElsewhere(fleet, names);

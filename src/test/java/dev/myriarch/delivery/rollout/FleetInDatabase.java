@@ -323,9 +323,13 @@ public final class FleetInDatabase implements AutoCloseable {
 
     /** For reverts and restarts. */
     public FleetContext fleetContext() {
+        return fleetContext(revisions);
+    }
+
+    public FleetContext fleetContext(RevisionCache cache) {
         return new FleetContext(
-                revisions,
-                new FleetRenderer(agents, revisions),
+                cache,
+                new FleetRenderer(agents, cache),
                 new RevertStorePg(database()),
                 rollouts(),
                 new RequestedRollouts(runner, new RolloutViewsPg(database()), clock),

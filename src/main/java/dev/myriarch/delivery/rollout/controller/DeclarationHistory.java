@@ -55,7 +55,7 @@ public final class DeclarationHistory {
             Predicate<FleetRevisions.Entry> isEarlier) {
         this.sources = sources;
         history = sources.revisions().before(active).readingOnce();
-        own = history.of(fleet);
+        own = sources.revisions().of(active, fleet);
         earlier =
                 own.entries().reversed().stream()
                         .filter(isEarlier)
@@ -64,7 +64,7 @@ public final class DeclarationHistory {
         upstream =
                 active.fleet(fleet).flatMap(each -> each.updates().after()).stream()
                         .flatMap(after -> after.fleets().stream())
-                        .map(name -> revisionsOf(history.of(name)))
+                        .map(name -> revisionsOf(sources.revisions().of(active, name)))
                         .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.recovery.RevisionReconciler;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.assignment.TestRevisions;
@@ -43,6 +44,12 @@ class PlanCostPgTest {
         try (FleetInDatabase server = new FleetInDatabase("")) {
             startRollouts(server, fleets);
             var database = new WatchedDatabase(server.database());
+            var revisions =
+                    new RevisionReconciler(
+                            server.fleetContext(TestRevisions.cache(database, server.clock())),
+                            (_, _) -> false,
+                            _ -> {});
+            assertThat(revisions.record(server.snapshot().current().orElseThrow())).isTrue();
             server.replica(database).plan();
             return database.takeStatements();
         }
