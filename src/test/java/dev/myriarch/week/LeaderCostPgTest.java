@@ -48,9 +48,9 @@ class LeaderCostPgTest {
         assertThat(atRest(directory, RESTING).minus(few.rest()).statements())
                 .as("further statements at rest")
                 .isLessThan(RESTING / 2);
-        assertThat(commit.statements()).as("statements of a rollout").isBetween(1L, 800L);
+        assertThat(commit.statements()).as("statements of a rollout").isBetween(1L, 580L);
         assertThat(commit.plans()).as("plans of a rollout").isLessThan(15);
-        assertThat(watch.statements()).as("statements of two rounds after it").isBetween(1L, 26L);
+        assertThat(watch.statements()).as("statements of two rounds after it").isBetween(1L, 20L);
     }
 
     private static Cost atRest(Path directory, int count) {

@@ -229,7 +229,8 @@ public final class AnalysisRounds {
                     result.analysis(),
                     result.waves(),
                     result.targets(),
-                    soaking.contains(rollout.id()));
+                    soaking.contains(rollout.id()),
+                    Optional.of(rollout));
         } finally {
             Instant next = Collections.max(List.of(now.plus(settings.interval()), clock.instant()));
             idle.put(

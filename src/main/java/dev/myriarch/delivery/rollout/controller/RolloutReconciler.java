@@ -1,11 +1,14 @@
 package dev.myriarch.delivery.rollout.controller;
 
 import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.decision.Decision;
+import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.decision.RolloutView.Surroundings;
@@ -281,7 +284,37 @@ final class RolloutReconciler {
         Instant now = clock.instant();
         Decision decision = RolloutDecider.decide(view, new EngineEvent.Tick(), now);
         boolean isLast =
-                write.test(decision) && decision.wakeAt().filter(at -> !at.isAfter(now)).isEmpty();
+                write.test(withoutWakeTime(view, decision))
+                        && decision.wakeAt().filter(at -> !at.isAfter(now)).isEmpty();
         return isLast ? Optional.of(decision) : Optional.empty();
+    }
+
+    /**
+     * Drops the write of a tick that only requests or awaits a round of the analysis. {@link
+     * #quiet} has the time to wake up, and a new leader checks every rollout. The stored time only
+     * tells the fleet's history that a wait may have changed, and every round moves it. The round
+     * checks that it is still due, so its request needs no compare-and-set.
+     */
+    private static Decision withoutWakeTime(RolloutView view, Decision decision) {
+        Rollout rollout = view.rollout();
+        Rollout.State state = rollout.state();
+        var wake =
+                new RolloutChange.SetProgress(
+                        state.status(),
+                        state.currentWave(),
+                        decision.wakeAt(),
+                        rollout.annotations());
+        boolean isBetweenRounds =
+                view.checksDataFlow()
+                        && state.status() != RolloutStatus.ROLLING_BACK
+                        && decision.changes().size() == 1
+                        && decision.rolloutChanges().toList().equals(List.of(wake))
+                        && decision.effects().stream()
+                                .allMatch(each ->
+                                        each instanceof Effect.AskCheck ask
+                                                && ask.check().equals(Analysis.NAME));
+        return isBetweenRounds
+                ? new Decision(List.of(), decision.effects(), decision.wakeAt(), decision.reason())
+                : decision;
     }
 }

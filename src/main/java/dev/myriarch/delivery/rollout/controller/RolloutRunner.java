@@ -628,12 +628,33 @@ public final class RolloutRunner {
 
     /** What came back for a check. Repeating the call changes nothing. */
     public void answered(RolloutId id, EngineEvent.CheckEvent event) {
-        if (event instanceof EngineEvent.Analyzed) {
-            reconciler.runExclusively(
-                    () -> decideAbout(id, event.agents(), event, reconciler::wroteOutsideTick));
+        if (event instanceof EngineEvent.Analyzed round) {
+            reconciler.runExclusively(() -> {
+                if (!storeWithoutReading(round)) {
+                    decideAbout(id, event.agents(), event, reconciler::wroteOutsideTick);
+                }
+            });
         } else {
             decideAbout(id, event.agents(), event);
         }
+    }
+
+    /**
+     * Most rounds have no result for a target, so the decision needs only the rollout that they
+     * have read. False for other rounds, and if the compare-and-set finds that the rollout was
+     * written since.
+     */
+    private boolean storeWithoutReading(EngineEvent.Analyzed round) {
+        if (round.read().isEmpty() || !round.targets().isEmpty()) {
+            return false;
+        }
+        RolloutView view = RolloutView.of(round.read().get(), List.of(), surroundings.get());
+        Decision decision = RolloutDecider.decide(view, round, clock.instant());
+        boolean written = write(decision, SYSTEM);
+        if (written) {
+            reconciler.wroteOutsideTick(view, decision);
+        }
+        return written;
     }
 
     private void decideAbout(RolloutId id, List<AgentId> agents, EngineEvent event) {

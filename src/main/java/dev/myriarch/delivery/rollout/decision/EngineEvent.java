@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.decision;
 import dev.myriarch.delivery.rollout.CheckReply;
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.Person;
+import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
@@ -147,13 +148,15 @@ public sealed interface EngineEvent {
      * @param waves the summaries of waves, by their index
      * @param targets those with a new result; the decision's view must have them
      * @param isSoaking another fleet waits for the completed rollout, so its watch has no end yet
+     * @param read the rollout as the round has read it
      */
     record Analyzed(
             Instant due,
             Analysis analysis,
             Map<Integer, WaveFlow> waves,
             List<TargetFlow> targets,
-            boolean isSoaking)
+            boolean isSoaking,
+            Optional<Rollout> read)
             implements CheckEvent {
 
         public Analyzed {

@@ -198,7 +198,8 @@ final class AnalysisLab {
     /** The next round must not depend on anything that the stored form leaves out. */
     private static EngineEvent.Analyzed asStored(EngineEvent.Analyzed round) {
         Analysis stored = AnalysisJson.read(StoredText.json(AnalysisJson.write(round.analysis())));
-        return new EngineEvent.Analyzed(round.due(), stored, round.waves(), round.targets(), false);
+        return new EngineEvent.Analyzed(
+                round.due(), stored, round.waves(), round.targets(), false, Optional.empty());
     }
 
     /** A round calls only {@link RolloutStore#find}. */

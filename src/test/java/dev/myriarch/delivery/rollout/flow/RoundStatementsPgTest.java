@@ -5,7 +5,10 @@ import static dev.myriarch.delivery.rollout.flow.ReportingFleet.ON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.FleetInDatabase;
+import dev.myriarch.delivery.rollout.OperatorAction;
+import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.controller.RolloutRunner;
 import dev.myriarch.delivery.rollout.decision.Effect;
 import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.testing.WatchedDatabase;
@@ -88,6 +91,42 @@ final class RoundStatementsPgTest {
         assertThat(watched.takeStatements()).hasSize(1);
     }
 
+    @Test
+    void storesTheRoundWithoutReadingTheRolloutAgain() {
+        assertThat(storeRound()).startsWith("BEGIN");
+    }
+
+    @Test
+    void storesTheRoundAndKeepsAPauseThatCameAfterTheRead() {
+        Instant due = due();
+        watched.setBefore(_ -> {
+            watched.setBefore(_ -> {});
+            fleet.act(OperatorAction.PAUSE);
+        });
+
+        assertThat(storeRound()).filteredOn("BEGIN"::equals).hasSize(2);
+
+        assertThat(due()).isEqualTo(due.plusSeconds(1));
+        assertThat(fleet.rollout().state().status()).isEqualTo(RolloutStatus.PAUSED);
+    }
+
+    @Test
+    void ticksAwaitAndRequestTheNextRoundWithoutAWrite() {
+        RolloutRunner leader = fleet.database.replica(watched);
+        storeRound();
+        fleet.database.takeRounds();
+
+        leader.tick();
+        assertThat(leader.nextTick()).contains(due());
+        fleet.database.clock().advance(Duration.between(fleet.database.clock().instant(), due()));
+        leader.tick();
+
+        assertThat(fleet.database.takeRounds())
+                .extracting(Effect.AskCheck::due)
+                .containsExactly(due());
+        assertThat(watched.takeStatements()).isNotEmpty().doesNotContain("BEGIN");
+    }
+
     private Instant due() {
         return fleet.rollout().analysis().orElseThrow().schedule().nextAt();
     }
@@ -97,7 +136,9 @@ final class RoundStatementsPgTest {
         Instant due = due();
         Analysis next =
                 fleet.rollout().analysis().orElseThrow().dueNoEarlierThan(due.plusSeconds(1));
-        var round = new EngineEvent.Analyzed(due, next, Map.of(0, FLOW), List.of(), false);
+        var round =
+                new EngineEvent.Analyzed(
+                        due, next, Map.of(0, FLOW), List.of(), false, Optional.of(fleet.rollout()));
         fleet.database.replica(watched).answered(fleet.rollout().id(), round);
         return watched.takeStatements();
     }

@@ -545,7 +545,8 @@ enum PlantedMistake implements Mind {
                                                     TargetFlow.Verdict.PASS,
                                                     each.summary()))
                                     .toList(),
-                            round.isSoaking())
+                            round.isSoaking(),
+                            round.read())
                     : real;
         }
     },
