@@ -32,6 +32,12 @@ public interface RolloutStore {
     /** Every live rollout, the oldest first. */
     List<Rollout> live();
 
+    /**
+     * As {@link #live()}, without what no list shows and is most of a rollout's size: the waves'
+     * data flow, and what the analysis has proven or not checked. Never decide on the result.
+     */
+    List<Rollout> liveBriefly();
+
     /** The live rollouts of one fleet, in the order of their kinds. */
     List<Rollout> live(String fleet);
 
@@ -94,6 +100,9 @@ public interface RolloutStore {
     List<OperatorPause> openPauses(String fleet, RolloutKind kind);
 
     RolloutPage list(RolloutQuery query);
+
+    /** Leaves out the same as {@link #liveBriefly}. */
+    RolloutPage listBriefly(RolloutQuery query);
 
     /** The latest rollouts of these kinds in one fleet, the latest first. */
     List<Rollout> newest(String fleet, List<RolloutKind> kinds, int limit);

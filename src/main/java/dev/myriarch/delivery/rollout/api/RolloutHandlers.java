@@ -145,7 +145,7 @@ public final class RolloutHandlers {
         Query query = request.required(Query.class);
         RolloutPage page =
                 RolloutQueries.rollouts(query, request.required(Principal.class).fleets())
-                        .map(rollouts::list)
+                        .map(rollouts::listBriefly)
                         .orElseGet(() -> new RolloutPage(List.of(), 0));
         return ApiResponse.json(
                 new RolloutPageDto(
@@ -192,7 +192,7 @@ public final class RolloutHandlers {
     }
 
     private List<RolloutSummaryDto> readLive(FleetScope scope) {
-        return summaries(rollouts.live(), scope);
+        return summaries(rollouts.liveBriefly(), scope);
     }
 
     /** Every completed rollout with an open regression, the oldest first. */

@@ -16,11 +16,13 @@ import dev.myriarch.delivery.rollout.WaveStatus;
 import dev.myriarch.delivery.rollout.check.AnalysisJson;
 import dev.myriarch.delivery.rollout.flow.FlowJson;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.db.Row;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.json.JsonObject;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -29,6 +31,19 @@ final class RolloutRows {
     private RolloutRows() {}
 
     static Rollout rollout(Row row) {
+        return rollout(row, mapping(row, "policy"));
+    }
+
+    /** For one statement. Parses each policy once, because the rollouts of a commit share few. */
+    static Jdbc.RowMapper<Rollout> rollouts() {
+        Map<String, Value.Mapping> policies = new HashMap<>();
+        return row ->
+                rollout(
+                        row,
+                        policies.computeIfAbsent(row.text("policy"), _ -> mapping(row, "policy")));
+    }
+
+    private static Rollout rollout(Row row, Value.Mapping policy) {
         return new Rollout(
                 new RolloutId(row.uuid("id")),
                 new Rollout.Change(
@@ -42,7 +57,7 @@ final class RolloutRows {
                         row.text("created_by"),
                         row.text("request_reason"),
                         row.instant("created_at")),
-                mapping(row, "policy"),
+                policy,
                 mapping(row, "annotations"),
                 new Rollout.State(
                         RolloutStatus.of(row.text("status")),

@@ -2,25 +2,13 @@ package dev.myriarch.delivery.rollout.pg;
 
 /** The statements about rollouts and their waves. */
 final class RolloutSql {
-    /** Of a rollout {@code r}, as JSON, so that one statement reads all of a rollout. */
-    private static final String WAVES =
-            """
-            SELECT json_agg(w ORDER BY wave) FROM (
-              SELECT wave, name, require_approval, status, approved_by, approved_at,
-                acknowledged_failures, started_at, finished_at, checks, data_flow,
-                (SELECT json_agg(c) FROM (SELECT status, targets, unhealthy_before FROM rollout_counts
-                  WHERE rollout_id = own.rollout_id AND wave = own.wave AND targets > 0) c) AS counts
-              FROM rollout_waves own WHERE rollout_id = r.id) w
-            """;
+    private static final String COLUMNS = columns("r.analysis", "data_flow");
 
-    private static final String COLUMNS =
-            """
-            r.id, %s AS kind, %s AS fleet, r.from_ref, r.to_ref, r.origin, r.created_by, r.request_reason,
-            r.policy::text AS policy, r.annotations::text AS annotations, r.status,
-            r.status_reason, r.current_wave, r.wake_at, r.created_at, r.started_at, r.finished_at,
-            r.updated_at, r.purpose, r.analysis::text AS analysis, COALESCE((%s)::text, '[]') AS waves\
-            """
-                    .formatted(StoredKey.KIND, StoredKey.FLEET, WAVES);
+    /** A rollout of release 6ad05f5a has no analysis, and its findings are in its waves. */
+    private static final String BRIEF_COLUMNS =
+            columns(
+                    "(r.analysis - '{proven,notChecked}'::text[])",
+                    "CASE WHEN r.analysis IS NULL THEN data_flow END");
 
     private static final String LIVE =
             """
@@ -59,8 +47,12 @@ final class RolloutSql {
     static final String LIVE_OF_FLEET =
             "SELECT " + COLUMNS + " FROM rollouts r WHERE r.fleet = ANY (?) AND " + LIVE;
 
-    static final String ALL_LIVE =
-            "SELECT " + COLUMNS + " FROM rollouts r WHERE " + LIVE + " ORDER BY r.created_at, r.id";
+    private static final String FROM_LIVE =
+            " FROM rollouts r WHERE " + LIVE + " ORDER BY r.created_at, r.id";
+
+    static final String ALL_LIVE = "SELECT " + COLUMNS + FROM_LIVE;
+
+    static final String ALL_LIVE_BRIEFLY = "SELECT " + BRIEF_COLUMNS + FROM_LIVE;
 
     private static final String IS_REGRESSED =
             """
@@ -94,13 +86,15 @@ final class RolloutSql {
             """;
 
     /** Waves are read only for the rollouts of the page. */
-    static final String LIST =
-            "SELECT "
-                    + COLUMNS
-                    + " FROM (SELECT * FROM rollouts r WHERE "
+    private static final String FROM_PAGE =
+            " FROM (SELECT * FROM rollouts r WHERE "
                     + FILTER
                     + AFTER
                     + " ORDER BY r.created_at DESC, r.id DESC LIMIT ? OFFSET ?) r ORDER BY r.created_at DESC, r.id DESC";
+
+    static final String LIST = "SELECT " + COLUMNS + FROM_PAGE;
+
+    static final String LIST_BRIEFLY = "SELECT " + BRIEF_COLUMNS + FROM_PAGE;
 
     /** The subqueries hide the values, so that PostgreSQL keeps one plan. */
     static final String NEWEST =
@@ -203,4 +197,20 @@ final class RolloutSql {
             """;
 
     private RolloutSql() {}
+
+    /** Of a rollout {@code r}. Its waves are JSON, so that one statement reads all of it. */
+    private static String columns(String analysis, String dataFlow) {
+        return """
+        r.id, %s AS kind, %s AS fleet, r.from_ref, r.to_ref, r.origin, r.created_by, r.request_reason,
+        r.policy::text AS policy, r.annotations::text AS annotations, r.status,
+        r.status_reason, r.current_wave, r.wake_at, r.created_at, r.started_at, r.finished_at,
+        r.updated_at, r.purpose, %s::text AS analysis, COALESCE((SELECT json_agg(w ORDER BY wave) FROM (
+          SELECT wave, name, require_approval, status, approved_by, approved_at,
+            acknowledged_failures, started_at, finished_at, checks, %s AS data_flow,
+            (SELECT json_agg(c) FROM (SELECT status, targets, unhealthy_before FROM rollout_counts
+              WHERE rollout_id = own.rollout_id AND wave = own.wave AND targets > 0) c) AS counts
+          FROM rollout_waves own WHERE rollout_id = r.id) w)::text, '[]') AS waves\
+        """
+                .formatted(StoredKey.KIND, StoredKey.FLEET, analysis, dataFlow);
+    }
 }

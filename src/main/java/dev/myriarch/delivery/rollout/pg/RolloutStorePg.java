@@ -97,7 +97,12 @@ public final class RolloutStorePg implements RolloutStore {
 
     @Override
     public List<Rollout> live() {
-        return database.list(RolloutSql.ALL_LIVE, Jdbc.Binder.NONE, RolloutRows::rollout);
+        return database.list(RolloutSql.ALL_LIVE, Jdbc.Binder.NONE, RolloutRows.rollouts());
+    }
+
+    @Override
+    public List<Rollout> liveBriefly() {
+        return database.list(RolloutSql.ALL_LIVE_BRIEFLY, Jdbc.Binder.NONE, RolloutRows.rollouts());
     }
 
     @Override
@@ -188,9 +193,18 @@ public final class RolloutStorePg implements RolloutStore {
 
     @Override
     public RolloutPage list(RolloutQuery query) {
+        return page(RolloutSql.LIST, query);
+    }
+
+    @Override
+    public RolloutPage listBriefly(RolloutQuery query) {
+        return page(RolloutSql.LIST_BRIEFLY, query);
+    }
+
+    private RolloutPage page(String sql, RolloutQuery query) {
         List<Rollout> items =
                 database.list(
-                        RolloutSql.LIST,
+                        sql,
                         parameters -> {
                             bind(query, parameters);
                             parameters
@@ -199,7 +213,7 @@ public final class RolloutStorePg implements RolloutStore {
                                     .integer(query.limit())
                                     .integer(query.offset());
                         },
-                        RolloutRows::rollout);
+                        RolloutRows.rollouts());
         return new RolloutPage(
                 items, total(RolloutSql.COUNT, parameters -> bind(query, parameters)));
     }
