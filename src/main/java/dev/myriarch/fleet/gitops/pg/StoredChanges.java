@@ -129,15 +129,19 @@ final class StoredChanges {
             return FleetEffects.ofKeys(commit.texts("objects"), FleetEffects.CONTENT);
         }
         Map<String, Set<Part>> parts = new HashMap<>();
+        // A commit to a shared blueprint has the same parts in every fleet.
+        Map<Value, Set<Part>> decoded = new HashMap<>();
         commit.object("fleets")
                 .entries()
                 .forEach((fleet, names) ->
-                        parts.put(
-                                fleet,
-                                Arrays.stream(Part.values())
-                                        .filter(part -> names.textsOrEmpty().contains(part.name()))
-                                        .collect(Collectors.toUnmodifiableSet())));
+                        parts.put(fleet, decoded.computeIfAbsent(names, StoredChanges::parts)));
         return new FleetEffects(parts, commit.textMap("formerNames"));
+    }
+
+    private static Set<Part> parts(Value names) {
+        return Arrays.stream(Part.values())
+                .filter(part -> names.textsOrEmpty().contains(part.name()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static CommitChange.Diff diff(JsonObject diff) {
