@@ -114,7 +114,8 @@ final class JsonWriter {
             }
             position += length;
         }
-        out.append(text, written, text.length()).append('"');
+        // A whole string is copied in bulk, but a range of it character by character.
+        out.append(text.substring(written)).append('"');
     }
 
     private static boolean isPlain(char c) {
