@@ -29,7 +29,7 @@ final class ApiPoolQuotaFilter implements ApiFilter {
                             type, length, out -> write(() -> body.write(out)), headers);
             case ApiResponse.EventStream(var body, var headers) ->
                     new ApiResponse.EventStream(events -> write(() -> body.write(events)), headers);
-            case ApiResponse.Bytes _, ApiResponse.Content _ -> answer;
+            case ApiResponse.Bytes _, ApiResponse.Document _, ApiResponse.Content _ -> answer;
         };
     }
 

@@ -77,6 +77,11 @@ final class KnownSecretsFilter implements ApiFilter {
 
     private static ApiResponse redact(ApiResponse response, KnownSecrets known) {
         return switch (response) {
+            case ApiResponse.Document(int status, Value body, var headers) ->
+                    hasSecret(body, known)
+                            ? new ApiResponse.Document(
+                                    status, known.removeFromFields(body), headers)
+                            : response;
             case ApiResponse.Bytes(int status, String type, byte[] body, var headers)
                     when isText(type) ->
                     new ApiResponse.Bytes(
@@ -99,6 +104,22 @@ final class KnownSecretsFilter implements ApiFilter {
                     ApiResponse.Content _ ->
                     response;
         };
+    }
+
+    /** Few responses have one, and redacting copies the whole tree. */
+    private static boolean hasSecret(Value value, KnownSecrets known) {
+        if (value instanceof Value.Text(String text)) {
+            return !known.removeFrom(text).equals(text);
+        }
+        for (Value child :
+                value instanceof Value.Mapping(var entries)
+                        ? entries.values()
+                        : value.elementsOrEmpty()) {
+            if (hasSecret(child, known)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isText(String type) {

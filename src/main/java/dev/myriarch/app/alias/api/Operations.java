@@ -4,21 +4,14 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.http.rest.ApiRequest;
 import dev.myriarch.lib.http.rest.ApiResponse;
 import dev.myriarch.lib.http.rest.RouteAliases;
-import dev.myriarch.lib.json.Json;
-import dev.myriarch.lib.json.JsonLimits;
 import dev.myriarch.platform.gen.Operation;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Calls current operations on behalf of one request. Confined to the thread of the exchange. */
 record Operations(ApiRequest request, RouteAliases.Dispatcher dispatcher) {
-    /** The bodies are the server's own, and their operations limit them. */
-    private static final JsonLimits UNLIMITED =
-            new JsonLimits(Integer.MAX_VALUE, 1_000, Integer.MAX_VALUE, 1_000);
-
     /** Converts a response body. */
     @FunctionalInterface
     interface Conversion {
@@ -33,8 +26,8 @@ record Operations(ApiRequest request, RouteAliases.Dispatcher dispatcher) {
     /** The body of an operation that changes nothing. */
     Value fetch(Operation operation, Map<String, List<String>> query) throws IOException {
         if (dispatcher.fetch(operation.operationId(), () -> query)
-                instanceof ApiResponse.Bytes bytes) {
-            return Json.read(bytes.body(), UNLIMITED);
+                instanceof ApiResponse.Document document) {
+            return document.body();
         }
         throw new IllegalStateException(operation.operationId() + " returned no JSON");
     }
@@ -51,12 +44,9 @@ record Operations(ApiRequest request, RouteAliases.Dispatcher dispatcher) {
      * valid, because the new body follows from the same data.
      */
     static ApiResponse withBody(ApiResponse response, Conversion conversion) throws IOException {
-        if (response instanceof ApiResponse.Bytes(int status, String type, byte[] body, var headers)
-                && status == 200
-                && type.equals("application/json")) {
-            Value converted = conversion.apply(Json.read(body, UNLIMITED));
-            return new ApiResponse.Bytes(
-                    status, type, Json.write(converted).getBytes(StandardCharsets.UTF_8), headers);
+        if (response instanceof ApiResponse.Document(int status, Value body, var headers)
+                && status == 200) {
+            return new ApiResponse.Document(status, conversion.apply(body), headers);
         }
         return response;
     }

@@ -22,6 +22,24 @@ public sealed interface ApiResponse {
         }
     }
 
+    /**
+     * A JSON body. The router serializes it last, so that filters and aliases need not parse it.
+     */
+    record Document(int status, Value body, Map<String, String> headers) implements ApiResponse {
+        public Document {
+            headers = Map.copyOf(headers);
+        }
+
+        @Override
+        public Bytes serialized() {
+            return new Bytes(
+                    status,
+                    "application/json",
+                    Json.write(body).getBytes(StandardCharsets.UTF_8),
+                    headers);
+        }
+    }
+
     /** A server-sent event stream; the body runs on the thread of the exchange until it returns. */
     record EventStream(EventStreamBody body, Map<String, String> headers) implements ApiResponse {
         public EventStream {
@@ -87,15 +105,16 @@ public sealed interface ApiResponse {
     }
 
     static ApiResponse json(int status, Value value) {
-        return new Bytes(
-                status,
-                "application/json",
-                Json.write(value).getBytes(StandardCharsets.UTF_8),
-                Map.of());
+        return new Document(status, value, Map.of());
     }
 
     static ApiResponse text(String contentType, String text) {
         return new Bytes(200, contentType, text.getBytes(StandardCharsets.UTF_8), Map.of());
+    }
+
+    /** A {@link Document} as {@link Bytes}; any other response as it is. */
+    default ApiResponse serialized() {
+        return this;
     }
 
     /** This answer with one more cookie, written as the value of Set-Cookie. */
@@ -110,6 +129,7 @@ public sealed interface ApiResponse {
         all.put(name, value);
         return switch (this) {
             case Bytes bytes -> new Bytes(bytes.status(), bytes.contentType(), bytes.body(), all);
+            case Document document -> new Document(document.status(), document.body(), all);
             case EventStream stream -> new EventStream(stream.body(), all);
             case Content content ->
                     new Content(content.source(), content.contentType(), content.etag(), all);

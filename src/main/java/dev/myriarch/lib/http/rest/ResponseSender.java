@@ -24,6 +24,7 @@ final class ResponseSender {
         exchange.getResponseHeaders().set("Content-Security-Policy", NOTHING_LOADS);
         switch (response) {
             case ApiResponse.Bytes bytes -> sendBytes(exchange, bytes);
+            case ApiResponse.Document document -> sendBytes(exchange, document.serialized());
             case ApiResponse.EventStream stream -> sendEvents(exchange, stream);
             case ApiResponse.Content content -> sendContent(exchange, content);
             case ApiResponse.Stream stream -> sendStream(exchange, stream);

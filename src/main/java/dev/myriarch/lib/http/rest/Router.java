@@ -114,7 +114,7 @@ public final class Router implements HttpHandler {
 
     private ApiResponse respond(HttpExchange exchange, RequestInfo info) throws IOException {
         try {
-            return route(exchange, info);
+            return route(exchange, info).serialized();
         } catch (ProblemException problem) {
             ApiResponse answer =
                     ProblemDocuments.response(

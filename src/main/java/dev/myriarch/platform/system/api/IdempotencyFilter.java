@@ -93,7 +93,7 @@ public final class IdempotencyFilter implements ApiFilter {
             throws IOException {
         Optional<ApiResponse.Bytes> answer = Optional.empty();
         try {
-            ApiResponse given = next.handle(request);
+            ApiResponse given = next.handle(request).serialized();
             answer =
                     Optional.of(given)
                             .filter(ApiResponse.Bytes.class::isInstance)

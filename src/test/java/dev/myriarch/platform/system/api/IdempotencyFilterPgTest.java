@@ -78,7 +78,7 @@ class IdempotencyFilterPgTest {
 
     private ApiResponse.Bytes ask(IdempotencyFilter replica, ApiRequest request)
             throws IOException {
-        return (ApiResponse.Bytes) replica.filter(request, this::act);
+        return (ApiResponse.Bytes) replica.filter(request, this::act).serialized();
     }
 
     private static String text(ApiResponse.Bytes answer) {

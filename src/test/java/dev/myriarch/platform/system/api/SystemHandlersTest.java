@@ -214,7 +214,7 @@ final class SystemHandlersTest {
                                 operation.permission()));
         request.attribute(
                 Principal.class, new Principal("user:1", "Alice", Rights.everywhere(Role.VIEWER)));
-        ApiResponse response = handler.handle(request);
+        ApiResponse response = handler.handle(request).serialized();
         assertThat(response).isInstanceOf(ApiResponse.Bytes.class);
         return new String(((ApiResponse.Bytes) response).body(), StandardCharsets.UTF_8);
     }
