@@ -149,7 +149,8 @@ final class AgentCause {
         return switch (cause) {
             case AGENT -> ": disconnected cleanly";
             case NETWORK -> ": connection lost";
-            case REPLICA_STOPPED -> ": its server replica was stopped or rebalanced";
+            // Released tables have this text, so only the agent's event names rebalancing.
+            case REPLICA_STOPPED -> ": its server replica was stopped";
             case REPLICA_LOST -> ": its server replica was lost";
         };
     }
