@@ -8,12 +8,13 @@ import java.util.UUID;
 /** Finds the agents whose reconnect disturbs nothing, and where they went. Thread-safe. */
 public final class MovableAgentsPg {
     /**
-     * A rollout protects its whole fleet, because it compares canaries with the other agents. The
-     * order is random, because agents that enrolled together tend to share a route.
+     * A rollout protects its whole fleet, because it compares canaries with the other agents. A
+     * host rollout stores its fleet as {@code FLEET/PACKAGE}. The order is random, because agents
+     * that enrolled together tend to share a route.
      */
     private static final String MOVABLE =
             """
-            WITH live AS (SELECT fleet, kind FROM rollouts WHERE status IN (
+            WITH live AS (SELECT split_part(fleet, '/', 1) AS fleet, kind FROM rollouts WHERE status IN (
               'pending', 'running', 'waiting_approval', 'paused', 'failed', 'rolling_back'))
             SELECT id FROM agents
             WHERE online AND replica = ? AND config_sync <> 'pending'

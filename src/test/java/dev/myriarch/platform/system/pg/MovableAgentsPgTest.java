@@ -44,6 +44,8 @@ final class MovableAgentsPgTest {
         assertThat(movable("fleet-2", "fleet-3")).containsExactly(5, 10);
         execute("UPDATE rollouts SET kind = 'version'");
         assertThat(movable("fleet-2", "fleet-3")).containsExactly(5);
+        execute("UPDATE rollouts SET fleet = 'fleet-1/supervisor'");
+        assertThat(movable("fleet-2", "fleet-3")).as("a host rollout").containsExactly(5);
 
         execute("UPDATE rollouts SET status = 'completed'");
         execute(
