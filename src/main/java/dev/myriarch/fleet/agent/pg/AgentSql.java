@@ -114,14 +114,15 @@ final class AgentSql {
             WHERE id = ? AND online AND connected_at > ?
             """;
 
+    /** A close by the server never adds a short run, but a long connection resets the count. */
     static final String OFFLINE =
             """
             UPDATE agents SET online = FALSE, disconnected_at = given.at, disconnect_cause = given.cause,
-              disconnect_reason = given.reason, last_seen_at = GREATEST(%s, given.seen),
+              disconnect_reason = given.reason, last_seen_at = GREATEST(%1$s, given.seen),
               updated_at = given.at, resume_connection = given.holder, resume_sequence = given.sequence,
               resume_fingerprint = given.fingerprint,
-              short_runs = CASE WHEN given.cause = 'replica_stopped' THEN short_runs ELSE %s END
-            FROM %s WHERE agents.id = given.id
+              short_runs = CASE WHEN given.cause = 'replica_stopped' THEN LEAST(short_runs, %2$s) ELSE %2$s END
+            FROM %3$s WHERE agents.id = given.id
               AND (online, agents.replica, connection_id) IS NOT DISTINCT FROM (TRUE, given.replica, given.holder)
             RETURNING agents.id
             """

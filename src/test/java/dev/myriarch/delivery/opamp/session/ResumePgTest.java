@@ -80,6 +80,18 @@ class ResumePgTest {
     }
 
     @Test
+    void orderlyCloseOfALongConnectionEndsACrashLoop() throws InterruptedException {
+        assertThat(DATABASE.database().update("UPDATE agents SET short_runs = 5", _ -> {})).isOne();
+        reconnect();
+        assertThat(harness.agent(ID).connection().shortRuns()).isEqualTo(5);
+
+        send(AgentMessages.of(ID, 3));
+        harness.clock.advance(Duration.ofHours(1));
+        reconnect();
+        assertThat(harness.agent(ID).connection().isCrashLooping()).isFalse();
+    }
+
+    @Test
     void crashOfTheCollectorAfterAResumeIsAnEvent() throws InterruptedException {
         reconnect();
         send(
