@@ -54,9 +54,12 @@ final class KeepAliveDrainServerTest {
                     new BufferedReader(
                             new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
             assertThat(in.readLine()).startsWith("HTTP/1.1 200");
-            return in.lines()
-                    .takeWhile(line -> !line.isEmpty())
-                    .anyMatch("Connection: close"::equalsIgnoreCase);
+            boolean announcesClose =
+                    in.lines()
+                            .takeWhile(line -> !line.isEmpty())
+                            .toList()
+                            .contains("Connection: close");
+            return announcesClose && in.read() == -1;
         }
     }
 }
