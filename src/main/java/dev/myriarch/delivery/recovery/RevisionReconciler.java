@@ -243,7 +243,7 @@ public final class RevisionReconciler {
                         .filter(each -> !active.revisionOf(each.fleet()).isEmpty())
                         .filter(each -> !each.isSettled(active.revisionOf(each.fleet())))
                         .toList();
-        // One query for all leaves out the fleets whose rollout is under way.
+        // hasMembers costs a query for each fleet, so first drop those that cannot settle yet.
         Set<String> maySettle =
                 Set.copyOf(
                         store.settled(

@@ -33,8 +33,9 @@ public interface RolloutStore {
     List<Rollout> live();
 
     /**
-     * As {@link #live()}, without what no list shows and is most of a rollout's size: the waves'
-     * data flow, and what the analysis has proven or not checked. Never decide on the result.
+     * As {@link #live()}, for display in lists. It omits the largest fields: the waves' data flow,
+     * and the analysis's {@code proven} and {@code notChecked}. Never pass the result to the
+     * engine, which would store the analysis without them.
      */
     List<Rollout> liveBriefly();
 

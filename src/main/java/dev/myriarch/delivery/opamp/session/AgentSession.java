@@ -148,8 +148,8 @@ public final class AgentSession {
     }
 
     /**
-     * The database may have lost committed reports, as in a failover or a restore. The doubt lasts
-     * until the next request for the full state, which is compared with a fresh read.
+     * The database may have lost committed reports, as in a failover or a restore. The session
+     * reads its agent again, and cannot resume until it has requested and stored the full state.
      */
     public void suspectStore() {
         wantRefresh();

@@ -55,7 +55,10 @@ public final class OpampConversation {
 
     private volatile Optional<AgentSession> latest = Optional.empty();
 
-    /** Read before the first report is redacted, so it covers no secret that a report kept. */
+    /**
+     * The report fingerprint from before the first message. A secret that the server learns later
+     * may be in the stored reports; the fingerprints then differ, and the agent cannot resume.
+     */
     private volatile String fingerprint = "";
 
     private record Refusal(String reason, Instant until) {}

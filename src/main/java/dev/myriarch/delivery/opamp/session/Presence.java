@@ -65,7 +65,7 @@ public final class Presence {
                     : of(DisconnectCause.AGENT);
         }
 
-        /** Has the cause of a drain, because rollouts and cleanup expect the agent back alike. */
+        /** Uses the cause of a drain, so that rollouts and cleanup wait for the agent to return. */
         public static Ending ofRebalancing() {
             return new Ending(
                     DisconnectCause.REPLICA_STOPPED,
@@ -157,7 +157,7 @@ public final class Presence {
             return;
         }
         if (ending.equals(Ending.of(DisconnectCause.REPLICA_STOPPED))) {
-            // A stop affects every agent of the replica, so it is no event of this one.
+            // A drain disconnects all agents of the replica, so it records no event for each.
             boolean _ = wentOffline(session, ending, List.of(), point, now);
             return;
         }

@@ -67,7 +67,7 @@ final class Round {
     /** The result of the last round, with the effects of an undo that this round has accepted. */
     private Analysis withAccepted;
 
-    /** Of the agents that are being judged, which are in the control group too. */
+    /** The reports of the agents that are being judged; the control group reuses them. */
     private ReportPage reports = ReportPage.EMPTY;
 
     private Instant nextBakeEnd = Instant.MAX;

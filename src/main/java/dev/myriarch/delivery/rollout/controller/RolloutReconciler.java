@@ -290,10 +290,11 @@ final class RolloutReconciler {
     }
 
     /**
-     * Drops the write of a tick that only requests or awaits a round of the analysis. {@link
-     * #quiet} has the time to wake up, and a new leader checks every rollout. The stored time only
-     * tells the fleet's history that a wait may have changed, and every round moves it. The round
-     * checks that it is still due, so its request needs no compare-and-set.
+     * Skips the write if a tick of an analyzed rollout would change only {@code wake_at}. No tick
+     * depends on that column: this leader has the time in {@link #quiet}, and a new leader checks
+     * every rollout. The fleet's history refreshes when the column changes, which every round of
+     * the analysis still causes. A requested round checks that it is still due, so the request
+     * needs no compare-and-set.
      */
     private static Decision withoutWakeTime(RolloutView view, Decision decision) {
         Rollout rollout = view.rollout();

@@ -640,9 +640,10 @@ public final class RolloutRunner {
     }
 
     /**
-     * Most rounds have no result for a target, so the decision needs only the rollout that they
-     * have read. False for other rounds, and if the compare-and-set finds that the rollout was
-     * written since.
+     * Stores a round that has no result for a target, without reading its rollout again.
+     *
+     * @return false if the caller must read and decide: the round has such results, or the
+     *     compare-and-set found a later write
      */
     private boolean storeWithoutReading(EngineEvent.Analyzed round) {
         if (round.read().isEmpty() || !round.targets().isEmpty()) {

@@ -41,7 +41,6 @@ import java.util.stream.Collectors;
 
 /** Writes decisions over rollouts, agents, audit log and shared values. Thread-safe. */
 public final class DecisionStorePg implements DecisionStore {
-
     /**
      * Agents repeat their last status. So when the same configuration is retried, a failure counts
      * only after the server has sent the configuration again.
