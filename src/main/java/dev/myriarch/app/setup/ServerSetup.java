@@ -117,7 +117,7 @@ final class ServerSetup {
             return PACKAGED_INSTALLERS.toString();
         }
         dialog.warn(
-                "%s does not exist, so \"Add a host\" may have no installer; see docs/operate/new-hosts.md"
+                "%s does not exist, so \"Add a host\" may have no installer; see docs/reference/installer.md#where-installers-come-from"
                         .formatted(PACKAGED_INSTALLERS));
         return "";
     }
