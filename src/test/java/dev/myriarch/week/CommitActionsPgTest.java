@@ -93,6 +93,20 @@ final class CommitActionsPgTest {
     }
 
     @Test
+    void undoWarnsOfAFleetWithoutAgentsAndRevertsTheOthers() {
+        push(files ->
+                files.put(
+                        "spare",
+                        "{apiVersion: myriarch.dev/v1alpha1, kind: Fleet, metadata: {name: web-staging-spare}, spec: {selector: {matchAttributes: {group: spare}}, blueprint: pay-staging}}"));
+        String bad = run("push pay.queue=v1; wait 8");
+
+        assertThat(myrctl(1, "commit undo %s --reason test", bad))
+                .contains(
+                        "in fleet web-staging-spare, only Git can undo the commit: it has no agents now");
+        run("wait 3; expect pay.queue=v0");
+    }
+
+    @Test
     void productionWaitsForTheUpstreamRevertAndThenExplainsNoSoak() {
         String bad = run("push pay.queue=v1; wait 2");
         String later = run("push pay.batch=v2; wait 2");

@@ -64,7 +64,9 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
         if (to.isEmpty()) {
             return onlyInGit(
                     fleet,
-                    "the server has kept no good revision that lacks it and brings back nothing that was undone");
+                    planner.context().revisions().store().hasMembers(fleet)
+                            ? "the server has kept no good revision that lacks it and brings back nothing that was undone"
+                            : "it has no agents now, but one that joins it gets the commit");
         }
         RevertPlan revert =
                 reverts.plan(
