@@ -226,13 +226,19 @@ final class StepAdditionPlanner {
     }
 
     private void requireFreeName(List<Step> steps) {
-        if (steps.stream().anyMatch(each -> each.name().equals(request.name().text()))
+        boolean isStep = steps.stream().anyMatch(each -> each.name().equals(request.name().text()));
+        if (isStep
                 || StepEntries.processors(request.entry(), request.name()).stream()
                         .anyMatch(outline.keys("processors")::containsKey)) {
             throw new MyriarchException(
                     ErrorCode.CONFLICT,
-                    "blueprint %s already has the step %s; to add a second one, choose another name with --name"
-                            .formatted(request.blueprint(), request.name().text()));
+                    "blueprint %s already has the step %s; %sto add a second one, choose another name with --name"
+                            .formatted(
+                                    request.blueprint(),
+                                    request.name().text(),
+                                    isStep
+                                            ? "to change it, edit its \"with\" in each pipeline; "
+                                            : ""));
         }
     }
 

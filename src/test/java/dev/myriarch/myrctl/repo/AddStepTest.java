@@ -77,7 +77,7 @@ final class AddStepTest {
                         "linux-host#logs:sample-logs");
         assertThat(run("explain Blueprint.spec.steps.logs[0].before")).contains("inherited step");
         run("fmt --check");
-        assertThat(refused("step mask")).contains("--name");
+        assertThat(refused("step mask")).contains("edit its \"with\"", "--name");
         assertThat(refused("step drop-debug-logs --param minSeverity=LOUD --dry-run"))
                 .contains("must be one of");
     }
