@@ -33,7 +33,7 @@ public final class RemoveSecretsUpdate {
 
     static final String CPU_NOTE =
             "remove-secrets adds about twice as much CPU to a collector as the entry mask, which finds the same secrets."
-                    + " To switch, follow \"Replace remove-secrets\" on the manual's page \"Mask sensitive data\"";
+                    + " To switch, follow docs/reference/masking.md#replace-remove-secrets";
 
     private final BlueprintTree tree;
     private final Snapshot snapshot;
