@@ -40,7 +40,8 @@ public final class ApiClient {
     public Value get(String path) {
         HttpResponse<String> response = send(request(path).GET().build());
         if (response.statusCode() != 200) {
-            throw new AssertionError(path + " answered " + response.statusCode());
+            throw new AssertionError(
+                    path + " answered " + response.statusCode() + ": " + response.body());
         }
         return Json.read(response.body());
     }
@@ -49,7 +50,8 @@ public final class ApiClient {
     public Optional<Value> find(String path) {
         HttpResponse<String> response = send(request(path).GET().build());
         if (response.statusCode() != 200 && response.statusCode() != 404) {
-            throw new AssertionError(path + " answered " + response.statusCode());
+            throw new AssertionError(
+                    path + " answered " + response.statusCode() + ": " + response.body());
         }
         return response.statusCode() == 404
                 ? Optional.empty()

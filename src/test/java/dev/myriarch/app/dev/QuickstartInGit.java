@@ -54,10 +54,15 @@ final class QuickstartInGit implements AutoCloseable {
         server =
                 DevServer.withSettings(
                         git.url("fleet/.git"), folder.resolve("state"), 24, settings);
-        Await.until(
-                "the agents to have a configuration",
-                SOON,
-                () -> total("/agents?configSync=in_sync&configSync=failed") == 24);
+        try {
+            Await.until(
+                    "the agents to have a configuration",
+                    SOON,
+                    () -> total("/agents?configSync=in_sync&configSync=failed") == 24);
+        } catch (AssertionError | RuntimeException failure) {
+            close();
+            throw failure;
+        }
     }
 
     private static String settings(Path folder, String path) {
