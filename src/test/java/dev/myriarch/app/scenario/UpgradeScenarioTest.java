@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What docs/operate/upgrades.md promises. The release before has made the database and serves a
- * simulated fleet, which connects to the oldest replica that is there.
+ * What the upgrade runbook and docs/operate/backup-restore.md promise. The release before has made
+ * the database and serves a simulated fleet, which connects to the oldest replica that is there.
  */
 class UpgradeScenarioTest {
     private static final String FLEET = "linux-hosts";
@@ -237,7 +237,7 @@ class UpgradeScenarioTest {
     /** Runs the commands of the page that have this program among them. */
     private void follow(String program) throws IOException {
         String commands =
-                COMMANDS.matcher(Files.readString(Path.of("docs/operate/upgrades.md")))
+                COMMANDS.matcher(Files.readString(Path.of("docs/operate/backup-restore.md")))
                         .results()
                         .map(block -> block.group(1))
                         .filter(block -> block.contains(program))

@@ -18,7 +18,9 @@ final class RestoreRunbook {
         onDatabaseMachine(
                 lab,
                 lab.createDatabase("myriarch"),
-                ManualSection.read("docs/operate/upgrades.md", "Backup").blocks("sh").getFirst());
+                ManualSection.read("docs/operate/backup-restore.md", "Backup")
+                        .blocks("sh")
+                        .getFirst());
     }
 
     private static ManualSection runbook() throws IOException {
