@@ -24,7 +24,7 @@ public final class DrainCapability implements Capability {
     private static final int HEARTBEATS_PER_CHECK = 6;
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** A drain that has had no response for this long assumes that no replica can store agents. */
+    /** If the database fails for this long, the drain assumes that no replica accepts agents. */
     private final Duration databaseTimeout;
 
     private final Duration checkInterval;
@@ -55,7 +55,7 @@ public final class DrainCapability implements Capability {
         jobs.start(Job.everywhere("drain-time", checkInterval, this::checkTime));
     }
 
-    /** Warns again only when the fleet has grown by a quarter. */
+    /** Warns again only when the expected connections have grown by a quarter. */
     private void checkTime() {
         List<Replica> peers = replicas.acceptingPeers(replica);
         if (peers.isEmpty()) {

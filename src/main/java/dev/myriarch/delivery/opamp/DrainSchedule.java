@@ -7,7 +7,7 @@ import java.time.Duration;
  * time limit. It reads no clock. Confined to the draining thread.
  */
 public final class DrainSchedule {
-    /** The connections of one step are stored together, here and on the replica they move to. */
+    /** The agents of one step share database writes, here and on the replica they move to. */
     static final Duration STEP = Duration.ofMillis(250);
 
     /** Connections a second. A slower drain would only make a small fleet wait. */

@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
  * reads no clock. Confined to one job.
  */
 public final class RebalancePolicy {
-    /** A replica in a crash loop gets no agents, and a rolling restart does not move them twice. */
+    /**
+     * Calm rounds in a row before the first close, so that agents are not moved to a replica in a
+     * crash loop, or in the middle of a rolling restart.
+     */
     static final int SETTLING_ROUNDS = 12;
 
     private static final int MIN_TOLERANCE = 20;
@@ -23,7 +26,10 @@ public final class RebalancePolicy {
     private static final int MIN_BATCH = 10;
     private static final int CONNECTIONS_PER_CLOSE = 200;
 
-    /** A random choice misses one replica this often in a row less than once in a million. */
+    /**
+     * The policy gives up after this many agents per replica in a row have not reached a less
+     * loaded one. With a random load balancer, the chance of that is below one in a million.
+     */
     private static final int MISSES_PER_REPLICA = 15;
 
     /** Bounds the memory where short-lived agents keep a replica above the average. */

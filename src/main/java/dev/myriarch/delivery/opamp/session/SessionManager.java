@@ -567,7 +567,7 @@ public final class SessionManager {
             if (!session.end() || !sessions.remove(session)) {
                 return;
             }
-            // At a planned stop all agents of the replica go offline in one statement.
+            // After the drain, one statement takes the replica's remaining agents offline.
             if (!stopping) {
                 presence.disconnected(session, ending, point);
             }
@@ -580,7 +580,8 @@ public final class SessionManager {
 
     /**
      * Ends a session whose agent is about to reconnect, after its message in progress, and stores
-     * its resume point. A gateway's or a blocked session ends with its socket.
+     * its resume point. It does nothing if the agent is behind a gateway, or if the message takes
+     * too long: that session ends when its socket closes, and cannot resume.
      *
      * @param storedWith the {@link #fingerprint} from before the first report of the session
      */

@@ -44,7 +44,7 @@ final class ControlGroup {
 
     /**
      * @param others such as restarting and failed targets, which count only for the fleet's sum
-     * @param restarting of the others that are applying the change, the reports from before it
+     * @param restarting targets that are applying the change, with only their reports before it
      */
     record Members(
             List<Sample> unchanged,

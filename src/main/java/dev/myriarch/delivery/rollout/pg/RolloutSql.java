@@ -130,7 +130,7 @@ final class RolloutSql {
             WHERE id = ? AND status = ?
             """;
 
-    /** Of two decisions on the same state only one finds the time that it has read. */
+    /** A compare-and-set on {@code updated_at}: of two decisions on one state, only one hits. */
     private static final String IF_UNCHANGED =
             """
             UPDATE rollouts SET analysis = COALESCE(?::jsonb, analysis),

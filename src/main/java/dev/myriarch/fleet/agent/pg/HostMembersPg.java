@@ -11,7 +11,7 @@ import java.util.UUID;
  * concurrent ones share a statement. Thread-safe.
  */
 final class HostMembersPg {
-    /** The subquery hides how many they are, so that one plan is kept for all. */
+    /** The subquery hides the length of the array, so that PostgreSQL keeps one plan. */
     private static final String FIND =
             """
             SELECT credential, agent FROM unnest((SELECT ?::uuid[])) AS credential,

@@ -18,7 +18,7 @@ final class RenderCache<K> {
 
     /**
      * The largest configuration that is cached. Larger ones are rare, and their trees take many
-     * times as much memory. Each masking step adds about 64 KiB.
+     * times as much memory. Each masking step adds about 75 kB.
      */
     private static final int MAX_BYTES = 1 << 18;
 
