@@ -15,7 +15,10 @@ import java.util.Optional;
  * numbers every message that it tries to send, so a message that is lost at the close leaves a gap.
  */
 public final class ResumeRules {
-    /** Limits the time in which a restarted agent could count up to the stored number unheard. */
+    /**
+     * A resume point expires, because an agent that restarts while it is disconnected numbers its
+     * messages from the start, and can reach the stored sequence number by chance.
+     */
     private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
     /** A client that starts sends its full state with the number 0 or 1. */

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * Identifies the rules by which a replica turns reports into stored state. An agent resumes only
- * under the same rules, so that new ones reach its stored reports with the restart.
+ * A hash of the code, settings and secrets with which a replica redacts and stores reports. If it
+ * has changed, an agent cannot resume: it sends its full state, which is redacted again.
  */
 public final class ReportFingerprint {
     /** The digest of the sources that redact and store reports; a test keeps it current. */
