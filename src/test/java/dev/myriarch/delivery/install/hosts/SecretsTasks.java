@@ -70,7 +70,7 @@ final class SecretsTasks implements HostTasks {
         String headers = manual.blocks("yaml").get(1).indent(8).stripTrailing();
         lab.awaitCommit(lab.repository().commit("fleet.yaml", objects(headers)));
         lab.await("the secret is published", () -> text(secret(lab), "status").equals("published"));
-        server.machine().run(manual.commands(3).getFirst() + " >/check/limited-token");
+        server.myrctl("token create edge --enrollment --fleet edge --ttl 1h >/check/limited-token");
     }
 
     /** Its token is limited to the fleet only after its installation. */
@@ -85,7 +85,8 @@ final class SecretsTasks implements HostTasks {
         assertThat(host.run("ls /etc/myriarch/collector-secrets/current/")).isBlank();
         passed("a host whose credential is not limited to the fleet gets no secret");
 
-        lab.server().myrctl("token update first --fleet edge");
+        ManualSection manual = ManualSection.read(MANUAL, "Give a fleet a secret");
+        lab.server().machine().run(manual.replacing("TOKEN", "first").commands(3).getFirst());
         lab.awaitHealthy(host);
         passed("once it is, the host gets the secret and runs its configuration");
         return host;
