@@ -10,6 +10,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class MovableAgentsPgTest {
+    private static final String RUNNING_ROLLOUT =
+            """
+            INSERT INTO rollouts (id, kind, fleet, from_ref, to_ref, status, origin, created_by, policy, created_at, updated_at)
+            VALUES (gen_random_uuid(), 'config', 'fleet-1', 'a', 'b', 'running', 'gitops', 'gitops', '{}', now(), now())
+            """;
+
     private final TestDatabase database = TestDatabase.create();
     private final MovableAgentsPg agents = new MovableAgentsPg(database.database());
 
@@ -36,11 +42,7 @@ final class MovableAgentsPgTest {
         execute("UPDATE agents SET replica = CASE fleet_name WHEN 'fleet-4' THEN 'b' ELSE 'a' END");
         assertThat(movable("fleet-2", "fleet-3")).containsExactly(1, 5, 6, 10, 11);
 
-        execute(
-                """
-                INSERT INTO rollouts (id, kind, fleet, from_ref, to_ref, status, origin, created_by, policy, created_at, updated_at)
-                VALUES (gen_random_uuid(), 'config', 'fleet-1', 'a', 'b', 'running', 'gitops', 'gitops', '{}', now(), now())
-                """);
+        execute(RUNNING_ROLLOUT);
         assertThat(movable("fleet-2", "fleet-3")).containsExactly(5, 10);
         execute("UPDATE rollouts SET kind = 'version'");
         assertThat(movable("fleet-2", "fleet-3")).containsExactly(5);
@@ -56,5 +58,17 @@ final class MovableAgentsPgTest {
                 """);
         assertThat(movable()).containsExactly(1, 3, 5, 6, 8, 10, 11, 13);
         assertThat(agents.replicasOf(agents.on("b", List.of()))).containsExactly("b");
+    }
+
+    @Test
+    void leavesOutCollectorsWithoutAFleetWhileAnyRolloutIsUnfinished() {
+        AgentPopulation.fill(database.database(), 10);
+        execute("UPDATE agents SET replica = CASE fleet_name WHEN 'fleet-0' THEN 'a' ELSE 'b' END");
+        execute("UPDATE agents SET fleet_name = NULL");
+        assertThat(movable()).containsExactly(5, 10);
+
+        execute(RUNNING_ROLLOUT);
+
+        assertThat(movable()).as("only the updater").containsExactly(10);
     }
 }
