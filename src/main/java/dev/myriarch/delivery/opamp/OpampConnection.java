@@ -52,6 +52,7 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
     private volatile boolean stopping;
     private volatile boolean closing;
     private volatile Optional<Presence.Ending> credentialEnded = Optional.empty();
+    private volatile Optional<Presence.Ending> goneAway = Optional.empty();
     private int malformed;
     private boolean awaitsThread;
 
@@ -220,8 +221,8 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
     public void closed(CloseCause cause) {
         awaitsThread(false);
         try {
-            conversation.end(
-                    credentialEnded.orElseGet(() -> Presence.Ending.of(disconnectCause(cause))));
+            Presence.Ending closed = Presence.Ending.of(disconnectCause(cause));
+            conversation.end(credentialEnded.orElse(goneAway.orElse(closed)));
         } finally {
             onClosed.accept(this);
         }
@@ -274,9 +275,11 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
 
     /**
      * Closes in order, so that the agent can resume on any replica. Waits for the database first,
-     * because a client reconnects without delay.
+     * because a client reconnects without delay. A session that is too busy for a resume point gets
+     * the same ending when the socket closes.
      */
     void goAway(Presence.Ending ending) {
+        goneAway = Optional.of(ending);
         stopping = true;
         closing = true;
         try {

@@ -10,6 +10,7 @@ import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.lib.base.Brand;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.db.Database;
+import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.lib.proto.AgentDescription;
 import dev.myriarch.lib.proto.AgentDisconnect;
 import dev.myriarch.lib.proto.AgentToServer;
@@ -268,6 +269,34 @@ class OpampServerServerTest {
         AgentEvent event = AgentEvents.latest(store, id, 1).getFirst();
         assertThat(event.text()).contains("to rebalance");
         assertThat(event.severity()).isEqualTo("info");
+    }
+
+    @Test
+    void rebalancingLeavesAnEventWhenAReportWaitsForTheDatabase() throws InterruptedException {
+        TestReplica.Socket socket = connect();
+        socket.ask(described(0));
+        AgentToServer.Builder changed = described(1).toBuilder();
+        changed.getAgentDescriptionBuilder().addNonIdentifyingAttributes(attribute("rack", "7"));
+
+        database.inTransaction(transaction -> {
+            int _ = transaction.update("UPDATE agents SET updated_at = now()", Jdbc.Binder.NONE);
+            socket.send(changed.build());
+            Await.until("the report waits for its row", LIMIT, () -> blocksAStatement(transaction));
+            assertThat(replica.server.disconnect(List.of(id), 1)).containsExactly(id);
+            assertThat(socket.closeCode()).isEqualTo(1001);
+            return true;
+        });
+
+        Await.until(
+                "the event names rebalancing",
+                LIMIT,
+                () -> AgentEvents.latest(store, id, 1).getFirst().text().contains("to rebalance"));
+        assertThat(agent().connection().resumePoint()).isEmpty();
+    }
+
+    private static boolean blocksAStatement(Jdbc transaction) {
+        String sql = "SELECT FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))";
+        return !transaction.list(sql, Jdbc.Binder.NONE, _ -> true).isEmpty();
     }
 
     @Test
