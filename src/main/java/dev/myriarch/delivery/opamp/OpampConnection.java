@@ -276,7 +276,7 @@ public final class OpampConnection implements WebSocketHandler, PushChannel {
     /**
      * Closes in order, so that the agent can resume on any replica. Waits for the database first,
      * because a client reconnects without delay. A session that is too busy for a resume point gets
-     * the same ending when the socket closes.
+     * the same ending when the socket closes, unless its agent has reconnected by then.
      */
     void goAway(Presence.Ending ending) {
         goneAway = Optional.of(ending);

@@ -9,9 +9,10 @@ import java.util.UUID;
 public final class MovableAgentsPg {
     /**
      * A rollout protects its whole fleet, because it compares canaries with the other agents. A
-     * host rollout stores its fleet as {@code FLEET/PACKAGE}. A collector without a fleet may be
-     * enrolling in a protected one. The order is random, because agents that enrolled together tend
-     * to share a route.
+     * host rollout stores its fleet as {@code FLEET/PACKAGE}. While any rollout is unfinished,
+     * agents that can join a fleet and have none stay too: a new collector has no fleet until its
+     * assignment is stored. The order is random, because agents that enrolled together tend to
+     * share a route.
      */
     private static final String MOVABLE =
             """
@@ -20,7 +21,8 @@ public final class MovableAgentsPg {
             SELECT id FROM agents
             WHERE online AND replica = ? AND config_sync <> 'pending'
               AND (fleet_name IS NULL OR fleet_name <> ALL (?) AND fleet_name NOT IN (SELECT fleet FROM live))
-              AND (kind = 'updater' OR fleet_name IS NOT NULL OR NOT EXISTS (SELECT FROM live))
+              AND (kind IN ('updater', 'sdk', 'read_only_collector') OR fleet_name IS NOT NULL
+                OR NOT EXISTS (SELECT FROM live))
               AND (kind <> 'updater' OR NOT EXISTS (SELECT FROM live WHERE live.kind <> 'config'))
               AND id NOT IN (SELECT agent_id FROM temporary_changes WHERE state <> 'ended')
             ORDER BY random()

@@ -70,5 +70,9 @@ final class MovableAgentsPgTest {
         execute(RUNNING_ROLLOUT);
 
         assertThat(movable()).as("only the updater").containsExactly(10);
+        for (String kind : List.of("sdk", "read_only_collector")) {
+            execute("UPDATE agents SET kind = '" + kind + "' WHERE kind <> 'updater'");
+            assertThat(movable()).as("%s never joins a fleet", kind).containsExactly(5, 10);
+        }
     }
 }
