@@ -64,7 +64,7 @@ public final class LoginCommand implements Callable<Integer> {
             names = "--ca-file",
             paramLabel = "FILE",
             description =
-                    "CA certificates (PEM) to trust for this server instead of the system CAs.")
+                    "CA certificates (PEM) for this server, instead of Java's trust store.")
     private @Nullable Path caFile;
 
     public LoginCommand(CliContext cli) {
