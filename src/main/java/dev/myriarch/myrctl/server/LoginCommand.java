@@ -63,8 +63,7 @@ public final class LoginCommand implements Callable<Integer> {
     @Option(
             names = "--ca-file",
             paramLabel = "FILE",
-            description =
-                    "CA certificates (PEM) for this server, instead of Java's trust store.")
+            description = "CA certificates (PEM) for this server, instead of Java's trust store.")
     private @Nullable Path caFile;
 
     public LoginCommand(CliContext cli) {
