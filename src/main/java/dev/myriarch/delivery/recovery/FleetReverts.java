@@ -28,6 +28,8 @@ import java.util.function.UnaryOperator;
  * RevisionReconciler} does the rest on the leader. Thread-safe.
  */
 public final class FleetReverts {
+    private static final int MAX_ATTEMPTS = 3;
+
     private final FleetContext context;
 
     public FleetReverts(FleetContext context) {
@@ -163,6 +165,22 @@ public final class FleetReverts {
         if (plan.refusal().isPresent()) {
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, plan.refusal().get());
         }
+        // The leader writes the same record, above all just after a rollout has stopped.
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Optional<Pin> pin = storePin(id, active, fleet, plan, request);
+            if (pin.isPresent()) {
+                context.announce(fleet);
+                return pin.get();
+            }
+        }
+        throw new MyriarchException(
+                ErrorCode.CONFLICT,
+                "the revisions of the fleet have changed meanwhile; check the diff and try again");
+    }
+
+    /** Empty when the plan is outdated, or the compare-and-set has failed. */
+    private Optional<Pin> storePin(
+            UUID id, Snapshot active, String fleet, RevertPlan plan, Pin.Request request) {
         RevisionStore store = context.revisions().store();
         RevisionStore.State read = store.read();
         String to = plan.to().orElseThrow();
@@ -195,16 +213,12 @@ public final class FleetReverts {
         }
         AuditEvent record =
                 AuditAction.REVERT_FLEET.event(request.at(), request.by(), fleet, true, details);
-        if (!read.revision().equals(active.revision())
-                || from.isEmpty()
-                || !store.keptRevisions().contains(to)
-                || !store.write(read, List.of(next), List.of(record), request.at())) {
-            throw new MyriarchException(
-                    ErrorCode.CONFLICT,
-                    "the revisions of the fleet have changed meanwhile; check the diff and try again");
-        }
-        context.announce(fleet);
-        return pin;
+        boolean isStored =
+                read.revision().equals(active.revision())
+                        && !from.isEmpty()
+                        && store.keptRevisions().contains(to)
+                        && store.write(read, List.of(next), List.of(record), request.at());
+        return isStored ? Optional.of(pin) : Optional.empty();
     }
 
     /**

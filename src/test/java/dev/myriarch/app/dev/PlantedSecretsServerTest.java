@@ -223,9 +223,10 @@ final class PlantedSecretsServerTest {
                             .formatted(text(api.get("/rollouts"), "items.0.id"));
             assertThat(api.post(abort, secrets.plant("{\"reason\":\"<control> <typed>\"}")))
                     .isEqualTo(200);
-            assertThat(api.post("/fleets/shop/actions/revert", "{\"reason\":\"test\"}"))
-                    .as("a pin, without which an unpin has no plan")
-                    .isEqualTo(200);
+            // Without a pin, an unpin has no plan.
+            add(
+                    "revert",
+                    Json.write(api.answer("/fleets/shop/actions/revert", "{\"reason\":\"test\"}")));
             assertThat(
                             new ContractCrawler(client, server.url(), token)
                                     .crawl(inputs(api, id, changes), this::add))

@@ -16,20 +16,25 @@ import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.AssignmentService;
 import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.assignment.RevisionCache;
+import dev.myriarch.fleet.assignment.RevisionStore;
 import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
+import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.db.Jdbc;
 import dev.myriarch.platform.retention.RetainedData;
 import dev.myriarch.platform.retention.pg.RetentionStorePg;
 import dev.myriarch.platform.system.pg.ReplicasPg;
 import dev.myriarch.testing.DirectBus;
 import dev.myriarch.testing.TestRepository;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +98,44 @@ class FleetRevertsPgTest {
         lab.enroll(4);
         assertThat(lab.offers()).containsOnly("good");
         assertThat(lab.plan("").refusal().orElseThrow()).contains("already pinned to r1");
+    }
+
+    @Test
+    void revertIsRetriedWhenARolloutStopsBetweenItsReadAndItsWrite() {
+        lab.start(RevertLab.APPROVAL);
+        lab.commit("r2", "bad");
+        lab.apply();
+        RevisionStore store = TestRevisions.store(fleet.database());
+        AtomicInteger writes = new AtomicInteger();
+        InvocationHandler abortsBeforeFirstWrite =
+                (_, method, arguments) -> {
+                    if (method.getName().equals("write") && writes.incrementAndGet() == 1) {
+                        lab.act(OperatorAction.ABORT, "user:2");
+                    }
+                    return method.invoke(store, arguments);
+                };
+        var racing =
+                (RevisionStore)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {RevisionStore.class},
+                                abortsBeforeFirstWrite);
+        Instant now = fleet.clock().instant();
+
+        Pin pin =
+                new FleetReverts(fleet.fleetContext(new RevisionCache(racing, fleet.clock())))
+                        .revert(
+                                UuidV7.create(now),
+                                lab.active(),
+                                "f",
+                                lab.plan(""),
+                                new Pin.Request("user:1", "drops logs", false, now));
+
+        assertThat(writes).hasValue(2);
+        assertThat(reverts.requirePin("f").id()).isEqualTo(pin.id());
+        lab.run();
+        lab.finish();
+        assertThat(lab.offers()).containsOnly("good");
     }
 
     @Test
