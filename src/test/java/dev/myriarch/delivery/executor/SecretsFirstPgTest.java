@@ -7,6 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.controller.HostRolloutHistory;
 import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import dev.myriarch.testing.SettableClock;
+import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +45,43 @@ class SecretsFirstPgTest {
         lab.succeed(2);
         lab.after(10);
         assertThat(lab.offered(2)).isEqualTo("updater 2.0.0");
+    }
+
+    @Test
+    void readmittedHostGetsItsSecretsBeforeItsConfiguration() {
+        AgentId host = VersionLab.id(2);
+        SettableClock clock = lab.versions.clock();
+        // A host that enrolled before the revision joins through a rollout.
+        clock.advance(Duration.ofHours(-1));
+        lab.hosts(1, 2);
+        clock.advance(Duration.ofHours(1));
+        lab.versions.apply(
+                "r2", "0.162.0", "{executor: updater}", "healthWait: 1m\njoining: waves\n", "");
+        assertThat(lab.versions.agents().revoke(host, clock.instant())).isTrue();
+        lab.disconnect(host);
+        lab.disconnect(HostRolloutLab.updater(2));
+        lab.want(SECRETS, "2");
+        lab.run();
+        lab.succeed(1);
+        assertThat(lab.versions.agents().releaseCredential(host, clock.instant())).isTrue();
+
+        lab.versions.report(2, "0.162.0");
+        lab.versions.leader().runner().plan();
+        lab.versions.leader().runner().tick();
+        assertThat(desired(host)).as("before its updater is back").isEmpty();
+
+        lab.hosts(2);
+        lab.after(10);
+        assertThat(lab.offered(2)).isEqualTo("secrets 2");
+        assertThat(desired(host)).isEmpty();
+
+        lab.succeed(2);
+        lab.after(10);
+        assertThat(desired(host)).isPresent();
+    }
+
+    private Optional<ConfigHash> desired(AgentId agent) {
+        return lab.versions.agents().find(agent).orElseThrow().assignment().desired();
     }
 
     @Test

@@ -6,21 +6,25 @@ import dev.myriarch.lib.base.names.HostPackage;
 /** The statements for hosts that change their secrets or their fleet. */
 final class SecretSql {
     /**
-     * Until when the target {@code t} of another package waits for the secrets of its host; null
-     * when it does not. The planner gets a minute to notice a host that has connected. A secrets
-     * target that cannot start delays others for ten minutes after the last write of its rollout.
+     * Until when the target {@code t} of another rollout waits for the secrets of its host; null
+     * when it does not. After the collector or the updater has connected, the other one and the
+     * planner get a minute; until then, a new or readmitted collector may have no linked updater. A
+     * secrets target that cannot start delays others for ten minutes after the last write of its
+     * rollout.
      */
     static final String SECRETS_FIRST =
             """
             (SELECT CASE
                 WHEN r.status IN ('pending', 'running') AND o.status = 'pending' AND o.wave <= r.current_wave
                   THEN r.updated_at + interval '10 minutes'
-                WHEN r.status IN ('pending', 'running', 'completed') THEN u.connected_at + interval '1 minute' END
+                WHEN r.status IN ('pending', 'running', 'completed')
+                  THEN GREATEST(a.connected_at, u.connected_at) + interval '1 minute' END
               FROM (SELECT * FROM rollouts WHERE fleet = a.fleet_name || '/secrets'
                 ORDER BY created_at DESC, id DESC LIMIT 1) r
               LEFT JOIN LATERAL (SELECT status, wave FROM rollout_targets
                 WHERE rollout_id = r.id AND agent_id = t.agent_id LIMIT 1) o ON true
-              WHERE r.id <> t.rollout_id AND %s AND r.to_ref <> %s)
+              WHERE r.id <> t.rollout_id
+                AND (%s AND r.to_ref <> %s OR u.id IS NULL AND a.desired_config_hash IS NULL))
             """
                     .formatted(
                             HostPackageSql.accepts(HostPackage.SECRETS),

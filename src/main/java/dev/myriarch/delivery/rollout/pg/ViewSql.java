@@ -89,9 +89,18 @@ final class ViewSql {
                 SELECT max(removed_at) + interval '2 minutes' FROM temporary_changes WHERE agent_id = a.id) END
             """;
 
+    /**
+     * A host without an offer, such as a revoked one that is admitted again, may have a key that
+     * the backend rejects, which would fail the configuration. Other hosts do not wait, so that a
+     * secrets rollout never delays a fix or a revert.
+     */
+    private static final String SECRETS_BEFORE_FIRST_CONFIG =
+            "CASE WHEN a.desired_config_hash IS NULL THEN (SELECT %s FROM (SELECT) host %s) END"
+                    .formatted(SecretSql.SECRETS_FIRST, UPDATER);
+
     private static final String BUSY_FOR_CONFIG =
-            "GREATEST(%s, CASE WHEN (SELECT purpose = 'restart' FROM rollouts WHERE id = t.rollout_id) THEN %s END)"
-                    .formatted(BUSY_ELSEWHERE, TEMPORARY_CHANGE);
+            "GREATEST(%s, %s, CASE WHEN (SELECT purpose = 'restart' FROM rollouts WHERE id = t.rollout_id) THEN %s END)"
+                    .formatted(BUSY_ELSEWHERE, SECRETS_BEFORE_FIRST_CONFIG, TEMPORARY_CHANGE);
 
     private static final String ROLLBACK_WAITS =
             "CASE WHEN (SELECT status = 'rolling_back' FROM rollouts WHERE id = t.rollout_id) THEN GREATEST(%s, %s) END"
