@@ -54,10 +54,8 @@ await page.setViewportSize(DESKTOP);
 await page.emulateMedia({ colorScheme: 'light' });
 
 await choose('0.162.0');
-await page
-  .getByRole('link', { name: /shop-1/ })
-  .first()
-  .click();
+// The fleet's page also links to the host, and stays until the rollout's page has loaded.
+await page.locator('a[href*="target="]', { hasText: 'shop-1' }).first().click();
 await dialog.locator('[data-status=done]', { hasText: 'Installing' }).waitFor();
 await dialog.getByText('Succeeded').first().waitFor();
 await examine(page, 'version-steps');
