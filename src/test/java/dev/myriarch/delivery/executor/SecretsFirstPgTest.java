@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.controller.HostRolloutHistory;
+import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.lib.db.Jdbc;
-import dev.myriarch.platform.domain.AgentId;
-import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.testing.SettableClock;
 import java.time.Duration;
-import java.util.Optional;
+import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,39 +48,89 @@ class SecretsFirstPgTest {
 
     @Test
     void readmittedHostGetsItsSecretsBeforeItsConfiguration() {
-        AgentId host = VersionLab.id(2);
-        SettableClock clock = lab.versions.clock();
-        // A host that enrolled before the revision joins through a rollout.
-        clock.advance(Duration.ofHours(-1));
-        lab.hosts(1, 2);
-        clock.advance(Duration.ofHours(1));
-        lab.versions.apply(
-                "r2", "0.162.0", "{executor: updater}", "healthWait: 1m\njoining: waves\n", "");
-        assertThat(lab.versions.agents().revoke(host, clock.instant())).isTrue();
-        lab.disconnect(host);
-        lab.disconnect(HostRolloutLab.updater(2));
-        lab.want(SECRETS, "2");
-        lab.run();
+        revokeHostTwoAndRotate();
         lab.succeed(1);
-        assertThat(lab.versions.agents().releaseCredential(host, clock.instant())).isTrue();
 
-        lab.versions.report(2, "0.162.0");
-        lab.versions.leader().runner().plan();
-        lab.versions.leader().runner().tick();
-        assertThat(desired(host)).as("before its updater is back").isEmpty();
+        readmitCollectorTwo();
+        assertThat(hasOffer(2)).as("before its updater is back").isFalse();
 
         lab.hosts(2);
         lab.after(10);
         assertThat(lab.offered(2)).isEqualTo("secrets 2");
-        assertThat(desired(host)).isEmpty();
+        assertThat(hasOffer(2)).isFalse();
 
         lab.succeed(2);
         lab.after(10);
-        assertThat(desired(host)).isPresent();
+        assertThat(hasOffer(2)).isTrue();
     }
 
-    private Optional<ConfigHash> desired(AgentId agent) {
-        return lab.versions.agents().find(agent).orElseThrow().assignment().desired();
+    @Test
+    void readmittedHostWaitsForItsWaveOfTheSecrets() {
+        revokeHostTwoAndRotate();
+        readmitCollectorTwo();
+        lab.hosts(2);
+        lab.after(10);
+
+        lab.after(60);
+
+        assertThat(lab.offered(2)).isEmpty();
+        assertThat(hasOffer(2)).isFalse();
+        lab.succeed(1);
+        lab.after(10);
+        assertThat(lab.offered(2)).isEqualTo("secrets 2");
+    }
+
+    @Test
+    void reconnectsDoNotExtendTheWaitForAnUpdater() {
+        revokeHostTwoAndRotate();
+        lab.succeed(1);
+        readmitCollectorTwo();
+        lab.after(50);
+        assertThat(hasOffer(2)).isFalse();
+
+        lab.disconnect(VersionLab.id(2));
+        lab.connect(VersionLab.id(2));
+        lab.after(20);
+
+        assertThat(hasOffer(2)).isTrue();
+    }
+
+    /** Leaves the secrets rollout in its canary wave. */
+    private void revokeHostTwoAndRotate() {
+        SettableClock clock = lab.versions.clock();
+        // Only a host that enrolled before the revision joins through a rollout.
+        clock.advance(Duration.ofHours(-1));
+        lab.hosts(1, 2);
+        assertThat(lab.versions.agents().revoke(VersionLab.id(2), clock.instant())).isTrue();
+        lab.disconnect(VersionLab.id(2));
+        lab.disconnect(HostRolloutLab.updater(2));
+        clock.advance(Duration.ofHours(1));
+        lab.versions.apply(
+                "r2",
+                "0.162.0",
+                "{executor: updater}",
+                """
+                waves: [{name: canary, count: 1}, {name: all, percent: 100}]
+                healthWait: 1m
+                joining: waves
+                """,
+                "");
+        lab.want(SECRETS, "2");
+        lab.run();
+    }
+
+    private void readmitCollectorTwo() {
+        Instant now = lab.versions.clock().instant();
+        assertThat(lab.versions.agents().releaseCredential(VersionLab.id(2), now)).isTrue();
+        lab.versions.report(2, "0.162.0");
+        lab.versions.leader().runner().plan();
+        lab.versions.leader().runner().tick();
+    }
+
+    /** Whether the collector is offered a configuration. */
+    private boolean hasOffer(int host) {
+        Agent collector = lab.versions.agents().find(VersionLab.id(host)).orElseThrow();
+        return collector.assignment().desired().isPresent();
     }
 
     @Test

@@ -68,7 +68,7 @@ final class WaitingTexts {
                     "the policy allows %d agents per site to change at once"
                             .formatted(policy.gates().siteLimit().map(SiteLimit::limit).orElse(0));
             case OTHER_ROLLOUT ->
-                    "another rollout of the fleet, a tap or a debug log is changing the agent";
+                    "another rollout of the fleet, a tap or a debug log is changing the agent, or its host gets secrets first";
             case BACKLOG -> backlog(view);
             case SECRET -> view.secretWait().orElseThrow();
             case APPLYING ->
@@ -153,7 +153,7 @@ final class WaitingTexts {
                             : "it connects, or the target " + (isStarted ? "fails" : "is skipped");
             case CONCURRENCY, SITE_LIMIT -> "an agent in progress finishes";
             case OTHER_ROLLOUT ->
-                    "the agent finishes in that rollout, or the tap or debug log ends";
+                    "the agent finishes in that rollout, the tap or debug log ends, or the host has its secrets";
             case BACKLOG -> "the backend accepts the data";
             case SECRET -> "the host gets the secret";
             case APPLYING -> "it confirms, or the target fails";

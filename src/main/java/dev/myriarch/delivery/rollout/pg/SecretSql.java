@@ -7,18 +7,21 @@ import dev.myriarch.lib.base.names.HostPackage;
 final class SecretSql {
     /**
      * Until when the target {@code t} of another rollout waits for the secrets of its host; null
-     * when it does not. After the collector or the updater has connected, the other one and the
-     * planner get a minute; until then, a new or readmitted collector may have no linked updater. A
+     * when it does not. The planner gets a minute to notice an updater that has connected. A
      * secrets target that cannot start delays others for ten minutes after the last write of its
      * rollout.
+     *
+     * <p>A collector without an offer also waits for a later wave of the secrets, and for a minute
+     * after it enrolls or returns, because its updater may not be linked yet.
      */
     static final String SECRETS_FIRST =
             """
             (SELECT CASE
-                WHEN r.status IN ('pending', 'running') AND o.status = 'pending' AND o.wave <= r.current_wave
+                WHEN r.status IN ('pending', 'running') AND o.status = 'pending'
+                    AND (o.wave <= r.current_wave OR a.desired_config_hash IS NULL)
                   THEN r.updated_at + interval '10 minutes'
-                WHEN r.status IN ('pending', 'running', 'completed')
-                  THEN GREATEST(a.connected_at, u.connected_at) + interval '1 minute' END
+                WHEN r.status IN ('pending', 'running', 'completed') THEN interval '1 minute' + GREATEST(u.connected_at,
+                  CASE WHEN a.desired_config_hash IS NULL THEN COALESCE(a.long_gap_ended_at, a.created_at) END) END
               FROM (SELECT * FROM rollouts WHERE fleet = a.fleet_name || '/secrets'
                 ORDER BY created_at DESC, id DESC LIMIT 1) r
               LEFT JOIN LATERAL (SELECT status, wave FROM rollout_targets

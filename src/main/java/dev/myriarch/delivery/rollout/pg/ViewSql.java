@@ -91,11 +91,14 @@ final class ViewSql {
 
     /**
      * A host without an offer, such as a revoked one that is admitted again, may have a key that
-     * the backend rejects, which would fail the configuration. Other hosts do not wait, so that a
-     * secrets rollout never delays a fix or a revert.
+     * the backend rejects, which would fail the configuration. A revert does not wait, because its
+     * later waves would keep the bad change meanwhile.
      */
     private static final String SECRETS_BEFORE_FIRST_CONFIG =
-            "CASE WHEN a.desired_config_hash IS NULL THEN (SELECT %s FROM (SELECT) host %s) END"
+            """
+            CASE WHEN a.desired_config_hash IS NULL THEN (
+              SELECT %s FROM rollouts own %s WHERE own.id = t.rollout_id AND own.purpose <> 'revert') END
+            """
                     .formatted(SecretSql.SECRETS_FIRST, UPDATER);
 
     private static final String BUSY_FOR_CONFIG =
