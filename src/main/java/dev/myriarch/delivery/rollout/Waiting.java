@@ -34,7 +34,7 @@ public record Waiting(Code code, String text, Instant since, Optional<Instant> u
         CONCURRENCY,
         /** The same for the agents of a site. */
         SITE_LIMIT,
-        /** The fleet's rollout of the other kind is changing the agent. */
+        /** Another rollout, a tap or a debug log is changing the agent, or secrets come first. */
         OTHER_ROLLOUT,
         /** Restarting the collector now would lose queued data. */
         BACKLOG,

@@ -4,7 +4,10 @@ import static dev.myriarch.lib.base.names.HostPackage.SECRETS;
 import static dev.myriarch.lib.base.names.HostPackage.UPDATER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.controller.HostRolloutHistory;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.lib.db.Jdbc;
@@ -95,6 +98,63 @@ class SecretsFirstPgTest {
         assertThat(hasOffer(2)).isTrue();
     }
 
+    @Test
+    void updaterReconnectsExtendTheWaitToAtMostTenMinutes() {
+        revokeHostTwoAndRotate();
+        lab.succeed(1);
+        readmitCollectorTwo();
+        lab.hosts(2);
+
+        reconnectUpdaterTwoWithoutPlanning(19);
+        assertThat(hasOffer(2)).isFalse();
+
+        reconnectUpdaterTwoWithoutPlanning(2);
+        assertThat(lab.offered(2)).isEmpty();
+        assertThat(hasOffer(2)).isTrue();
+    }
+
+    @Test
+    void offlineHostDoesNotWaitForItsWaveOfTheSecrets() {
+        revokeHostTwoAndRotate();
+        readmitCollectorTwo();
+        lab.hosts(2);
+        lab.after(10);
+        assertThat(configTargetOfTwo().status()).isEqualTo(TargetStatus.PENDING);
+
+        lab.disconnect(VersionLab.id(2));
+        lab.after(10);
+        lab.after(20);
+
+        assertThat(configTargetOfTwo().status()).isEqualTo(TargetStatus.SKIPPED);
+    }
+
+    @Test
+    void revertDoesNotWaitForTheSecrets() {
+        revokeHostTwoAndRotate();
+        readmitCollectorTwo();
+        lab.hosts(2);
+        lab.after(10);
+        assertThat(hasOffer(2)).as("in an ordinary rollout").isFalse();
+
+        String toRevert =
+                "UPDATE rollouts SET annotations = annotations || '{\"purpose\": \"revert\"}' WHERE kind = 'config'";
+        assertThat(lab.versions.database().update(toRevert, Jdbc.Binder.NONE)).isOne();
+        lab.after(10);
+
+        assertThat(lab.offered(2)).as("secrets").isEmpty();
+        assertThat(hasOffer(2)).isTrue();
+    }
+
+    /** Every 30 seconds. Without a plan, no rollout offers the host its secrets. */
+    private void reconnectUpdaterTwoWithoutPlanning(int times) {
+        for (int i = 0; i < times; i++) {
+            lab.versions.clock().advance(Duration.ofSeconds(30));
+            lab.disconnect(HostRolloutLab.updater(2));
+            lab.connect(HostRolloutLab.updater(2));
+            lab.versions.leader().runner().tick();
+        }
+    }
+
     /** Leaves the secrets rollout in its canary wave. */
     private void revokeHostTwoAndRotate() {
         SettableClock clock = lab.versions.clock();
@@ -113,6 +173,7 @@ class SecretsFirstPgTest {
                 waves: [{name: canary, count: 1}, {name: all, percent: 100}]
                 healthWait: 1m
                 joining: waves
+                offlineGracePeriod: 10s
                 """,
                 "");
         lab.want(SECRETS, "2");
@@ -125,6 +186,16 @@ class SecretsFirstPgTest {
         lab.versions.report(2, "0.162.0");
         lab.versions.leader().runner().plan();
         lab.versions.leader().runner().tick();
+    }
+
+    private RolloutTarget.State configTargetOfTwo() {
+        return lab.all().stream()
+                .filter(rollout -> rollout.change().kind() == RolloutKind.CONFIG)
+                .flatMap(rollout -> lab.versions.targetsOf(rollout).stream())
+                .filter(target -> target.agent().equals(VersionLab.id(2)))
+                .findFirst()
+                .orElseThrow()
+                .state();
     }
 
     /** Whether the collector is offered a configuration. */

@@ -6,32 +6,23 @@ import dev.myriarch.lib.base.names.HostPackage;
 /** The statements for hosts that change their secrets or their fleet. */
 final class SecretSql {
     /**
-     * Until when the target {@code t} of another rollout waits for the secrets of its host; null
-     * when it does not. The planner gets a minute to notice an updater that has connected. A
-     * secrets target that cannot start delays others for ten minutes after the last write of its
-     * rollout.
-     *
-     * <p>A collector without an offer also waits for a later wave of the secrets, and for a minute
-     * after it enrolls or returns, because its updater may not be linked yet.
+     * Until when the target {@code t} of a version or host package waits for the secrets of its
+     * host; null when it does not.
      */
     static final String SECRETS_FIRST =
-            """
-            (SELECT CASE
-                WHEN r.status IN ('pending', 'running') AND o.status = 'pending'
-                    AND (o.wave <= r.current_wave OR a.desired_config_hash IS NULL)
-                  THEN r.updated_at + interval '10 minutes'
-                WHEN r.status IN ('pending', 'running', 'completed') THEN interval '1 minute' + GREATEST(u.connected_at,
-                  CASE WHEN a.desired_config_hash IS NULL THEN COALESCE(a.long_gap_ended_at, a.created_at) END) END
-              FROM (SELECT * FROM rollouts WHERE fleet = a.fleet_name || '/secrets'
-                ORDER BY created_at DESC, id DESC LIMIT 1) r
-              LEFT JOIN LATERAL (SELECT status, wave FROM rollout_targets
-                WHERE rollout_id = r.id AND agent_id = t.agent_id LIMIT 1) o ON true
-              WHERE r.id <> t.rollout_id
-                AND (%s AND r.to_ref <> %s OR u.id IS NULL AND a.desired_config_hash IS NULL))
-            """
-                    .formatted(
-                            HostPackageSql.accepts(HostPackage.SECRETS),
-                            HostPackageSql.installed(HostPackage.SECRETS));
+            waitForSecrets("o.wave <= r.current_wave", "u.connected_at", "false");
+
+    /**
+     * The same for a host's first configuration. It also waits for later waves of the secrets, and
+     * for an updater that is not linked yet. An updater's reconnects extend the wait to at most ten
+     * minutes after the collector has enrolled or returned.
+     */
+    static final String SECRETS_BEFORE_FIRST_CONFIG =
+            waitForSecrets(
+                    "true",
+                    "LEAST(GREATEST(u.connected_at, %1$s), %1$s + interval '9 minutes')"
+                            .formatted("COALESCE(a.long_gap_ended_at, a.created_at)"),
+                    "u.id IS NULL");
 
     /**
      * The failure of an agent that had the fleet's own configuration before says something about
@@ -53,4 +44,32 @@ final class SecretSql {
             """;
 
     private SecretSql() {}
+
+    /**
+     * A secrets target that cannot start delays others for ten minutes after the last progress of
+     * its rollout. A host that is no such target gives the planner a minute to notice it.
+     *
+     * @param isDue whether the host's wave of the secrets is close enough to wait for
+     * @param arrivedAt when that minute starts
+     * @param isUnknown whether to wait although no updater has reported outdated secrets
+     */
+    private static String waitForSecrets(String isDue, String arrivedAt, String isUnknown) {
+        return """
+        (SELECT CASE
+            WHEN r.status IN ('pending', 'running') AND o.status = 'pending' AND %s
+              THEN r.updated_at + interval '10 minutes'
+            WHEN r.status IN ('pending', 'running', 'completed') THEN %s + interval '1 minute' END
+          FROM (SELECT * FROM rollouts WHERE fleet = a.fleet_name || '/secrets'
+            ORDER BY created_at DESC, id DESC LIMIT 1) r
+          LEFT JOIN LATERAL (SELECT status, wave FROM rollout_targets
+            WHERE rollout_id = r.id AND agent_id = t.agent_id LIMIT 1) o ON true
+          WHERE r.id <> t.rollout_id AND (%s AND r.to_ref <> %s OR %s))
+        """
+                .formatted(
+                        isDue,
+                        arrivedAt,
+                        HostPackageSql.accepts(HostPackage.SECRETS),
+                        HostPackageSql.installed(HostPackage.SECRETS),
+                        isUnknown);
+    }
 }

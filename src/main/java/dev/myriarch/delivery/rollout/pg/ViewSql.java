@@ -90,20 +90,21 @@ final class ViewSql {
             """;
 
     /**
-     * A host without an offer, such as a revoked one that is admitted again, may have a key that
-     * the backend rejects, which would fail the configuration. A revert does not wait, because its
-     * later waves would keep the bad change meanwhile.
+     * Until when a host's first configuration waits for its secrets; null when it does not. A
+     * revoked host that is admitted again may still have a key that the backend rejects. A revert
+     * does not wait, because hosts in its later waves would run the bad change for longer. Nor does
+     * an offline host, which the rollout must be able to skip.
      */
-    private static final String SECRETS_BEFORE_FIRST_CONFIG =
+    private static final String FIRST_CONFIG =
             """
-            CASE WHEN a.desired_config_hash IS NULL THEN (
+            CASE WHEN a.online AND a.desired_config_hash IS NULL THEN (
               SELECT %s FROM rollouts own %s WHERE own.id = t.rollout_id AND own.purpose <> 'revert') END
             """
-                    .formatted(SecretSql.SECRETS_FIRST, UPDATER);
+                    .formatted(SecretSql.SECRETS_BEFORE_FIRST_CONFIG, UPDATER);
 
     private static final String BUSY_FOR_CONFIG =
             "GREATEST(%s, %s, CASE WHEN (SELECT purpose = 'restart' FROM rollouts WHERE id = t.rollout_id) THEN %s END)"
-                    .formatted(BUSY_ELSEWHERE, SECRETS_BEFORE_FIRST_CONFIG, TEMPORARY_CHANGE);
+                    .formatted(BUSY_ELSEWHERE, FIRST_CONFIG, TEMPORARY_CHANGE);
 
     private static final String ROLLBACK_WAITS =
             "CASE WHEN (SELECT status = 'rolling_back' FROM rollouts WHERE id = t.rollout_id) THEN GREATEST(%s, %s) END"
