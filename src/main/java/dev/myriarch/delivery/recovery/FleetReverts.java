@@ -158,19 +158,28 @@ public final class FleetReverts {
 
     /**
      * @param id of the pin and of its rollout
-     * @throws MyriarchException when the plan has a refusal, or another revision was applied since
+     * @throws MyriarchException when the plan has a refusal, or the fleet's revision or pin has
+     *     changed since
      */
     public Pin revert(
             UUID id, Snapshot active, String fleet, RevertPlan plan, Pin.Request request) {
         if (plan.refusal().isPresent()) {
             throw new MyriarchException(ErrorCode.PRECONDITION_FAILED, plan.refusal().get());
         }
-        // The leader writes the same record, above all just after a rollout has stopped.
+        // The leader also writes the fleet's revisions, most often just after a rollout has
+        // stopped.
+        RevisionStore.State read = context.revisions().store().read();
+        Optional<UUID> earlierPin = read.of(fleet).pin().map(Pin::id);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            Optional<Pin> pin = storePin(id, active, fleet, plan, request);
+            Optional<Pin> pin = storePin(read, id, active, fleet, plan, request);
             if (pin.isPresent()) {
                 context.announce(fleet);
                 return pin.get();
+            }
+            read = context.revisions().store().read();
+            if (!read.of(fleet).pin().map(Pin::id).equals(earlierPin)) {
+                // A retry would replace another operator's revert or unpin.
+                break;
             }
         }
         throw new MyriarchException(
@@ -180,9 +189,13 @@ public final class FleetReverts {
 
     /** Empty when the plan is outdated, or the compare-and-set has failed. */
     private Optional<Pin> storePin(
-            UUID id, Snapshot active, String fleet, RevertPlan plan, Pin.Request request) {
+            RevisionStore.State read,
+            UUID id,
+            Snapshot active,
+            String fleet,
+            RevertPlan plan,
+            Pin.Request request) {
         RevisionStore store = context.revisions().store();
-        RevisionStore.State read = store.read();
         String to = plan.to().orElseThrow();
         String from = active.revisionOf(fleet);
         FleetRevisions own = read.of(fleet);

@@ -105,12 +105,35 @@ class FleetRevertsPgTest {
         lab.start(RevertLab.APPROVAL);
         lab.commit("r2", "bad");
         lab.apply();
-        RevisionStore store = TestRevisions.store(fleet.database());
         AtomicInteger writes = new AtomicInteger();
-        InvocationHandler abortsBeforeFirstWrite =
+
+        Pin pin = revertRacing(() -> lab.act(OperatorAction.ABORT, "user:2"), writes);
+
+        assertThat(writes).hasValue(2);
+        assertThat(reverts.requirePin("f").id()).isEqualTo(pin.id());
+        lab.run();
+        lab.finish();
+        assertThat(lab.offers()).containsOnly("good");
+    }
+
+    @Test
+    void retryDoesNotReplaceAnotherOperatorsRevert() {
+        lab.finishBad(RevertLab.WAVES);
+
+        assertThatThrownBy(
+                        () -> revertRacing(() -> lab.requestRevert("", true), new AtomicInteger()))
+                .hasMessageContaining("have changed meanwhile");
+
+        assertThat(reverts.requirePin("f").request().expedited()).isTrue();
+    }
+
+    /** Requests an ordinary revert, and runs {@code other} just before its first write. */
+    private Pin revertRacing(Runnable other, AtomicInteger writes) {
+        RevisionStore store = TestRevisions.store(fleet.database());
+        InvocationHandler handler =
                 (_, method, arguments) -> {
                     if (method.getName().equals("write") && writes.incrementAndGet() == 1) {
-                        lab.act(OperatorAction.ABORT, "user:2");
+                        other.run();
                     }
                     return method.invoke(store, arguments);
                 };
@@ -119,23 +142,15 @@ class FleetRevertsPgTest {
                         Proxy.newProxyInstance(
                                 getClass().getClassLoader(),
                                 new Class<?>[] {RevisionStore.class},
-                                abortsBeforeFirstWrite);
+                                handler);
         Instant now = fleet.clock().instant();
-
-        Pin pin =
-                new FleetReverts(fleet.fleetContext(new RevisionCache(racing, fleet.clock())))
-                        .revert(
-                                UuidV7.create(now),
-                                lab.active(),
-                                "f",
-                                lab.plan(""),
-                                new Pin.Request("user:1", "drops logs", false, now));
-
-        assertThat(writes).hasValue(2);
-        assertThat(reverts.requirePin("f").id()).isEqualTo(pin.id());
-        lab.run();
-        lab.finish();
-        assertThat(lab.offers()).containsOnly("good");
+        return new FleetReverts(fleet.fleetContext(new RevisionCache(racing, fleet.clock())))
+                .revert(
+                        UuidV7.create(now),
+                        lab.active(),
+                        "f",
+                        lab.plan(""),
+                        new Pin.Request("user:1", "drops logs", false, now));
     }
 
     @Test
