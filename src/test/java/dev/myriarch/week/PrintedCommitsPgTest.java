@@ -59,6 +59,39 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void noGitRevertOfAFixThatHasNotReachedTheRevertedFleet() {
+        String bad = run("push web.queue=v1; until web-production.queue=v1; wait 5");
+        run("revert web-production; wait 4; push web.queue=v2-rejected; wait 2");
+
+        assertThat(text(latestRollout(), "gitRevert.command")).isEmpty();
+        assertThat(text(latestRollout(), "gitRevert.text")).contains("or was undone");
+        Value pin = Views.read(world.leader()).status(FleetId.of("web-production")).at("pin");
+        assertThat(text(pin, "gitRevert.command")).contains(bad);
+    }
+
+    @Test
+    void noGitRevertOfAFixThatWasPromotedWithALaterCommit() {
+        run("push web.queue=v1; until web-production.queue=v1; wait 5");
+        String fix = run("revert web-production; wait 4; push web.queue=v2");
+        String rollout = "/rollouts/" + text(latestRollout(), "id");
+        run("freeze web-production; push web.batch=v3; wait 12; unfreeze web-production");
+        run("until web-production.batch=v3; wait 5");
+
+        assertThat(text(world.leader().get(rollout), "gitRevert.text"))
+                .contains("or was undone")
+                .doesNotContain(fix);
+    }
+
+    @Test
+    void gitRevertIsOfferedAgainOnceGitHasDroppedTheUndoneChange() {
+        run("push web.queue=v1; until web-production.queue=v1; wait 5");
+        run("revert web-production; wait 4; git-revert v1; wait 12");
+        String later = run("push web.batch=v2-rejected; wait 2");
+
+        assertThat(text(latestRollout(), "gitRevert.command")).contains(later);
+    }
+
+    @Test
     void planAndAcceptNameTheOwnCommitOfASharedSync() throws IOException {
         String own = run("commit web.queue=v1-rejected");
         String other = run("push pay-production.queue=v2; wait 3");

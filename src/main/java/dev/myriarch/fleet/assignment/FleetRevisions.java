@@ -74,8 +74,9 @@ public record FleetRevisions(
      * A revert, and the latest rollout that it took back.
      *
      * @param possibleFixes the rollouts after it, until a revision became good
+     * @param isOpen no revision has become good since, so the fix may not have reached the fleet
      */
-    record Undo(Entry change, Entry by, List<Entry> possibleFixes) {}
+    record Undo(Entry change, Entry by, List<Entry> possibleFixes, boolean isOpen) {}
 
     public static FleetRevisions none(String fleet) {
         return new FleetRevisions(fleet, List.of(), Optional.empty(), List.of());
@@ -219,7 +220,7 @@ public record FleetRevisions(
         for (int index = 0; index < entries.size(); index++) {
             Entry entry = entries.get(index);
             if (entry.byRevert() && change.isPresent()) {
-                found.add(new Undo(change.get(), entry, untilNextGood(index)));
+                found.add(undo(change.get(), index));
             }
             if (entry.rollout().isPresent()) {
                 change = Optional.of(entry).filter(each -> !each.byRevert());
@@ -228,14 +229,18 @@ public record FleetRevisions(
         return found;
     }
 
-    private List<Entry> untilNextGood(int index) {
+    private Undo undo(Entry change, int index) {
         List<Entry> later =
                 entries.stream().skip(index + 1L).filter(each -> !each.byRevert()).toList();
         long unfinished = later.stream().takeWhile(each -> !each.wasGood()).count();
-        return later.stream()
-                .limit(unfinished + 1)
-                .filter(each -> each.rollout().isPresent())
-                .toList();
+        return new Undo(
+                change,
+                entries.get(index),
+                later.stream()
+                        .limit(unfinished + 1)
+                        .filter(each -> each.rollout().isPresent())
+                        .toList(),
+                unfinished == later.size());
     }
 
     /**

@@ -2,8 +2,10 @@ package dev.myriarch.fleet.assignment;
 
 import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
+import dev.myriarch.fleet.gitops.model.FleetEffects;
 import dev.myriarch.fleet.gitops.model.GitRevert;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -12,11 +14,20 @@ import java.util.stream.Stream;
  * fleet. Pure.
  */
 public record GitRevertGuard(RevisionStore.State state) {
-    /** The revisions of the open failures, which the log for {@link #checked} must include. */
+    private static final Set<FleetEffects.Part> CONFIG = Set.of(FleetEffects.Part.CONFIG);
+
+    /**
+     * The revisions of the open failures and undos, which the log for {@link #checked} must
+     * include.
+     */
     public Stream<String> failedRevisions() {
         return state.fleets().values().stream()
-                .flatMap(each -> each.openMarks().stream())
-                .map(Mark::revision);
+                .flatMap(each ->
+                        Stream.concat(
+                                each.openMarks().stream().map(Mark::revision),
+                                each.undos().stream()
+                                        .filter(FleetRevisions.Undo::isOpen)
+                                        .map(undo -> undo.change().revision())));
     }
 
     public GitRevert checked(GitRevert revert, CommitLog log) {
@@ -35,9 +46,12 @@ public record GitRevertGuard(RevisionStore.State state) {
         List<String> revisions = revert.commits().stream().map(FleetCommit::revision).toList();
         for (String fleet : revert.fleets()) {
             if (state.of(fleet).undos().stream()
-                    .filter(undo -> !revisions.contains(undo.change().revision()))
-                    .flatMap(undo -> undo.possibleFixes().stream())
-                    .anyMatch(fix -> revisions.contains(fix.revision()))) {
+                    .anyMatch(undo ->
+                            restores(
+                                    revert,
+                                    fleet,
+                                    undo,
+                                    logSince.apply(undo.change().revision())))) {
                 return true;
             }
             List<Mark> failures =
@@ -58,6 +72,24 @@ public record GitRevertGuard(RevisionStore.State state) {
             }
         }
         return false;
+    }
+
+    /**
+     * Any commit between the undone change and the fleet's next good revision may be the fix, also
+     * one that still waits for its promotion.
+     */
+    private static boolean restores(
+            GitRevert revert, String fleet, FleetRevisions.Undo undo, CommitLog log) {
+        String undone = undo.change().revision();
+        if (log.between(fleet, CONFIG, "", undone).stream().anyMatch(revert.commits()::contains)) {
+            // The command reverts the undone change too.
+            return false;
+        }
+        return Stream.concat(
+                        undo.possibleFixes().stream().map(FleetRevisions.Entry::revision),
+                        log.latestRevision().filter(_ -> undo.isOpen()).stream())
+                .flatMap(end -> log.between(fleet, CONFIG, undone, end).stream())
+                .anyMatch(revert.commits()::contains);
     }
 
     /** The check can pass under a later revision than the one that has the fix. */

@@ -156,6 +156,11 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
         return contained;
     }
 
+    /** The latest applied revision. */
+    public Optional<String> latestRevision() {
+        return syncs.reversed().stream().findFirst().map(Sync::revision);
+    }
+
     /** Whether the log has the revision, and every commit since. */
     public boolean isCompleteSince(String revision) {
         return contents(revision, syncs.size() - 1)
