@@ -68,25 +68,45 @@ final class CompletedChangeInvariant implements Invariant {
     }
 
     /**
-     * A host on which the completed rollout did not succeed gets its change with the next one. An
-     * operator or a policy that rolls that back asks for exactly what the host had before.
+     * A host on which the completed rollout did not succeed gets its change with a later one. An
+     * operator or a policy that rolls that back asks for what the host had before, as far back as
+     * the last rollout that succeeded on it.
      */
     private boolean isRequestedRollback(World.Delivery delivery) {
         Host host = delivery.host();
         boolean isRequested =
                 rolledBack.contains(host.fleet)
                         || world.git.active().tree().hasPolicy(host.fleet, "restore");
+        if (!isRequested
+                || statusIn(completedRollouts.get(host.fleet), host)
+                        .allMatch("succeeded"::equals)) {
+            return false;
+        }
         List<World.Delivery> own =
                 world.deliveries(0).stream().filter(each -> each.host().equals(host)).toList();
-        int index = own.lastIndexOf(delivery);
-        String targets = "/rollouts/" + completedRollouts.get(host.fleet) + "/targets";
-        return isRequested
-                && index > 0
-                && own.get(index - 1).before().equals(delivery.offered())
-                && list(world.leader().get(targets), "items").stream()
-                        .anyMatch(target ->
-                                text(target, "agentId").equals(host.id.toString())
-                                        && !text(target, "status").equals("succeeded"));
+        List<Settings> ran =
+                own.subList(0, own.lastIndexOf(delivery) + 1).stream()
+                        .map(World.Delivery::before)
+                        .toList();
+        return ran.lastIndexOf(delivery.offered())
+                >= Math.max(0, ran.lastIndexOf(lastSucceeded(host)));
+    }
+
+    private Settings lastSucceeded(Host host) {
+        return list(world.leader().get("/rollouts?status=completed&status=superseded"), "items")
+                .stream()
+                .filter(rollout ->
+                        statusIn(text(rollout, "id"), host).anyMatch("succeeded"::equals))
+                .findFirst()
+                .map(rollout ->
+                        world.git.tree(text(rollout, "toRef")).settings(host.fleet).on(host))
+                .orElse(Settings.NONE);
+    }
+
+    private Stream<String> statusIn(String rollout, Host host) {
+        return list(world.leader().get("/rollouts/" + rollout + "/targets"), "items").stream()
+                .filter(target -> text(target, "agentId").equals(host.id.toString()))
+                .map(target -> text(target, "status"));
     }
 
     /**
