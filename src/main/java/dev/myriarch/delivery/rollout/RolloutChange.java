@@ -58,9 +58,14 @@ public sealed interface RolloutChange {
         }
     }
 
-    /** Stores the current data flow of agents that are about to get the change. */
-    record NoteFlowBefore(List<AgentId> agents) implements RolloutChange {
+    /**
+     * Stores the current data flow of agents that are about to get the change.
+     *
+     * @param unproven those of them that already run the change of an unfinished rollout
+     */
+    record NoteFlowBefore(List<AgentId> agents, Set<AgentId> unproven) implements RolloutChange {
         public NoteFlowBefore {
+            unproven = Set.copyOf(unproven);
             agents = List.copyOf(agents);
         }
     }

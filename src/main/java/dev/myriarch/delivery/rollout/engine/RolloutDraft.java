@@ -30,10 +30,12 @@ import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +52,7 @@ public final class RolloutDraft {
     private final List<Effect> effects = new ArrayList<>();
 
     private final List<AgentId> needBaseline = new ArrayList<>();
+    private final Set<AgentId> unproven = new HashSet<>();
     private final List<Restarted> restarted = new ArrayList<>();
     private String actor = RolloutEvent.SYSTEM;
     private Value.Mapping annotations;
@@ -220,6 +223,9 @@ public final class RolloutDraft {
         statuses.put(after.agent(), state.status());
         if (context.checksDataFlow() && AnalysisSteps.needsBaseline(context, view, after)) {
             needBaseline.add(after.agent());
+            if (before.observations().isUnproven()) {
+                unproven.add(after.agent());
+            }
         }
         BacklogRules.restarted(context.rollout(), view, after).ifPresent(restarted::add);
         if (state.status() == TargetStatus.FAILED
@@ -298,7 +304,7 @@ public final class RolloutDraft {
             changes.add(new RolloutChange.SetAnalysis(analysis.orElseThrow()));
         }
         if (!needBaseline.isEmpty()) {
-            changes.add(new RolloutChange.NoteFlowBefore(needBaseline));
+            changes.add(new RolloutChange.NoteFlowBefore(needBaseline, unproven));
         }
         if (!restarted.isEmpty()) {
             changes.add(new RolloutChange.NoteRestarts(restarted));

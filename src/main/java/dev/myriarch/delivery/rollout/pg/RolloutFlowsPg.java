@@ -35,15 +35,22 @@ final class RolloutFlowsPg {
      * its own again once its new process has {@link #SETTLED_SAMPLES}. Stale reports may be those
      * of a failed attempt, so they replace no stored baseline. A renamed fleet that verifies the
      * same change again keeps the baseline too.
+     *
+     * <p>An agent that joined with a superseded change gets no baseline: it never ran the
+     * configuration that the analysis compares with, so its reports already show that change.
      */
     private static final String NOTE_BASELINE =
             """
             INSERT INTO rollout_flows (rollout_id, agent_id, baseline, before)
-            SELECT r.id, given.agent_id, CASE WHEN earlier.is_suspect THEN earlier.baseline ELSE given.baseline END,
+            SELECT r.id, given.agent_id, CASE WHEN earlier.is_suspect THEN earlier.baseline
+                WHEN given.is_unproven AND earlier.from_ref IS DISTINCT FROM (SELECT from_ref FROM rollout_targets
+                  WHERE rollout_id = r.id AND agent_id = given.agent_id) THEN NULL
+                ELSE given.baseline END,
               CASE WHEN earlier.is_suspect THEN earlier.before END
-            FROM rollouts r CROSS JOIN (SELECT ?::uuid, ?::bytea, ?::timestamptz) AS given (agent_id, baseline, settled_start)
+            FROM rollouts r CROSS JOIN (SELECT ?::uuid, ?::boolean, ?::bytea, ?::timestamptz)
+              AS given (agent_id, is_unproven, baseline, settled_start)
             LEFT JOIN LATERAL (
-              SELECT f.baseline, f.before, f.agent_id IS NOT NULL
+              SELECT f.baseline, f.before, o.from_ref, f.agent_id IS NOT NULL
                 AND (back.at IS NOT NULL OR o.status = 'failed' OR e.status IN ('superseded', 'aborted')
                   AND (f.outcome IS NULL OR f.outcome = 'failed'
                     OR e.fleet <> r.fleet AND (o.from_ref, o.to_ref) = (SELECT from_ref, to_ref FROM rollout_targets
@@ -81,9 +88,11 @@ final class RolloutFlowsPg {
 
     private RolloutFlowsPg() {}
 
-    static boolean noteBaselines(Jdbc jdbc, RolloutId rollout, List<AgentId> agents, Instant now) {
+    static boolean noteBaselines(
+            Jdbc jdbc, RolloutId rollout, RolloutChange.NoteFlowBefore note, Instant now) {
         FlowStore store = new FlowStorePg(jdbc);
-        for (List<AgentId> page : agents.stream().gather(Gatherers.windowFixed(PAGE)).toList()) {
+        for (List<AgentId> page :
+                note.agents().stream().gather(Gatherers.windowFixed(PAGE)).toList()) {
             Map<AgentId, AgentFlow> flows = new PlannedRestartsPg(jdbc).hiddenIn(store.find(page));
             Map<AgentId, List<CollectorLogEntry>> logs =
                     store.repeatedLogs(page, now.minus(FlowBaseline.MAX_AGE));
@@ -99,6 +108,7 @@ final class RolloutFlowsPg {
                 rows.add(parameters ->
                         parameters
                                 .uuid(agent.uuid())
+                                .bool(note.unproven().contains(agent))
                                 .bytes(baseline.map(BaselineCodec::encode).orElse(null))
                                 .instant(
                                         baseline.map(FlowBaseline::samples)

@@ -186,8 +186,8 @@ final class RolloutWriter {
             case RolloutChange.ApproveWave approve -> approveWave(approve);
             case RolloutChange.AcknowledgeFailures acknowledge -> acknowledge(acknowledge);
             case RolloutChange.NoteBefore(int wave) -> CheckSql.noteBefore(jdbc, id, wave);
-            case RolloutChange.NoteFlowBefore(List<AgentId> agents) ->
-                    RolloutFlowsPg.noteBaselines(jdbc, id, agents, now);
+            case RolloutChange.NoteFlowBefore note ->
+                    RolloutFlowsPg.noteBaselines(jdbc, id, note, now);
             case RolloutChange.NoteRestarts(var restarts) ->
                     new BacklogsPg(jdbc).losses(restarts, now).stream().allMatch(this::addEvent);
             case RolloutChange.SetAnalysis(Analysis analysis) ->

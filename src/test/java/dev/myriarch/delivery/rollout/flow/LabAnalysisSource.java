@@ -60,7 +60,7 @@ final class LabAnalysisSource implements AnalysisSource {
     }
 
     void write(RolloutChange change) {
-        if (change instanceof RolloutChange.NoteFlowBefore(List<AgentId> agents)) {
+        if (change instanceof RolloutChange.NoteFlowBefore(List<AgentId> agents, _)) {
             flows(agents)
                     .forEach((agent, flow) ->
                             FlowBaseline.of(flow.samples(), List.of(), engine.get().now)
