@@ -125,6 +125,7 @@ public final class FleetReverts {
                         .map(each -> targets.gitRange(each, active.revisionOf(name)))
                         .orElse(""),
                 context.rollouts().findLive(name, RolloutKind.CONFIG).map(Rollout::id),
+                pin.map(Pin::id),
                 source.map(each -> each.unenforced(active, fleet)).orElse(List.of()));
     }
 
@@ -168,18 +169,16 @@ public final class FleetReverts {
         }
         // The leader also writes the fleet's revisions, most often just after a rollout has
         // stopped.
-        RevisionStore.State read = context.revisions().store().read();
-        Optional<UUID> earlierPin = read.of(fleet).pin().map(Pin::id);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            RevisionStore.State read = context.revisions().store().read();
+            if (!read.of(fleet).pin().filter(Pin::holds).map(Pin::id).equals(plan.pin())) {
+                // The write would replace another operator's revert or unpin.
+                break;
+            }
             Optional<Pin> pin = storePin(read, id, active, fleet, plan, request);
             if (pin.isPresent()) {
                 context.announce(fleet);
                 return pin.get();
-            }
-            read = context.revisions().store().read();
-            if (!read.of(fleet).pin().map(Pin::id).equals(earlierPin)) {
-                // A retry would replace another operator's revert or unpin.
-                break;
             }
         }
         throw new MyriarchException(

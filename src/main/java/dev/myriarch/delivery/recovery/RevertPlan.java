@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * What a revert would do.
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param refusal why the revert would be rejected
  * @param gitRange as in {@link Pin.Reverted}
  * @param replaces the live rollout that the revert would end
+ * @param pin the ID of the pin that the revert would replace
  * @param unenforced the processors that the active revision requires, and the chosen one does not
  */
 public record RevertPlan(
@@ -23,4 +25,5 @@ public record RevertPlan(
         PolicySnapshot policy,
         String gitRange,
         Optional<RolloutId> replaces,
+        Optional<UUID> pin,
         List<String> unenforced) {}

@@ -127,6 +127,21 @@ class FleetRevertsPgTest {
         assertThat(reverts.requirePin("f").request().expedited()).isTrue();
     }
 
+    @Test
+    void revertDoesNotReplaceAPinThatItsPlanLacks() {
+        lab.finishBad(RevertLab.WAVES);
+        RevertPlan plan = lab.plan("");
+        lab.requestRevert("", true);
+        Instant now = fleet.clock().instant();
+        var request = new Pin.Request("user:1", "drops logs", false, now);
+
+        assertThatThrownBy(
+                        () -> reverts.revert(UuidV7.create(now), lab.active(), "f", plan, request))
+                .hasMessageContaining("have changed meanwhile");
+
+        assertThat(reverts.requirePin("f").request().expedited()).isTrue();
+    }
+
     /** Requests an ordinary revert, and runs {@code other} just before its first write. */
     private Pin revertRacing(Runnable other, AtomicInteger writes) {
         RevisionStore store = TestRevisions.store(fleet.database());
