@@ -88,12 +88,15 @@ final class CompletedChangeInvariant implements Invariant {
                 own.subList(0, own.lastIndexOf(delivery) + 1).stream()
                         .map(World.Delivery::before)
                         .toList();
-        return ran.lastIndexOf(delivery.offered())
-                >= Math.max(0, ran.lastIndexOf(lastSucceeded(host)));
+        int since = ran.lastIndexOf(lastSucceeded(host));
+        return since >= 0 && ran.lastIndexOf(delivery.offered()) >= since;
     }
 
     private Settings lastSucceeded(Host host) {
-        return list(world.leader().get("/rollouts?status=completed&status=superseded"), "items")
+        return list(
+                        world.leader()
+                                .get("/rollouts?status=completed&status=superseded&status=aborted"),
+                        "items")
                 .stream()
                 .filter(rollout ->
                         statusIn(text(rollout, "id"), host).anyMatch("succeeded"::equals))
