@@ -83,6 +83,26 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void noGitRevertOfAFixThatCameAsAHotfix() {
+        run("push web-production.queue=v1; wait 5; undo v1; wait 4");
+        run("freeze web-staging 9; push web.batch=v2");
+        String fix = run("push web-production.queue=v3; hotfix web-production v3");
+        run("until web-production.queue=v3; wait 5");
+
+        assertThat(myrctl("commit undo --dry-run " + fix))
+                .contains("or was undone")
+                .doesNotContain("git revert --no-edit");
+    }
+
+    @Test
+    void noGitRevertOfTheGitRevertOfAnUndoneChange() {
+        run("push web.queue=v1; until web-production.queue=v1; wait 5");
+        run("revert web-production; wait 4; git-revert v1; wait 12");
+
+        assertThat(text(latestRollout(), "gitRevert.text")).contains("or was undone");
+    }
+
+    @Test
     void gitRevertIsOfferedAgainOnceGitHasDroppedTheUndoneChange() {
         run("push web.queue=v1; until web-production.queue=v1; wait 5");
         run("revert web-production; wait 4; git-revert v1; wait 12");

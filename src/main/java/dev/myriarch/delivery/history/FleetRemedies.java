@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -37,7 +38,7 @@ final class FleetRemedies implements FleetFacts.Remedies {
     /** Unlike {@link #assignments}, it knows which revision is promoted. */
     private final AssignmentHistory withPromotions;
 
-    private final Function<String, CommitLog> logSince;
+    private final Function<Set<String>, CommitLog> logs;
     private final Predicate<String> isAcceptedAsHotfix;
     private final Predicate<String> carriesOtherFailure;
     private final Map<List<String>, HistoryAction> undos = new HashMap<>();
@@ -46,13 +47,13 @@ final class FleetRemedies implements FleetFacts.Remedies {
             FleetHistory history,
             AssignmentHistory assignments,
             AssignmentHistory withPromotions,
-            Function<String, CommitLog> logSince,
+            Function<Set<String>, CommitLog> logs,
             Predicate<String> isAcceptedAsHotfix,
             Predicate<String> carriesOtherFailure) {
         this.history = history;
         this.assignments = assignments;
         this.withPromotions = withPromotions;
-        this.logSince = logSince;
+        this.logs = logs;
         this.isAcceptedAsHotfix = isAcceptedAsHotfix;
         this.carriesOtherFailure = carriesOtherFailure;
     }
@@ -63,10 +64,10 @@ final class FleetRemedies implements FleetFacts.Remedies {
                 List.of(from, to),
                 _ -> {
                     GitRevert revert =
-                            logSince.apply(from.isEmpty() ? to : from)
+                            logs.apply(Set.of(from.isEmpty() ? to : from))
                                     .revert(history.fleet(), from, to, assignments.evaluated());
-                    if (new GitRevertGuard(assignments.state().get())
-                            .restoresFailure(revert, logSince)) {
+                    if (new GitRevertGuard(assignments.state().get(), logs)
+                            .restoresFailure(revert)) {
                         return edit(
                                 titles(revert.commits())
                                         + ", except for what it fixes; git revert could restore a change that has failed or was undone"

@@ -117,7 +117,7 @@ public final class HistoryRecorder {
         private final Map<String, FleetHistory> stored = observer.store().all();
         private final Map<String, String> fingerprints = observer.store().fingerprints();
         private final boolean areChangesStopped = observer.surroundings().get().readOnly();
-        private final Map<String, CommitLog> logs = new HashMap<>();
+        private final Map<Set<String>, CommitLog> logs = new HashMap<>();
         private final Map<Set<String>, Map<String, HistoryStore.Sync>> knownSyncs = new HashMap<>();
         private final Snapshot active;
         private final AssignmentHistory assignments;
@@ -151,7 +151,11 @@ public final class HistoryRecorder {
         }
 
         private CommitLog logSince(String revision) {
-            return logs.computeIfAbsent(revision, _ -> sources.commits().log(List.of(revision)));
+            return log(Set.of(revision));
+        }
+
+        private CommitLog log(Set<String> named) {
+            return logs.computeIfAbsent(named, sources.commits()::log);
         }
 
         /** Returns whether the fleet's stored history is current. */
@@ -285,7 +289,7 @@ public final class HistoryRecorder {
                                     history,
                                     assignments,
                                     withPromotions,
-                                    this::logSince,
+                                    this::log,
                                     revision ->
                                             promotion
                                                     .filter(each ->

@@ -1,37 +1,40 @@
 package dev.myriarch.fleet.assignment;
 
+import dev.myriarch.fleet.assignment.FleetRevisions.Entry;
+import dev.myriarch.fleet.assignment.FleetRevisions.Undo;
 import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.FleetEffects;
 import dev.myriarch.fleet.gitops.model.GitRevert;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Withholds a {@code git revert} that could restore a change that has failed or was undone in any
- * fleet. Pure.
+ * fleet. It reads a commit log only if a fleet of the command has such a change. Not thread-safe.
  */
-public record GitRevertGuard(RevisionStore.State state) {
+public final class GitRevertGuard {
     private static final Set<FleetEffects.Part> CONFIG = Set.of(FleetEffects.Part.CONFIG);
 
+    private final RevisionStore.State state;
+    private final Function<Set<String>, CommitLog> readLog;
+    private final Map<Set<String>, CommitLog> logs = new HashMap<>();
+
     /**
-     * The revisions of the open failures and undos, which the log for {@link #checked} must
-     * include.
+     * @param readLog gives a log that includes these revisions
      */
-    public Stream<String> failedRevisions() {
-        return state.fleets().values().stream()
-                .flatMap(each ->
-                        Stream.concat(
-                                each.openMarks().stream().map(Mark::revision),
-                                each.undos().stream()
-                                        .filter(FleetRevisions.Undo::isOpen)
-                                        .map(undo -> undo.change().revision())));
+    public GitRevertGuard(RevisionStore.State state, Function<Set<String>, CommitLog> readLog) {
+        this.state = state;
+        this.readLog = readLog;
     }
 
-    public GitRevert checked(GitRevert revert, CommitLog log) {
-        return restoresFailure(revert, _ -> log)
+    public GitRevert checked(GitRevert revert) {
+        return restoresFailure(revert)
                 ? GitRevert.withoutCommand(
                         "reverting the commits could restore a change that has failed or was undone; undo them by editing the files, except for what they fix",
                         revert.commits())
@@ -40,56 +43,81 @@ public record GitRevertGuard(RevisionStore.State state) {
 
     /**
      * Whether the commits may have fixed a failure or an undone change in a fleet, or revert its
-     * latest failed change.
+     * latest failed change or an undone one.
      */
-    public boolean restoresFailure(GitRevert revert, Function<String, CommitLog> logSince) {
+    public boolean restoresFailure(GitRevert revert) {
         List<String> revisions = revert.commits().stream().map(FleetCommit::revision).toList();
-        for (String fleet : revert.fleets()) {
-            if (state.of(fleet).undos().stream()
-                    .anyMatch(undo ->
-                            restores(
-                                    revert,
-                                    fleet,
-                                    undo,
-                                    logSince.apply(undo.change().revision())))) {
-                return true;
-            }
-            List<Mark> failures =
-                    state.of(fleet).marks().stream()
-                            .filter(mark -> mark.isOpen() || isFixed(mark.end().orElseThrow()))
-                            // The command undoes these too.
-                            .filter(mark -> !revisions.contains(mark.revision()))
-                            .toList();
-            if (failures.isEmpty()) {
-                continue;
-            }
-            String latest = failures.getLast().revision();
-            if (failures.stream()
-                            .flatMap(GitRevertGuard::possibleFixes)
-                            .anyMatch(revisions::contains)
-                    || logSince.apply(latest).reverts(revert.commits(), fleet, latest)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Any commit between the undone change and the fleet's next good revision may be the fix, also
-     * one that still waits for its promotion.
-     */
-    private static boolean restores(
-            GitRevert revert, String fleet, FleetRevisions.Undo undo, CommitLog log) {
-        String undone = undo.change().revision();
-        if (log.between(fleet, CONFIG, "", undone).stream().anyMatch(revert.commits()::contains)) {
-            // The command reverts the undone change too.
+        List<Suspects> fleets =
+                revert.fleets().stream()
+                        .map(each -> Suspects.of(state.of(each), revisions))
+                        .toList();
+        Set<String> named = new HashSet<>();
+        fleets.forEach(each -> each.revisions().forEach(named::add));
+        if (named.isEmpty()) {
             return false;
         }
-        return Stream.concat(
-                        undo.possibleFixes().stream().map(FleetRevisions.Entry::revision),
-                        log.latestRevision().filter(_ -> undo.isOpen()).stream())
-                .flatMap(end -> log.between(fleet, CONFIG, undone, end).stream())
-                .anyMatch(revert.commits()::contains);
+        if (fleets.stream()
+                .flatMap(each -> each.failures().stream())
+                .flatMap(GitRevertGuard::possibleFixes)
+                .anyMatch(revisions::contains)) {
+            return true;
+        }
+        CommitLog log = logs.computeIfAbsent(named, readLog);
+        return fleets.stream().anyMatch(each -> each.isRestoredBy(revert.commits(), log));
+    }
+
+    /** A fleet's failed and undone changes, without those that the command reverts too. */
+    private record Suspects(String fleet, List<Mark> failures, List<Undo> undos) {
+        static Suspects of(FleetRevisions own, List<String> reverted) {
+            return new Suspects(
+                    own.fleet(),
+                    own.marks().stream()
+                            .filter(mark -> mark.isOpen() || isFixed(mark.end().orElseThrow()))
+                            .filter(mark -> !reverted.contains(mark.revision()))
+                            .toList(),
+                    own.undos().stream()
+                            .filter(undo -> !reverted.contains(undo.change().revision()))
+                            .toList());
+        }
+
+        /** What the log must include. */
+        Stream<String> revisions() {
+            return Stream.concat(
+                    latestFailure(),
+                    undos.stream()
+                            .flatMap(undo ->
+                                    Stream.concat(
+                                            Stream.of(undo.change()),
+                                            undo.possibleFixes().stream()))
+                            .map(Entry::revision));
+        }
+
+        private Stream<String> latestFailure() {
+            return failures.reversed().stream().limit(1).map(Mark::revision);
+        }
+
+        boolean isRestoredBy(List<FleetCommit> commits, CommitLog log) {
+            return latestFailure().anyMatch(revision -> log.reverts(commits, fleet, revision))
+                    || undos.stream().anyMatch(undo -> mayFix(commits, undo, log));
+        }
+
+        /**
+         * Any commit between the undone change and the fleet's next good revision may be the fix,
+         * also one that still waits for its promotion.
+         */
+        private boolean mayFix(List<FleetCommit> commits, Undo undo, CommitLog log) {
+            String undone = undo.change().revision();
+            // The undone revision may end with another fleet's commit, so compare the own ones.
+            if (log.between(fleet, CONFIG, "", undone).stream().anyMatch(commits::contains)) {
+                return false;
+            }
+            return log.reverts(commits, fleet, undone)
+                    || Stream.concat(
+                                    undo.possibleFixes().stream().map(Entry::revision),
+                                    log.latestRevision().filter(_ -> undo.isOpen()).stream())
+                            .flatMap(end -> log.between(fleet, CONFIG, undone, end).stream())
+                            .anyMatch(commits::contains);
+        }
     }
 
     /** The check can pass under a later revision than the one that has the fix. */

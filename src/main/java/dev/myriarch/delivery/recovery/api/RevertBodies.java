@@ -55,7 +55,10 @@ public record RevertBodies(
         }
         GitRevertGuard guard = guard(active);
         CommitLog log =
-                log(guard, shown.stream().flatMap(pin -> ends(pin.reverted().gitRange()).stream()));
+                history.log(
+                        shown.stream()
+                                .flatMap(pin -> ends(pin.reverted().gitRange()).stream())
+                                .toList());
         Map<String, String> people =
                 names.apply(
                         shown.stream().map(pin -> pin.request().by()).collect(Collectors.toSet()));
@@ -112,15 +115,11 @@ public record RevertBodies(
                                 ends.getFirst(),
                                 ends.getLast(),
                                 active))
-                .map(revert -> CommitBodies.revert(guard.checked(revert, log), scope));
-    }
-
-    private CommitLog log(GitRevertGuard guard, Stream<String> revisions) {
-        return history.log(Stream.concat(revisions, guard.failedRevisions()).toList());
+                .map(revert -> CommitBodies.revert(guard.checked(revert), scope));
     }
 
     private GitRevertGuard guard(Snapshot active) {
-        return new GitRevertGuard(cache.before(active).state().get());
+        return new GitRevertGuard(cache.before(active).state().get(), history::log);
     }
 
     private static List<String> ends(String range) {
@@ -141,7 +140,7 @@ public record RevertBodies(
                 plans.action()
                         .map(each -> actions.plan(each, each.id(), plan.refusal().orElse("")));
         GitRevertGuard guard = guard(active);
-        CommitLog log = log(guard, ends(plan.gitRange()).stream());
+        CommitLog log = history.log(ends(plan.gitRange()));
         Map<String, OwnCommit> own =
                 labels.ownCommits(
                         fleet,

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /** Chooses the revert that takes a commit out of a fleet. Stores nothing. Thread-safe. */
 public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
@@ -238,13 +237,10 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
         if (!planner.context().store().isGit()) {
             return Optional.empty();
         }
-        GitRevertGuard guard = new GitRevertGuard(planner.context().revisions().store().read());
-        CommitLog log =
-                planner.history()
-                        .log(
-                                Stream.concat(Stream.of(commit.revision()), guard.failedRevisions())
-                                        .toList());
-        return Optional.of(
-                guard.checked(log.revert(commit.change(), commit.revision(), active), log));
+        var guard =
+                new GitRevertGuard(
+                        planner.context().revisions().store().read(), planner.history()::log);
+        CommitLog log = planner.history().log(List.of(commit.revision()));
+        return Optional.of(guard.checked(log.revert(commit.change(), commit.revision(), active)));
     }
 }

@@ -87,14 +87,7 @@ public record CommitLookup(
     Cause cause(Rollout rollout, FleetScope scope) {
         VisibleCommits commits = visible.apply(scope);
         Optional<Snapshot> current = active.get();
-        Optional<GitRevertGuard> guard =
-                current.map(each -> new GitRevertGuard(revisions.before(each).state().get()));
-        OwnCommits own =
-                OwnCommits.read(
-                        history,
-                        links,
-                        List.of(rollout),
-                        guard.stream().flatMap(GitRevertGuard::failedRevisions).toList());
+        OwnCommits own = OwnCommits.read(history, links, List.of(rollout));
         Title title = titles(List.of(rollout), own, scope).getOrDefault(rollout.id(), Title.NONE);
         Optional<String> replaced =
                 switch (rollout.change().kind()) {
@@ -107,7 +100,13 @@ public record CommitLookup(
                 };
         return new Cause(
                 title,
-                current.flatMap(snapshot -> own.revert(rollout.id(), snapshot, guard.orElseThrow()))
+                current.flatMap(snapshot ->
+                                own.revert(
+                                        rollout.id(),
+                                        snapshot,
+                                        new GitRevertGuard(
+                                                revisions.before(snapshot).state().get(),
+                                                history::log)))
                         .map(revert -> CommitBodies.revert(revert, scope)),
                 RolloutBodies.commit(rollout)
                         .map(revision ->

@@ -42,17 +42,6 @@ public final class OwnCommits {
     /** Takes at most four queries, for any number of rollouts. */
     public static OwnCommits read(
             CommitHistory history, RolloutCommits links, List<Rollout> rollouts) {
-        return read(history, links, rollouts, List.of());
-    }
-
-    /**
-     * @param others further revisions that the log must include, for a {@link GitRevertGuard}
-     */
-    public static OwnCommits read(
-            CommitHistory history,
-            RolloutCommits links,
-            List<Rollout> rollouts,
-            List<String> others) {
         List<Rollout> fromGit =
                 rollouts.stream()
                         .filter(each ->
@@ -73,9 +62,7 @@ public final class OwnCommits {
         return new OwnCommits(
                 history.log(
                         ranges.values().stream()
-                                .flatMap(each ->
-                                        Stream.concat(
-                                                Stream.of(each.from(), each.to()), others.stream()))
+                                .flatMap(each -> Stream.of(each.from(), each.to()))
                                 .collect(Collectors.toSet())),
                 ranges);
     }
@@ -137,6 +124,6 @@ public final class OwnCommits {
                                 range.from(),
                                 range.to(),
                                 active))
-                .map(revert -> guard.checked(revert, log));
+                .map(guard::checked);
     }
 }
