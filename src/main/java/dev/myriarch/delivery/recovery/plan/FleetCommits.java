@@ -120,6 +120,8 @@ public record FleetCommits(
                     .forEach(start -> listed.addAll(edits.subList(start, end)));
         }
         of(revision).forEach(listed::remove);
+        // An edit and its revert in one sync, such as those of an invalid file, never took effect.
+        listed.removeIf(each -> !withoutReverted(inSyncOf(each, edits)).contains(each));
         if (listed.isEmpty()) {
             return commits;
         }
@@ -128,6 +130,10 @@ public record FleetCommits(
         return Stream.concat(edits.stream().filter(listed::contains), commits.stream())
                 .distinct()
                 .toList();
+    }
+
+    private static List<FleetCommit> inSyncOf(FleetCommit commit, List<FleetCommit> all) {
+        return all.stream().filter(each -> each.revision().equals(commit.revision())).toList();
     }
 
     /** Goes from the latest commit back, so that the revert of a revert leaves the original. */
