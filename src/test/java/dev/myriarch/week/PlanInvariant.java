@@ -26,6 +26,9 @@ final class PlanInvariant implements Invariant {
      */
     private final Set<Host> catchingUp = new HashSet<>();
 
+    /** What a revert has not given to each host yet. A promotion does not end that rollout. */
+    private final Map<Host, Settings> reverting = new HashMap<>();
+
     /** It holds until a later commit, promotion or command gives the fleet another revision. */
     private record Promise(
             Request request, Settings target, int tick, String active, String promoted) {}
@@ -61,6 +64,9 @@ final class PlanInvariant implements Invariant {
                     "no pin",
                     request,
                     "the fleet is pinned to \"" + pinned + "\"");
+            world.online(fleet).stream()
+                    .filter(host -> !host.runs().equals(target.get().on(host)))
+                    .forEach(host -> reverting.put(host, target.get().on(host)));
         }
         checkCommits(request, target.get());
         request.commit().ifPresent(commit -> checkUndo(request, commit, target.get()));
@@ -143,6 +149,11 @@ final class PlanInvariant implements Invariant {
                 .forEach(catchingUp::add);
         catchingUp.remove(host);
         Promise promise = promises.remove(host);
+        boolean isOfRevert = delivery.offered().equals(reverting.remove(host));
+        if (promise != null && isOfRevert && promise.request().skipsSoak()) {
+            promises.put(host, promise);
+            return;
+        }
         if (promise == null || promise.target().on(host).equals(delivery.offered())) {
             return;
         }

@@ -112,6 +112,15 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void promotionDuringARevertWarnsThatThePinAppliesAgain() {
+        run("push web-production-policy.canary=on; push web.batch=v1");
+        run("until web-production.batch=v1; wait 5; undo v1");
+
+        assertThat(myrctl("fleet promote web-production --dry-run"))
+                .contains("applies again if the promoted revision has the reverted change");
+    }
+
+    @Test
     void planAndAcceptNameTheOwnCommitOfASharedSync() throws IOException {
         String own = run("commit web.queue=v1-rejected");
         String other = run("push pay-production.queue=v2; wait 3");

@@ -58,7 +58,7 @@ public record FleetContext(
     }
 
     /** Like {@link #pin}, but also returns a suspended pin. */
-    Optional<Pin> storedPin(String fleet) {
+    public Optional<Pin> storedPin(String fleet) {
         return Optional.ofNullable(revisions.reloadPins().get(fleet));
     }
 

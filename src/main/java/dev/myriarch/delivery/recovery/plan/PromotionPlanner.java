@@ -46,6 +46,13 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
         FleetRevisions own = planner.context().revisions().before(active).of(fleet.name());
         List<String> warnings = new ArrayList<>(notes);
         warnings.addAll(warnings(own, choice));
+        planner.context()
+                .storedPin(fleet.name())
+                .filter(Pin::isSuspended)
+                .ifPresent(pin ->
+                        warnings.add(
+                                "the fleet's pin to %s applies again if the promoted revision has the reverted change"
+                                        .formatted(ShortRevision.of(pin.revision()))));
         if (diff.isEmpty()) {
             warnings.add(ActionTarget.UNREADABLE);
         }
