@@ -121,7 +121,8 @@ public record FleetCommits(
         }
         of(revision).forEach(listed::remove);
         // An edit and its revert in one sync, such as those of an invalid file, never took effect.
-        listed.removeIf(each -> !withoutReverted(inSyncOf(each, edits)).contains(each));
+        List<FleetCommit> withoutEffect = minus(edits, of(revision));
+        listed.removeIf(each -> !withoutReverted(inSyncOf(each, withoutEffect)).contains(each));
         if (listed.isEmpty()) {
             return commits;
         }
