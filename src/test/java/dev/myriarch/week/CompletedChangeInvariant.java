@@ -95,7 +95,8 @@ final class CompletedChangeInvariant implements Invariant {
     private Settings lastSucceeded(Host host) {
         return list(
                         world.leader()
-                                .get("/rollouts?status=completed&status=superseded&status=aborted"),
+                                .get(
+                                        "/rollouts?status=completed&status=superseded&status=aborted&limit=500"),
                         "items")
                 .stream()
                 .filter(rollout ->

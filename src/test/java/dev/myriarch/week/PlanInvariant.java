@@ -46,6 +46,9 @@ final class PlanInvariant implements Invariant {
     public void requested(Request request) {
         FleetId fleet = request.fleet();
         promises.keySet().removeIf(host -> host.fleet == fleet || host.fleet == fleet.production());
+        if (request.kind() == Request.Kind.UNPIN) {
+            reverting.keySet().removeIf(host -> host.fleet == fleet);
+        }
         Optional<Settings> target = request.target(world.git);
         if (target.isEmpty()) {
             require(
