@@ -103,6 +103,15 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void noGitRevertOfAFixThatNeededNoRolloutInTheRevertedFleet() {
+        run("push web.queue=v1; until web-production.queue=v1; wait 5");
+        run("revert web-production; wait 4; push web.queue= web-staging.retry=v2; wait 16");
+        assertThat(myrctl("status web-production")).contains("up to date");
+
+        assertThat(text(latestRollout(), "gitRevert.text")).contains("or was undone");
+    }
+
+    @Test
     void gitRevertIsOfferedAgainOnceGitHasDroppedTheUndoneChange() {
         run("push web.queue=v1; until web-production.queue=v1; wait 5");
         run("revert web-production; wait 4; git-revert v1; wait 12");

@@ -73,7 +73,7 @@ public record FleetRevisions(
     /**
      * A revert, and the latest rollout that it took back.
      *
-     * @param possibleFixes the rollouts after it, until a revision became good
+     * @param possibleFixes the rollouts after it, and the next good revision
      * @param isOpen no revision has become good since, so the fix may not have reached the fleet
      */
     record Undo(Entry change, Entry by, List<Entry> possibleFixes, boolean isOpen) {}
@@ -238,7 +238,7 @@ public record FleetRevisions(
                 entries.get(index),
                 later.stream()
                         .limit(unfinished + 1)
-                        .filter(each -> each.rollout().isPresent())
+                        .filter(each -> each.rollout().isPresent() || each.wasGood())
                         .toList(),
                 unfinished == later.size());
     }

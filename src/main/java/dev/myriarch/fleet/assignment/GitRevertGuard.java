@@ -6,64 +6,65 @@ import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.FleetEffects;
 import dev.myriarch.fleet.gitops.model.GitRevert;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Withholds a {@code git revert} that could restore a change that has failed or was undone in any
- * fleet. It reads a commit log only if a fleet of the command has such a change. Not thread-safe.
+ * fleet. Each call reads at most one commit log, and only if a command's fleet has such a change.
+ *
+ * @param readLog gives a log that includes these revisions
  */
-public final class GitRevertGuard {
+public record GitRevertGuard(RevisionStore.State state, Function<Set<String>, CommitLog> readLog) {
     private static final Set<FleetEffects.Part> CONFIG = Set.of(FleetEffects.Part.CONFIG);
 
-    private final RevisionStore.State state;
-    private final Function<Set<String>, CommitLog> readLog;
-    private final Map<Set<String>, CommitLog> logs = new HashMap<>();
-
-    /**
-     * @param readLog gives a log that includes these revisions
-     */
-    public GitRevertGuard(RevisionStore.State state, Function<Set<String>, CommitLog> readLog) {
-        this.state = state;
-        this.readLog = readLog;
+    public GitRevert checked(GitRevert revert) {
+        return checked(revert, log(List.of(revert)));
     }
 
-    public GitRevert checked(GitRevert revert) {
-        return restoresFailure(revert)
+    /** The same for the commands of several fleets. */
+    public Map<String, GitRevert> checkedAll(Map<String, GitRevert> reverts) {
+        CommitLog log = log(reverts.values());
+        return reverts.entrySet().stream()
+                .collect(
+                        Collectors.toMap(Map.Entry::getKey, each -> checked(each.getValue(), log)));
+    }
+
+    private GitRevert checked(GitRevert revert, CommitLog log) {
+        return restoresFailure(revert, log)
                 ? GitRevert.withoutCommand(
                         "reverting the commits could restore a change that has failed or was undone; undo them by editing the files, except for what they fix",
                         revert.commits())
                 : revert;
     }
 
-    /**
-     * Whether the commits may have fixed a failure or an undone change in a fleet, or revert its
-     * latest failed change or an undone one.
-     */
+    /** Whether the commits may have fixed or reverted a failed or undone change in a fleet. */
     public boolean restoresFailure(GitRevert revert) {
+        return restoresFailure(revert, log(List.of(revert)));
+    }
+
+    private boolean restoresFailure(GitRevert revert, CommitLog log) {
+        return suspects(revert).anyMatch(each -> each.isRestoredBy(revert.commits(), log));
+    }
+
+    private CommitLog log(Collection<GitRevert> reverts) {
+        Set<String> named =
+                reverts.stream()
+                        .distinct()
+                        .flatMap(this::suspects)
+                        .flatMap(Suspects::revisions)
+                        .collect(Collectors.toSet());
+        return named.isEmpty() ? CommitLog.EMPTY : readLog.apply(named);
+    }
+
+    private Stream<Suspects> suspects(GitRevert revert) {
         List<String> revisions = revert.commits().stream().map(FleetCommit::revision).toList();
-        List<Suspects> fleets =
-                revert.fleets().stream()
-                        .map(each -> Suspects.of(state.of(each), revisions))
-                        .toList();
-        Set<String> named = new HashSet<>();
-        fleets.forEach(each -> each.revisions().forEach(named::add));
-        if (named.isEmpty()) {
-            return false;
-        }
-        if (fleets.stream()
-                .flatMap(each -> each.failures().stream())
-                .flatMap(GitRevertGuard::possibleFixes)
-                .anyMatch(revisions::contains)) {
-            return true;
-        }
-        CommitLog log = logs.computeIfAbsent(named, readLog);
-        return fleets.stream().anyMatch(each -> each.isRestoredBy(revert.commits(), log));
+        return revert.fleets().stream().map(each -> Suspects.of(state.of(each), revisions));
     }
 
     /** A fleet's failed and undone changes, without those that the command reverts too. */
@@ -97,7 +98,11 @@ public final class GitRevertGuard {
         }
 
         boolean isRestoredBy(List<FleetCommit> commits, CommitLog log) {
-            return latestFailure().anyMatch(revision -> log.reverts(commits, fleet, revision))
+            List<String> reverted = commits.stream().map(FleetCommit::revision).toList();
+            return failures.stream()
+                            .flatMap(GitRevertGuard::possibleFixes)
+                            .anyMatch(reverted::contains)
+                    || latestFailure().anyMatch(revision -> log.reverts(commits, fleet, revision))
                     || undos.stream().anyMatch(undo -> mayFix(commits, undo, log));
         }
 
@@ -111,12 +116,11 @@ public final class GitRevertGuard {
             if (log.between(fleet, CONFIG, "", undone).stream().anyMatch(commits::contains)) {
                 return false;
             }
-            return log.reverts(commits, fleet, undone)
-                    || Stream.concat(
-                                    undo.possibleFixes().stream().map(Entry::revision),
-                                    log.latestRevision().filter(_ -> undo.isOpen()).stream())
-                            .flatMap(end -> log.between(fleet, CONFIG, undone, end).stream())
-                            .anyMatch(commits::contains);
+            return Stream.concat(
+                            undo.possibleFixes().stream().map(Entry::revision),
+                            log.latestRevision().filter(_ -> undo.isOpen()).stream())
+                    .flatMap(end -> log.between(fleet, CONFIG, undone, end).stream())
+                    .anyMatch(commits::contains);
         }
     }
 

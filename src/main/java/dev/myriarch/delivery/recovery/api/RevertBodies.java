@@ -12,6 +12,7 @@ import dev.myriarch.fleet.gitops.api.CommitBodies;
 import dev.myriarch.fleet.gitops.model.Commit;
 import dev.myriarch.fleet.gitops.model.CommitLog;
 import dev.myriarch.fleet.gitops.model.FleetEffects;
+import dev.myriarch.fleet.gitops.model.GitRevert;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
@@ -23,6 +24,7 @@ import dev.myriarch.platform.gen.FleetPinDto;
 import dev.myriarch.platform.gen.GitOpsCommitDto;
 import dev.myriarch.platform.gen.GitRevertDto;
 import dev.myriarch.platform.gen.RevertPlanDto;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,12 +55,17 @@ public record RevertBodies(
         if (shown.isEmpty()) {
             return Map.of();
         }
-        GitRevertGuard guard = guard(active);
         CommitLog log =
                 history.log(
                         shown.stream()
                                 .flatMap(pin -> ends(pin.reverted().gitRange()).stream())
                                 .toList());
+        Map<String, GitRevert> reverts = new HashMap<>();
+        for (Pin pin : shown) {
+            gitRevert(log, pin.fleet(), pin.reverted().gitRange(), active)
+                    .ifPresent(revert -> reverts.put(pin.fleet(), revert));
+        }
+        Map<String, GitRevert> checked = guard(active).checkedAll(reverts);
         Map<String, String> people =
                 names.apply(
                         shown.stream().map(pin -> pin.request().by()).collect(Collectors.toSet()));
@@ -70,13 +77,10 @@ public record RevertBodies(
                                         pin(
                                                 pin,
                                                 people,
-                                                gitRevert(
-                                                        guard,
-                                                        log,
-                                                        pin.fleet(),
-                                                        pin.reverted().gitRange(),
-                                                        active,
-                                                        scope))));
+                                                Optional.ofNullable(checked.get(pin.fleet()))
+                                                        .map(revert ->
+                                                                CommitBodies.revert(
+                                                                        revert, scope)))));
     }
 
     private FleetPinDto pin(Pin pin, Map<String, String> people, Optional<GitRevertDto> git) {
@@ -99,13 +103,8 @@ public record RevertBodies(
     }
 
     /** A pin holds only the configuration, so commits of versions are left alone. */
-    private Optional<GitRevertDto> gitRevert(
-            GitRevertGuard guard,
-            CommitLog log,
-            String fleet,
-            String range,
-            Snapshot active,
-            FleetScope scope) {
+    private static Optional<GitRevert> gitRevert(
+            CommitLog log, String fleet, String range, Snapshot active) {
         return Optional.of(ends(range))
                 .filter(ends -> ends.size() == 2)
                 .map(ends ->
@@ -114,8 +113,7 @@ public record RevertBodies(
                                 Set.of(FleetEffects.Part.CONFIG),
                                 ends.getFirst(),
                                 ends.getLast(),
-                                active))
-                .map(revert -> CommitBodies.revert(guard.checked(revert), scope));
+                                active));
     }
 
     private GitRevertGuard guard(Snapshot active) {
@@ -139,7 +137,6 @@ public record RevertBodies(
         Optional<ActionPlanDto> action =
                 plans.action()
                         .map(each -> actions.plan(each, each.id(), plan.refusal().orElse("")));
-        GitRevertGuard guard = guard(active);
         CommitLog log = history.log(ends(plan.gitRange()));
         Map<String, OwnCommit> own =
                 labels.ownCommits(
@@ -148,7 +145,9 @@ public record RevertBodies(
                                 .flatMap(each ->
                                         Stream.of(each.commit().sha(), each.replacedBy().sha()))
                                 .toList());
-        Optional<GitRevertDto> git = gitRevert(guard, log, fleet, plan.gitRange(), active, scope);
+        Optional<GitRevertDto> git =
+                gitRevert(log, fleet, plan.gitRange(), active)
+                        .map(revert -> CommitBodies.revert(guard(active).checked(revert), scope));
         FleetDiff diff = plan.diff();
         return new RevertPlanDto(
                 plan.revisions().stream()
