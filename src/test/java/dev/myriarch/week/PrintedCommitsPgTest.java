@@ -103,6 +103,16 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void noGitRevertOfAGitRevertThatCameAfterTheFix() {
+        run("push web.queue=v1; until web-production.queue=v1; wait 5");
+        run("revert web-production; wait 4; push web-production.queue=v2");
+        run("until web-production.queue=v2; wait 5; git-revert v1; wait 12");
+
+        assertThat(text(latestRollout(), "gitRevert.command")).isEmpty();
+        assertThat(text(latestRollout(), "gitRevert.text")).contains("or was undone");
+    }
+
+    @Test
     void noGitRevertOfAFixThatNeededNoRolloutInTheRevertedFleet() {
         run("push web.queue=v1; until web-production.queue=v1; wait 5");
         run("revert web-production; wait 4; push web.queue= web-staging.retry=v2; wait 16");

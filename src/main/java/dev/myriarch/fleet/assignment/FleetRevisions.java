@@ -73,7 +73,7 @@ public record FleetRevisions(
     /**
      * A revert, and the latest rollout that it took back.
      *
-     * @param possibleFixes the rollouts after it, and the next good revision
+     * @param possibleFixes the next good revision, and the rollouts until then
      * @param isOpen no revision has become good since, so the fix may not have reached the fleet
      */
     record Undo(Entry change, Entry by, List<Entry> possibleFixes, boolean isOpen) {}

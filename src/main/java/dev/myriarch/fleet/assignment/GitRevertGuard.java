@@ -108,7 +108,8 @@ public record GitRevertGuard(RevisionStore.State state, Function<Set<String>, Co
 
         /**
          * Any commit between the undone change and the fleet's next good revision may be the fix,
-         * also one that still waits for its promotion.
+         * also one that still waits for its promotion. An exact revert of the change counts at any
+         * later time, because the fix may be an override that is removed afterwards.
          */
         private boolean mayFix(List<FleetCommit> commits, Undo undo, CommitLog log) {
             String undone = undo.change().revision();
@@ -116,11 +117,12 @@ public record GitRevertGuard(RevisionStore.State state, Function<Set<String>, Co
             if (log.between(fleet, CONFIG, "", undone).stream().anyMatch(commits::contains)) {
                 return false;
             }
-            return Stream.concat(
-                            undo.possibleFixes().stream().map(Entry::revision),
-                            log.latestRevision().filter(_ -> undo.isOpen()).stream())
-                    .flatMap(end -> log.between(fleet, CONFIG, undone, end).stream())
-                    .anyMatch(commits::contains);
+            return log.reverts(commits, fleet, undone)
+                    || Stream.concat(
+                                    undo.possibleFixes().stream().map(Entry::revision),
+                                    log.latestRevision().filter(_ -> undo.isOpen()).stream())
+                            .flatMap(end -> log.between(fleet, CONFIG, undone, end).stream())
+                            .anyMatch(commits::contains);
         }
     }
 

@@ -120,7 +120,7 @@ public record FleetCommits(
                     .forEach(start -> listed.addAll(edits.subList(start, end)));
         }
         of(revision).forEach(listed::remove);
-        // An edit and its revert in one sync, such as those of an invalid file, never took effect.
+        // Leave out an edit and its revert in one sync if neither had an effect (an invalid file).
         List<FleetCommit> withoutEffect = minus(edits, of(revision));
         listed.removeIf(each -> !withoutReverted(inSyncOf(each, withoutEffect)).contains(each));
         if (listed.isEmpty()) {
