@@ -184,6 +184,14 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void undoCountsNoCommitThatGitHadReverted() {
+        run("push web-staging.queue=v1; wait 5; push web-staging.batch=v2; wait 5");
+        run("git-revert v2; wait 5; push web-staging.retry=v3; wait 5; undo v1; wait 4");
+
+        assertThat(myrctl("status web-staging")).contains("also took back 1 other commit;");
+    }
+
+    @Test
     void productionWaitsWhileStagingRetries() {
         run("push web.queue=v1-drops; wait 4");
         assertThat(myrctl("status web-production")).contains("myrctl rollout retry");

@@ -116,13 +116,19 @@ final class GitQuestions {
         answers.add(fix(at, suspects, thenUnpin(at)).onlyIf(unfixed + "you can correct the fault"));
         String question =
                 hasLater ? "does a later commit fix the fault?" : "what should change in Git?";
+        // If the undo took back both a commit and its revert, the fleet has lost neither change.
+        long others =
+                inGit.stream()
+                        .filter(each -> !chosen.equals(Optional.of(each)))
+                        .filter(each -> !commits.revertsCommitOf(each, undone))
+                        .count();
         return NextStep.ask(
-                chosen.filter(_ -> inGit.size() > 1)
+                chosen.filter(_ -> others > 0)
                         .map(each ->
                                 "an operator undid %s, which also took back %s; %s"
                                         .formatted(
                                                 each.label(),
-                                                Plural.of(inGit.size() - 1, "other commit"),
+                                                Plural.of(others, "other commit"),
                                                 question))
                         .orElse(question),
                 answers);
