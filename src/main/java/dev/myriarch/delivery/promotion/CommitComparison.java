@@ -104,7 +104,11 @@ public final class CommitComparison {
         return paths;
     }
 
-    /** An override for some hosts leaves a waiting value with the others. */
+    /**
+     * An override for some hosts leaves a waiting value with the others. A change of all hosts
+     * leaves none, even if the total change still lists it, as it does for the index of a removed
+     * list element.
+     */
     private Set<Long> retained(FleetChange own, FleetSource next) {
         Set<Long> paths = own.paths();
         List<Setting> edited =
@@ -126,7 +130,8 @@ public final class CommitComparison {
         return edited.stream()
                 .filter(each ->
                         total.equals(FleetChange.UNKNOWN)
-                                || values.contains(each.to())
+                                || (own.partial().contains(each.path())
+                                        && values.contains(each.to()))
                                 || (each.isSummary() && partlyChanged.contains(each.path())))
                 .map(Setting::to)
                 .collect(Collectors.toSet());
