@@ -113,6 +113,27 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
+    void noGitRevertOfAGitRevertBehindAnotherEditOfTheFile() {
+        run("push web.queue=v1; until web-production.queue=v1; wait 5");
+        run("revert web-production; wait 4; push web-production.queue=v2");
+        run("until web-production.queue=v2; wait 5; push web.batch=v3; wait 12");
+        run("git-revert v1; wait 12");
+
+        assertThat(text(latestRollout(), "gitRevert.text")).contains("or was undone");
+    }
+
+    @Test
+    void noGitRevertOfAGitRevertIfTheUndoTookBackALaterCommitToo() {
+        String bad = run("push web.queue=v1; until web-production.queue=v1; wait 5");
+        run("push web-production.retry=v2; wait 5");
+        myrctl("commit undo %s --fleet web-production --reason test".formatted(bad));
+        run("wait 4; push web-production.queue=v3; wait 5; unpin web-production");
+        run("until web-production.queue=v3; wait 5; git-revert v1; wait 12");
+
+        assertThat(text(latestRollout(), "gitRevert.text")).contains("or was undone");
+    }
+
+    @Test
     void noGitRevertOfAFixThatNeededNoRolloutInTheRevertedFleet() {
         run("push web.queue=v1; until web-production.queue=v1; wait 5");
         run("revert web-production; wait 4; push web.queue= web-staging.retry=v2; wait 16");

@@ -88,7 +88,7 @@ public record GitRevertGuard(RevisionStore.State state, Function<Set<String>, Co
                     undos.stream()
                             .flatMap(undo ->
                                     Stream.concat(
-                                            Stream.of(undo.change()),
+                                            Stream.of(undo.by(), undo.change()),
                                             undo.possibleFixes().stream()))
                             .map(Entry::revision));
         }
@@ -102,14 +102,15 @@ public record GitRevertGuard(RevisionStore.State state, Function<Set<String>, Co
             return failures.stream()
                             .flatMap(GitRevertGuard::possibleFixes)
                             .anyMatch(reverted::contains)
-                    || latestFailure().anyMatch(revision -> log.reverts(commits, fleet, revision))
+                    || latestFailure()
+                            .anyMatch(revision -> log.reverts(commits, fleet, "", revision))
                     || undos.stream().anyMatch(undo -> mayFix(commits, undo, log));
         }
 
         /**
          * Any commit between the undone change and the fleet's next good revision may be the fix,
-         * also one that still waits for its promotion. An exact revert of the change counts at any
-         * later time, because the fix may be an override that is removed afterwards.
+         * also one that still waits for its promotion. A revert of any commit that the undo took
+         * back counts at any later time, because the fix may be an override that is removed later.
          */
         private boolean mayFix(List<FleetCommit> commits, Undo undo, CommitLog log) {
             String undone = undo.change().revision();
@@ -117,7 +118,7 @@ public record GitRevertGuard(RevisionStore.State state, Function<Set<String>, Co
             if (log.between(fleet, CONFIG, "", undone).stream().anyMatch(commits::contains)) {
                 return false;
             }
-            return log.reverts(commits, fleet, undone)
+            return log.reverts(commits, fleet, undo.by().revision(), undone)
                     || Stream.concat(
                                     undo.possibleFixes().stream().map(Entry::revision),
                                     log.latestRevision().filter(_ -> undo.isOpen()).stream())

@@ -32,15 +32,11 @@ public record CommitDelta(
         for (FleetCommit commit : fixed) {
             left.stream()
                     .dropWhile(each -> !each.equals(commit))
-                    .filter(each -> isNamedRevert(each, commit))
+                    .filter(each -> each.isNamedRevertOf(commit))
                     .findFirst()
                     .ifPresent(revert -> left.removeAll(List.of(commit, revert)));
         }
         return new CommitDelta(loses, List.copyOf(left), restored, isKnown);
-    }
-
-    static boolean isNamedRevert(FleetCommit revert, FleetCommit original) {
-        return revert.subject().equals(REVERT + original.subject() + '"');
     }
 
     CommitDelta withRestored(List<FleetCommit> others) {

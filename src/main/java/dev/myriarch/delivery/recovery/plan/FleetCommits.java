@@ -47,7 +47,7 @@ public record FleetCommits(
     /** After another edit of the same file, only its subject identifies a revert. */
     private Predicate<FleetCommit> isRevertedBy(FleetCommit revert) {
         String exact = log.revertedBy(revert).orElse("");
-        return each -> each.sha().equals(exact) || CommitDelta.isNamedRevert(revert, each);
+        return each -> each.sha().equals(exact) || revert.isNamedRevertOf(each);
     }
 
     public boolean isKnown() {

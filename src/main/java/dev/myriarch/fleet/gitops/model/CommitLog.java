@@ -57,6 +57,14 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
         FleetCommit commit() {
             return change.in(revision);
         }
+
+        /** After another edit of the same file, only its subject identifies a revert. */
+        boolean reverts(Item earlier) {
+            return commit().isNamedRevertOf(earlier.commit())
+                    || change.diff()
+                            .flatMap(diff -> earlier.change.diff().filter(diff::undoes))
+                            .isPresent();
+        }
     }
 
     /**
@@ -177,22 +185,14 @@ public record CommitLog(List<Sync> syncs, List<Hotfix> hotfixes, Optional<Sync> 
                         each.overwrittenIn().contains(fleet) && each.sha().equals(commit.sha()));
     }
 
-    /**
-     * Whether one of these commits exactly reverts a commit with which the revision changed the
-     * fleet.
-     */
-    public boolean reverts(List<FleetCommit> commits, String fleet, String revision) {
-        List<Item> items = walk(fleet, FleetEffects.CONTENT, "", revision).items();
-        List<CommitChange.Diff> own =
-                items.stream()
-                        .filter(Item::isOwn)
-                        .flatMap(each -> each.change().diff().stream())
-                        .toList();
+    /** Whether one of these commits reverts one of {@link #between(String, String, String)}. */
+    public boolean reverts(List<FleetCommit> commits, String fleet, String from, String to) {
+        List<Item> items = walk(fleet, FleetEffects.CONTENT, from, to).items();
+        List<Item> own = items.stream().filter(Item::isOwn).toList();
         return items.stream()
                 .takeWhile(each -> !each.isOwn())
                 .filter(each -> commits.contains(each.commit()))
-                .flatMap(each -> each.change().diff().stream())
-                .anyMatch(diff -> own.stream().anyMatch(diff::undoes));
+                .anyMatch(later -> own.stream().anyMatch(later::reverts));
     }
 
     /** The hash of the latest earlier commit that this one reverts exactly. */

@@ -16,6 +16,11 @@ public record FleetCommit(
         fleets = List.copyOf(fleets);
     }
 
+    /** Whether it has the subject that {@code git revert} writes for the other commit. */
+    public boolean isNamedRevertOf(FleetCommit original) {
+        return subject.equals("Revert \"" + original.subject + '"');
+    }
+
     public boolean hasTitle() {
         return !author.isEmpty() || !subject.isEmpty();
     }
