@@ -28,6 +28,9 @@ final class ChangedSettings {
     /** In how many distinct pairs of configurations each occurs. */
     private final Map<Difference, Integer> counts = new HashMap<>();
 
+    /** In how many pairs each path changes. An added key has two differences at one path. */
+    private final Map<String, Integer> pathCounts = new HashMap<>();
+
     private final Set<Difference> digested = new HashSet<>();
     private int largest;
 
@@ -44,6 +47,10 @@ final class ChangedSettings {
         digested.addAll(differences);
         Stream.concat(differences.stream(), derived.stream())
                 .forEach(each -> counts.merge(each, 1, Integer::sum));
+        Stream.concat(differences.stream(), derived.stream())
+                .map(Difference::path)
+                .distinct()
+                .forEach(path -> pathCounts.merge(path, 1, Integer::sum));
         largest = Math.max(largest, differences.size() + derived.size());
     }
 
@@ -75,9 +82,9 @@ final class ChangedSettings {
         }
         return FleetChange.of(all, listed, versions)
                 .withPartial(
-                        byPath.entrySet().stream()
-                                .filter(each -> total(each.getValue()) < pairs)
-                                .map(Map.Entry::getKey)
+                        pathCounts.entrySet().stream()
+                                .filter(each -> each.getValue() < pairs)
+                                .map(each -> FleetChange.hash(each.getKey()))
                                 .filter(
                                         listed.stream()
                                                         .map(Setting::path)

@@ -3,6 +3,7 @@ package dev.myriarch.fleet.assignment;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.Sha256;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -164,9 +165,14 @@ public record FleetChange(
         return !isEmpty() && (settings.isEmpty() || settings.size() > versions.size());
     }
 
-    /** Whether it changes exactly the same settings back, and nothing else. */
+    /**
+     * Whether it changes exactly the same settings back, and nothing else. The digests also match
+     * if only some hosts change back, so no host may retain a value of the earlier change.
+     */
     public boolean isInverseOf(FleetChange earlier) {
-        return !isEmpty() && forward == earlier.backward;
+        return !isEmpty()
+                && forward == earlier.backward
+                && Collections.disjoint(retained, earlier.values());
     }
 
     /** Whether it gives any setting the value that it had before the earlier change. */

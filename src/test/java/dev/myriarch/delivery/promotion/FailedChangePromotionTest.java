@@ -202,6 +202,22 @@ final class FailedChangePromotionTest {
         assertThat(fleets.minutes(LONG)).isEqualTo(promoted);
     }
 
+    /** With the first value of "other", the last commit has the digest of an exact revert. */
+    @ParameterizedTest
+    @CsvSource({"added, first", "added, second", "plain, first", "plain, second"})
+    void aFailedValueThatOneHostKeepsIsHeld(String parameter, String other) {
+        var fleets = new RenderedPromotion(1, 2);
+        fleets.commit(fleets.shared, parameter, "bad");
+        fleets.fail();
+
+        fleets.shared.remove(parameter);
+        fleets.shared.put("other", other);
+        fleets.commit(fleets.oneHost, parameter, "bad");
+        fleets.clear(Mark.How.PASSED);
+
+        assertThat(fleets.minutes(LONG)).isZero();
+    }
+
     @Test
     void theRevertOfAPromotedCopyOfTheFixWaitsUntilTheFailedValueIsGone() {
         run.commit(run.shared, "plain", "bad");
