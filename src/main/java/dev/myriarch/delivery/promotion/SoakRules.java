@@ -177,8 +177,8 @@ public final class SoakRules {
     /**
      * Withdraws a promotion whose rollout has not completed, if the upstream fleet fails after the
      * soak. The failure may be a false alarm. So the promotion stays if an operator made it, if the
-     * fleet is pinned or has a stopped rollout, or if it changes a version, whose rollout may have
-     * completed.
+     * fleet has a stopped rollout, or if it changes a version, whose rollout may have completed. It
+     * also stays if the fleet would lose the change that its pin blocks, which could end the pin.
      */
     public static Promotion withoutFailed(Promotion promotion, String name, FleetRevisions own) {
         Optional<String> good = own.good().map(FleetRevisions.Entry::revision);
@@ -187,7 +187,6 @@ public final class SoakRules {
                         .steps()
                         .subList(completed(promotion, good) + 1, promotion.promotedIndex() + 1);
         if (unfinished.isEmpty()
-                || own.pin().isPresent()
                 || !own.withheld().isEmpty()
                 || unfinished.stream()
                         .anyMatch(step ->
@@ -195,7 +194,11 @@ public final class SoakRules {
                                         || !step.own().versions().isEmpty())) {
             return promotion;
         }
-        return withdrawn(promotion, name, good, each -> each.soak().notes().failure().isPresent());
+        Promotion next =
+                withdrawn(promotion, name, good, each -> each.soak().notes().failure().isPresent());
+        return own.pin().filter(pin -> next.isWithdrawn(pin.reverted().revision())).isPresent()
+                ? promotion
+                : next;
     }
 
     private static Promotion withdrawn(
