@@ -178,7 +178,7 @@ public final class SoakRules {
      * Withdraws a promotion whose rollout has not completed, if the upstream fleet fails after the
      * soak. The failure may be a false alarm. So the promotion stays if an operator made it, if the
      * fleet has a stopped rollout, or if it changes a version, whose rollout may have completed. It
-     * also stays if the fleet would lose the change that its pin blocks, which could end the pin.
+     * also stays if a pinned fleet's reverted change would be withdrawn, which could end the pin.
      */
     public static Promotion withoutFailed(Promotion promotion, String name, FleetRevisions own) {
         Optional<String> good = own.good().map(FleetRevisions.Entry::revision);
