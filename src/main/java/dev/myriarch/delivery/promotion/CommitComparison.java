@@ -105,9 +105,9 @@ public final class CommitComparison {
     }
 
     /**
-     * An override for some hosts leaves a waiting value with the others. A change of all hosts
-     * leaves none, even if the total change still lists it, as it does for the index of a removed
-     * list element.
+     * An override for some hosts leaves a waiting value with the others, and an edit of an added
+     * key leaves the key. A value that the commit replaces on all hosts is gone, even if the total
+     * change still lists it, as it does for the index of a removed list element.
      */
     private Set<Long> retained(FleetChange own, FleetSource next) {
         Set<Long> paths = own.paths();
@@ -121,7 +121,10 @@ public final class CommitComparison {
         }
         FleetChange total = since(promotion.steps().get(promotion.promotedIndex()), next);
         Set<Long> given = own.values();
-        Set<Long> values = total.values();
+        Set<Long> values = new HashSet<>(total.values());
+        own.settings().stream()
+                .filter(each -> !own.partial().contains(each.path()))
+                .forEach(each -> values.remove(each.from()));
         Set<Long> partlyChanged =
                 total.settings().stream()
                         .filter(each -> each.isSummary() && !given.contains(each.to()))
@@ -130,8 +133,7 @@ public final class CommitComparison {
         return edited.stream()
                 .filter(each ->
                         total.equals(FleetChange.UNKNOWN)
-                                || (own.partial().contains(each.path())
-                                        && values.contains(each.to()))
+                                || values.contains(each.to())
                                 || (each.isSummary() && partlyChanged.contains(each.path())))
                 .map(Setting::to)
                 .collect(Collectors.toSet());
