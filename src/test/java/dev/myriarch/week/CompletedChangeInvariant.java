@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -77,9 +78,8 @@ final class CompletedChangeInvariant implements Invariant {
         boolean isRequested =
                 rolledBack.contains(host.fleet)
                         || world.git.active().tree().hasPolicy(host.fleet, "restore");
-        if (!isRequested
-                || statusIn(completedRollouts.get(host.fleet), host)
-                        .allMatch("succeeded"::equals)) {
+        String rollout = Objects.requireNonNull(completedRollouts.get(host.fleet));
+        if (!isRequested || statusIn(rollout, host).allMatch("succeeded"::equals)) {
             return false;
         }
         List<World.Delivery> own =
