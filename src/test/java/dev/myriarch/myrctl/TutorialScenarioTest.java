@@ -114,7 +114,7 @@ class TutorialScenarioTest {
 
     /** Repeats a command that only reads, as the page tells its reader to. */
     private void myrctl(List<String> arguments, List<String> expected) {
-        boolean mayRepeat = List.of("get", "status", "wait").contains(arguments.getFirst());
+        boolean mayRepeat = List.of("get", "status", "top", "wait").contains(arguments.getFirst());
         List<String> words = new ArrayList<>(arguments);
         words.replaceAll(word -> word.equals("COMMIT") ? commit : word);
         if (arguments.getFirst().equals("wait")) {
