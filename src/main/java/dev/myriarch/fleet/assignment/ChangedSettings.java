@@ -82,15 +82,21 @@ final class ChangedSettings {
         }
         return FleetChange.of(all, listed, versions)
                 .withPartial(
-                        pathCounts.entrySet().stream()
-                                .filter(each -> each.getValue() < pairs)
-                                .map(each -> FleetChange.hash(each.getKey()))
+                        pathCounts.keySet().stream()
+                                .filter(this::isPartial)
+                                .map(FleetChange::hash)
                                 .filter(
                                         listed.stream()
                                                         .map(Setting::path)
                                                         .collect(Collectors.toSet())
                                                 ::contains)
                                 .collect(Collectors.toSet()));
+    }
+
+    /** Whether some hosts keep their value at this path, or keep a key that others lose. */
+    private boolean isPartial(String path) {
+        return pathCounts.getOrDefault(path, 0) < pairs
+                || counts.getOrDefault(SettingDifferences.presence(path, true), pairs) < pairs;
     }
 
     private Set<Setting> listed(Map<Long, List<Counted>> byPath, Set<Long> known) {

@@ -3,7 +3,6 @@ package dev.myriarch.fleet.assignment;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.Sha256;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,8 @@ import java.util.stream.Stream;
  * @param backward the digest that the inverse change has
  * @param versions the new value of each version that changes; empty text if it is no longer managed
  * @param retained values of waiting commits that some hosts keep, although their path changes
- * @param partial listed paths that change for only some hosts, unless the others have the new value
+ * @param partial listed paths that only some hosts change or lose, unless the others have the new
+ *     value
  */
 public record FleetChange(
         List<Setting> settings,
@@ -172,7 +172,9 @@ public record FleetChange(
     public boolean isInverseOf(FleetChange earlier) {
         return !isEmpty()
                 && forward == earlier.backward
-                && Collections.disjoint(retained, earlier.values());
+                && earlier.settings.stream()
+                        .noneMatch(
+                                each -> !each.isForLaterAgents() && retained.contains(each.to()));
     }
 
     /** Whether it gives any setting the value that it had before the earlier change. */

@@ -175,7 +175,7 @@ final class SettingDifferences {
         });
     }
 
-    private static Difference presence(String path, boolean wasPresent) {
+    static Difference presence(String path, boolean wasPresent) {
         return new Difference(path, wasPresent ? PRESENT : ABSENT, wasPresent ? ABSENT : PRESENT);
     }
 }

@@ -219,6 +219,33 @@ final class FailedChangePromotionTest {
     }
 
     @Test
+    void aFailedKeyThatOneHostKeepsWithAnotherValueIsHeld() {
+        var fleets = new RenderedPromotion(1, 2);
+        fleets.commit(fleets.shared, "added", "bad");
+        fleets.fail();
+
+        fleets.shared.remove("added");
+        fleets.commit(fleets.oneHost, "added", "second");
+        fleets.clear(Mark.How.PASSED);
+
+        assertThat(fleets.minutes(LONG)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "2"})
+    void aRevertIsRecognizedWhileAnEarlierCommitWaits(int productionHosts) {
+        var fleets = new RenderedPromotion(1, productionHosts);
+        fleets.staging.put("plain", "second");
+        fleets.commit(fleets.production, "plain", "second");
+        fleets.commit(fleets.shared, "other", "bad");
+        fleets.fail();
+
+        fleets.commit(fleets.shared, "other", "first");
+
+        assertThat(fleets.promotion.steps().get(2).waitsFor()).isEmpty();
+    }
+
+    @Test
     void theRevertOfAPromotedCopyOfTheFixWaitsUntilTheFailedValueIsGone() {
         run.commit(run.shared, "plain", "bad");
         run.fail();
