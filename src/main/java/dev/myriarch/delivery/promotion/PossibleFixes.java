@@ -4,7 +4,6 @@ import static dev.myriarch.delivery.promotion.UpstreamValues.NEVER;
 
 import dev.myriarch.fleet.assignment.FleetChange;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -155,9 +154,12 @@ final class PossibleFixes {
                         isRendered
                                 || !steps.get(fix).own().isOnlyForLaterAgents()
                                 || !steps.get(fix).isSharedWith(upstream))
-                .filter(fix -> !upstreamOnly(fix).isEmpty())
-                // A value that was replaced upstream has its own hold.
-                .filter(fix -> Collections.disjoint(upstreamOnly(fix), failedPaths));
+                .filter(fix -> !failedPaths.containsAll(upstreamOnly(fix)))
+                // A value that was replaced upstream and on no host of the fleet has its own hold.
+                .filter(fix ->
+                        upstreamOnly(fix).stream()
+                                .filter(failedPaths::contains)
+                                .allMatch(steps.get(fix).own().paths()::contains));
     }
 
     /** The paths that the step changes only upstream. */

@@ -10,6 +10,7 @@ import dev.myriarch.fleet.assignment.Mark;
 import dev.myriarch.platform.domain.FleetScope;
 import java.time.Instant;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -226,6 +227,31 @@ final class FailedChangePromotionTest {
 
         fleets.shared.remove("added");
         fleets.commit(fleets.oneHost, "added", "second");
+        fleets.clear(Mark.How.PASSED);
+
+        assertThat(fleets.minutes(LONG)).isZero();
+    }
+
+    /** One host has its own value of the edited parameter, from the start or with the fix. */
+    @ParameterizedTest
+    @CsvSource({
+        "perHost, own, own, third",
+        "other, own, own, third",
+        "added, own, own, first",
+        "added, , first, third"
+    })
+    void aSharedEditOfAFailedSettingHidesNoFixOfStagingAlone(
+            String parameter, @Nullable String ownBefore, String ownAfter, String edited) {
+        var fleets =
+                new RenderedPromotion(
+                        1, 2, ownBefore == null ? Map.of() : Map.of(parameter, ownBefore));
+        fleets.shared.put("plain", "bad");
+        fleets.commit(fleets.shared, parameter, "second");
+        fleets.fail();
+
+        fleets.shared.put(parameter, edited);
+        fleets.oneHost.put(parameter, ownAfter);
+        fleets.commit(fleets.staging, "inList", "fix");
         fleets.clear(Mark.How.PASSED);
 
         assertThat(fleets.minutes(LONG)).isZero();
