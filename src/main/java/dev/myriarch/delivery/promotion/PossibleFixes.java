@@ -24,7 +24,9 @@ final class PossibleFixes {
     private final List<Integer> fixed;
     private final Map<Integer, Integer> fixedAt = new HashMap<>();
     private final Map<Integer, Set<Long>> upstreamOnly = new HashMap<>();
-    private final Map<Integer, Integer> matchedAt = new HashMap<>();
+    private final Map<Fix, Integer> matchedAt = new HashMap<>();
+
+    private record Fix(int index, Set<Long> paths) {}
 
     PossibleFixes(Promotion promotion, String upstream, OwnValues own) {
         this.promotion = promotion;
@@ -76,7 +78,10 @@ final class PossibleFixes {
 
     private int findFixedAt(int failed) {
         return upstreamFixes(failed)
-                .map(fix -> matchedAt.computeIfAbsent(fix, this::findMatchedAt))
+                .map(fix ->
+                        matchedAt.computeIfAbsent(
+                                new Fix(fix, required(failed, fix)),
+                                key -> findMatchedAt(key.index(), key.paths())))
                 .max()
                 .orElse(0);
     }
@@ -144,7 +149,6 @@ final class PossibleFixes {
 
     /** The possible fixes that change something only upstream. */
     private IntStream upstreamFixes(int failed) {
-        Set<Long> failedPaths = change(failed).paths();
         // Without agents, the fleet shows no override.
         boolean isRendered =
                 !steps.get(failed).own().isOnlyForLaterAgents()
@@ -154,12 +158,28 @@ final class PossibleFixes {
                         isRendered
                                 || !steps.get(fix).own().isOnlyForLaterAgents()
                                 || !steps.get(fix).isSharedWith(upstream))
-                .filter(fix -> !failedPaths.containsAll(upstreamOnly(fix)))
-                // A value that was replaced upstream and on no host of the fleet has its own hold.
-                .filter(fix ->
-                        upstreamOnly(fix).stream()
-                                .filter(failedPaths::contains)
-                                .allMatch(steps.get(fix).own().paths()::contains));
+                .filter(fix -> !required(failed, fix).isEmpty() && !isPerHostEdit(failed, fix));
+    }
+
+    /**
+     * Whether the fix replaces a failed value in both fleets, upstream at a path that the fleet
+     * lacks. The path of a list item with a host's name is like that, and no commit can copy it.
+     */
+    private boolean isPerHostEdit(int failed, int fix) {
+        FleetChange failure = steps.get(failed).own();
+        FleetChange edit = steps.get(fix).own();
+        Set<Long> paths = new HashSet<>(change(failed).paths());
+        paths.retainAll(upstreamOnly(fix));
+        paths.removeAll(failure.paths());
+        paths.removeAll(edit.paths());
+        return !paths.isEmpty() && edit.replacesPartOf(failure);
+    }
+
+    /** The paths of a possible fix that the fleet needs. A failed path has its own hold. */
+    private Set<Long> required(int failed, int fix) {
+        Set<Long> paths = new HashSet<>(upstreamOnly(fix));
+        change(failed).settings().forEach(each -> paths.remove(each.path()));
+        return paths;
     }
 
     /** The paths that the step changes only upstream. */
@@ -179,12 +199,11 @@ final class PossibleFixes {
     }
 
     /** The first step from which on the two fleets no longer differ by this change. */
-    private int findMatchedAt(int fix) {
+    private int findMatchedAt(int fix, Set<Long> paths) {
         if (IntStream.range(0, fix).anyMatch(earlier -> revertsUpstreamOnly(fix, earlier))) {
             return 0;
         }
-        int copied =
-                upstreamOnly(fix).stream().mapToInt(path -> copiedAt(fix, path)).max().orElse(0);
+        int copied = paths.stream().mapToInt(path -> copiedAt(fix, path)).max().orElse(0);
         // A clean soak without it shows that it was not the fix.
         int disproved =
                 IntStream.range(fix, steps.size())

@@ -258,6 +258,38 @@ final class FailedChangePromotionTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void everySettingOfAFixOfStagingAloneIsRequired(boolean isEditShared) {
+        var fleets = new RenderedPromotion(1, 2, isEditShared ? Map.of("other", "own") : Map.of());
+        fleets.shared.put("plain", "bad");
+        fleets.commit(fleets.shared, "other", "second");
+        fleets.fail();
+        (isEditShared ? fleets.shared : fleets.staging).put("other", "third");
+        fleets.commit(fleets.staging, "added", "fix");
+        fleets.clear(Mark.How.PASSED);
+
+        fleets.commit(fleets.production, "other", "third");
+        assertThat(fleets.minutes(LONG)).isZero();
+
+        fleets.commit(fleets.production, "added", "fix");
+        assertThat(fleets.minutes(LONG)).isEqualTo(fleets.head());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plain", "added", "perHost", "inList", "underKey"})
+    void aSharedFixOfTheFailedSettingIsPromoted(String parameter) {
+        var fleets = new RenderedPromotion(1, 2);
+        fleets.shared.put("other", "second");
+        fleets.commit(fleets.shared, parameter, "bad");
+        fleets.fail();
+
+        fleets.commit(fleets.shared, parameter, "fix");
+        fleets.clear(Mark.How.PASSED);
+
+        assertThat(fleets.minutes(LONG)).isEqualTo(fleets.head());
+    }
+
+    @ParameterizedTest
     @CsvSource({"0", "2"})
     void aRevertIsRecognizedWhileAnEarlierCommitWaits(int productionHosts) {
         var fleets = new RenderedPromotion(1, productionHosts);
