@@ -16,7 +16,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -38,6 +41,7 @@ final class Host {
     private final World world;
     private final Exporter exporter;
     private final AgentToServer.Builder state = AgentToServer.newBuilder();
+    private final Map<String, Settings> offersByHash = new HashMap<>();
     private Settings runs = Settings.NONE;
     private boolean isOnline;
     private long sequence;
@@ -65,6 +69,11 @@ final class Host {
 
     Settings runs() {
         return runs;
+    }
+
+    /** Empty if the host never received a configuration with this hash. */
+    Optional<Settings> offer(String hash) {
+        return Optional.ofNullable(offersByHash.get(hash));
     }
 
     boolean isOnline() {
@@ -209,6 +218,7 @@ final class Host {
                         offer.getConfig().getConfigMapMap().values().stream()
                                 .map(file -> file.getBody().toStringUtf8())
                                 .collect(Collectors.joining()));
+        offersByHash.put(HexFormat.of().formatHex(offer.getConfigHash().toByteArray()), offered);
         world.received(new World.Delivery(this, runs, offered, world.ticks(), exporter.backlog()));
         boolean isRejected =
                 ownFault.equals(Optional.of(Fault.REJECTED))

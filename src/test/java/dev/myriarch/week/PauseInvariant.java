@@ -67,13 +67,28 @@ final class PauseInvariant implements Invariant {
                                         .stream(),
                                 hosts.stream()
                                         .flatMap(host ->
-                                                host
-                                                        .runs()
-                                                        .keysThatDifferFrom(paused.on(host))
-                                                        .stream()))
+                                                Stream.concat(
+                                                                Stream.of(host.runs()),
+                                                                previous(rollout, host))
+                                                        .flatMap(each ->
+                                                                each
+                                                                        .keysThatDifferFrom(
+                                                                                paused.on(host))
+                                                                        .stream())))
                         .distinct()
                         .toList();
         return new Pause(paused, keys, hosts);
+    }
+
+    /**
+     * The start of the rollout's diff for this host. It lacks the change of a superseded rollout
+     * that the host has, if that rollout had not succeeded on it.
+     */
+    private Stream<Settings> previous(Value rollout, Host host) {
+        return list(world.leader().get("/rollouts/" + text(rollout, "id") + "/targets"), "items")
+                .stream()
+                .filter(target -> text(target, "agentId").equals(host.id.toString()))
+                .flatMap(target -> host.offer(text(target, "fromRef")).stream());
     }
 
     /** A pin takes the change away for a time, and edits nothing. */
