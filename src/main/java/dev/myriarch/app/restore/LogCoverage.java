@@ -80,7 +80,7 @@ public record LogCoverage(List<Period> covered, List<Period> gaps) {
     public Optional<String> defect(Instant restoredBy) {
         if (covered.isEmpty() || !covered.getFirst().from().isBefore(restoredBy)) {
             return Optional.of(
-                    "it has no signed record of this installation from before the restore (releases up to 03ced3f2 write none, and log no changes of API tokens and users)");
+                    "it has no signed record of this installation from before the restore (releases up to 0.5.0 write none, and log no changes of API tokens and users)");
         }
         return gaps.isEmpty()
                 ? Optional.empty()

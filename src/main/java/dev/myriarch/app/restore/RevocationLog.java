@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The server's own records in exported logs.
  *
- * @param unverified unsigned records of release 03ced3f2, which quoted text may have imitated
+ * @param unverified unsigned records of release 0.5.0, which quoted text may have imitated
  * @param ignoredLines look like a record, but are not a whole one of this installation
  */
 public record RevocationLog(

@@ -17,7 +17,7 @@ final class RevocationLogReader {
     private static final int MAX_RECORDS = 500_000;
     private static final Pattern CSV_HEADER = Pattern.compile("[\\w\"@. -]++(?:,[\\w\"@. -]++)++");
 
-    /** A signed message, or a revocation of release 03ced3f2, anywhere in a line. */
+    /** A signed message, or a revocation of release 0.5.0, anywhere in a line. */
     private static final Pattern MESSAGE =
             Pattern.compile(
                     "(?:%s)[\\w .,:=%%+*-]{0,%d}+; record \\S{1,40} of \\S{1,40} hmac [0-9a-f]{32}|%s\\w{16}: \\w{1,20}, collector (?:none|[\\w-]{36})(?!; record)"

@@ -102,7 +102,7 @@ public final class SettingWarnings {
                 "is 0, so API tokens can be valid forever");
     }
 
-    /** Release 84f79b24 reads an API token from this setting. */
+    /** Release 0.1.0 reads an API token from this setting. */
     private void checkSignInToken(AuthConfig.BootstrapAdmin admin) {
         if (!admin.enabled() || admin.tokenFile().isEmpty()) {
             return;

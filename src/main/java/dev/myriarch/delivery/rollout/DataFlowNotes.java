@@ -16,9 +16,7 @@ import java.util.stream.IntStream;
 
 /** What a rollout has stored about its data flow check. */
 public final class DataFlowNotes {
-    /**
-     * Annotation of release 6ad05f5a: the operator who accepted every volume drop of the rollout.
-     */
+    /** Annotation of release 0.3.0: the operator who accepted every volume drop of the rollout. */
     public static final String ACCEPTED = "volumeDropAccepted";
 
     /**
@@ -88,7 +86,7 @@ public final class DataFlowNotes {
         return findings(rollout).stream().filter(CheckFinding::pauses).toList();
     }
 
-    /** Those of the analysis, or else the volume drop that release 6ad05f5a has found. */
+    /** Those of the analysis, or else the volume drop that release 0.3.0 has found. */
     public static List<CheckFinding> findings(Rollout rollout) {
         return rollout.analysis()
                 .map(Analysis::findings)

@@ -45,7 +45,7 @@ public final class ElasticsearchRejections {
     }
 
     /**
-     * The growth of cumulative counts. A replica of release 03ced3f2 stores a report without the
+     * The growth of cumulative counts. A replica of release 0.5.0 stores a report without the
      * counter, whose growth is then unknown.
      */
     static FlowFigures growth(FlowFigures earlier, FlowFigures later) {

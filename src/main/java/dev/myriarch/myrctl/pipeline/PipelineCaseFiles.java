@@ -113,7 +113,7 @@ public record PipelineCaseFiles(Path directory, String shown, String owner) {
         }
     }
 
-    /** Subdirectories may hold other YAML, because release 6ad05f5a did not read them. */
+    /** Subdirectories may hold other YAML, because release 0.3.0 did not read them. */
     private Optional<String> whyNoTest(String file) {
         try {
             boolean isTest =

@@ -334,7 +334,7 @@ public enum IssueCode {
             "Start the pattern with the file's directory."),
     WEAK_MASKING(
             Weight.INFO,
-            "A processor from remove-secrets or mask-field lets values through, as these entries did up to release 03ced3f2.",
+            "A processor from remove-secrets or mask-field lets values through, as these entries did up to release 0.5.0.",
             """
             pipelines:
               logs:

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param wasReporting false if they are from before a gap, such as an outage of the server
  * @param wasRestarting whether its collector kept restarting
  * @param warnings {@link #key}s of what it was logging repeatedly
- * @param hasWarnings false if release 6ad05f5a stored it, which kept no warnings
+ * @param hasWarnings false if release 0.3.0 stored it, which kept no warnings
  */
 public record FlowBaseline(
         List<FlowSample> samples,

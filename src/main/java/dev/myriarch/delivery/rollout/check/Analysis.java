@@ -34,7 +34,7 @@ public record Analysis(
     /** Until this long after the completion, an open regression is measured further. */
     public static final Duration FOLLOW_UP = Duration.ofDays(1);
 
-    /** The volume drop of a rollout that release 6ad05f5a has paused: it names no component. */
+    /** The volume drop of a rollout that release 0.3.0 has paused: it names no component. */
     public static final Subject WHOLE_VOLUME = Subject.of(FindingCode.VOLUME_FELL, "");
 
     /** A round that starts this much later than it was due follows an outage of the server. */

@@ -18,7 +18,7 @@ import java.util.UUID;
 
 /** The stored form of an {@link Analysis}. */
 public final class AnalysisJson {
-    /** Replicas of release 3dc3a5e9 reject an unknown code, so this one is stored as a warning. */
+    /** Replicas of release 0.4.0 reject an unknown code, so this one is stored as a warning. */
     private static final String PIPELINE_CHANGED = FindingCode.PIPELINE_CHANGED.text() + ":";
 
     private AnalysisJson() {}

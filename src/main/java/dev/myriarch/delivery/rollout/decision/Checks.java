@@ -62,7 +62,7 @@ public final class Checks {
         return checks;
     }
 
-    /** A rollout that release 6ad05f5a has checked has only the summaries of its waves. */
+    /** A rollout that release 0.3.0 has checked has only the summaries of its waves. */
     private static Check dataFlow(Rollout rollout) {
         return rollout.analysis()
                 .<Check>map(each -> each)

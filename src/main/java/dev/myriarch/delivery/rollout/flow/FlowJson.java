@@ -22,7 +22,7 @@ import java.util.function.Function;
 public final class FlowJson {
     private FlowJson() {}
 
-    /** With the schedule that a replica of release 6ad05f5a reads: it finds a round due. */
+    /** With the schedule that a replica of release 0.3.0 reads: it finds a round due. */
     public static Value write(WaveFlow flow) {
         return new Value.Mapping(
                 Map.of(

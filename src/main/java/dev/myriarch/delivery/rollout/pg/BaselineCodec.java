@@ -27,7 +27,7 @@ import java.util.Set;
 final class BaselineCodec {
     private static final byte FORMAT = 1;
 
-    /** Release 6ad05f5a stored one mean of up to ten reports; this is their default length. */
+    /** Release 0.3.0 stored one mean of up to ten reports; this is their default length. */
     private static final Duration MEAN_SPAN = Duration.ofMinutes(5);
 
     private BaselineCodec() {}
@@ -64,7 +64,7 @@ final class BaselineCodec {
     }
 
     /**
-     * A baseline of release 6ad05f5a, as two equal reports, so that a stall is one by today's rule.
+     * A baseline of release 0.3.0, as two equal reports, so that a stall is one by today's rule.
      */
     static FlowBaseline ofMean(String json, Instant end) {
         Map<ComponentSignal, ComponentFigures> components = new HashMap<>();

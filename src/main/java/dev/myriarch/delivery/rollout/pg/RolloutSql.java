@@ -4,7 +4,7 @@ package dev.myriarch.delivery.rollout.pg;
 final class RolloutSql {
     private static final String COLUMNS = columns("r.analysis", "data_flow");
 
-    /** A rollout of release 6ad05f5a has no analysis, and its findings are in its waves. */
+    /** A rollout of release 0.3.0 has no analysis, and its findings are in its waves. */
     private static final String BRIEF_COLUMNS =
             columns(
                     "(r.analysis - '{proven,notChecked}'::text[])",

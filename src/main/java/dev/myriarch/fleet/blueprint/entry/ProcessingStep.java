@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param operator for a step that runs in file receivers: their new operator, as a list element
  * @param findsDottedKeys whether {@code a.b.c} also names {@code c} inside {@code a.b}; false for
- *     the steps of release 03ced3f2, which {@code myrctl fix} has to recognize
+ *     the steps of release 0.5.0, which {@code myrctl fix} has to recognize
  */
 public record ProcessingStep(Stage stage, Optional<String> operator, boolean findsDottedKeys) {
     public static final Parameter SOURCE =

@@ -39,8 +39,8 @@ public final class FlowCodec {
 
     /**
      * Has a second list of keys, and bytes after each set of figures. It is written only for values
-     * with bytes, so release 6ad05f5a can still read every fleet that it accepts. The SQL that
-     * deletes old series reads this number.
+     * with bytes, so release 0.3.0 can still read every fleet that it accepts. The SQL that deletes
+     * old series reads this number.
      */
     private static final int FORMAT_WITH_BYTES = 2;
 
@@ -123,7 +123,7 @@ public final class FlowCodec {
                 });
     }
 
-    /** Names the last report, because a replica of release 3dc3a5e9 stores reports without it. */
+    /** Names the last report, because a replica of release 0.4.0 stores reports without it. */
     static byte[] encodeBalance(FlowHistory history) {
         if (history.balance().deficits().isEmpty()) {
             return new byte[0];

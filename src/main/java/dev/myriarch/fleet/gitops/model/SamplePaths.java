@@ -24,7 +24,7 @@ public final class SamplePaths {
 
     /**
      * Whether the file is a pipeline test or a golden file. Its path alone does not decide that,
-     * because release 3dc3a5e9 read objects from such directories below the root.
+     * because release 0.4.0 read objects from such directories below the root.
      */
     public static boolean isTestData(RepositoryFile file) {
         return isInTestDirectory(file.path()) && !file.namesApiVersion();

@@ -345,7 +345,7 @@ public final class RepositoryParser {
 
     private void checkFolder(ObjectKind kind, Origin origin) {
         boolean isSample = kind == ObjectKind.SAMPLE_AGENT;
-        // Below the root, release 3dc3a5e9 read other objects from such a directory.
+        // Below the root, release 0.4.0 read other objects from such a directory.
         if (isSample
                 ? !SamplePaths.holdsAgents(origin.file())
                 : origin.file().startsWith(SamplePaths.AGENTS)) {

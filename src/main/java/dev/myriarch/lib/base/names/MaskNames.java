@@ -21,7 +21,7 @@ public final class MaskNames {
     public static final String BREAKS_JSON =
             "(?i)(password|passwd|secret|token|api[_-]?key)[\"']?\\s*[=:]\\s*(\"[^\"]*\"|[^\\s&,;]+)";
 
-    /** The default of textPatterns in remove-secrets up to release 03ced3f2. */
+    /** The default of textPatterns in remove-secrets up to release 0.5.0. */
     public static final List<String> RELEASED_TEXT_PATTERNS =
             List.of(
                     BREAKS_JSON,
