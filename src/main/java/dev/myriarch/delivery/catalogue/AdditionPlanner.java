@@ -34,6 +34,7 @@ import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
+import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
@@ -325,6 +326,7 @@ public final class AdditionPlanner {
     private void configureExporters(String settings) {
         Map<String, Condition> exporters = outline.keys("exporters");
         exporters.remove(ExportNames.COPY_GUARD);
+        exporters.remove(RetryCopy.EXPORTER);
         if (exporters.keySet().stream().noneMatch(outline::canStoreQueue)) {
             throw invalid("the blueprint has no OTLP or Kafka exporter; add a destination first");
         }

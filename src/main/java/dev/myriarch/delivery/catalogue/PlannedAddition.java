@@ -12,7 +12,9 @@ public sealed interface PlannedAddition permits Addition, StepAddition {
             return StepAddition.plan(snapshot, request);
         }
         return FragmentBeforeSteps.check(
-                snapshot, request, AdditionPlanner.plan(snapshot, request));
+                snapshot,
+                request,
+                RetryCopyFragment.appendTo(AdditionPlanner.plan(snapshot, request), snapshot));
     }
 
     BlueprintObject target();
@@ -20,6 +22,9 @@ public sealed interface PlannedAddition permits Addition, StepAddition {
     List<String> pipelines();
 
     List<String> notes();
+
+    /** YAML list elements for the blueprint's {@code fragments}; may be empty. */
+    String fragments();
 
     String yaml();
 

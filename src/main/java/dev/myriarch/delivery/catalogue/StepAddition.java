@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A catalogue entry as a new step of one blueprint.
  *
  * @param arguments those that are required or differ from the defaults
+ * @param fragments the {@link RetryCopyFragment}, or nothing
  * @param notes what the user should check
  */
 public record StepAddition(
@@ -29,6 +31,7 @@ public record StepAddition(
         String name,
         Map<String, Value> arguments,
         List<Place> places,
+        String fragments,
         List<String> notes)
         implements PlannedAddition {
     /**
@@ -60,12 +63,12 @@ public record StepAddition(
     @Override
     public Blueprint extended() {
         Blueprint old = target.blueprint();
-        List<Step> added = AdditionPlanner.parse(old.name(), yaml()).steps();
+        Blueprint added = AdditionPlanner.parse(old.name(), yaml());
         List<Step> steps = new ArrayList<>(old.steps());
         for (Place place : places) {
             steps.addAll(
                     place.next().filter(steps::contains).map(steps::indexOf).orElse(steps.size()),
-                    added.stream()
+                    added.steps().stream()
                             .filter(each -> each.pipeline().equals(place.pipeline()))
                             .toList());
         }
@@ -75,7 +78,7 @@ public record StepAddition(
                 old.parameters(),
                 old.config(),
                 old.lists(),
-                old.fragments(),
+                Stream.concat(old.fragments().stream(), added.fragments().stream()).toList(),
                 old.remove(),
                 steps,
                 old.origin());
@@ -89,7 +92,9 @@ public record StepAddition(
     /** The new lines below their keys in the blueprint's {@code spec}. */
     @Override
     public String yaml() {
-        StringBuilder out = new StringBuilder("steps:\n");
+        StringBuilder out =
+                new StringBuilder(fragments.isEmpty() ? "" : "fragments:\n" + fragments.indent(2));
+        out.append("steps:\n");
         for (Place place : places) {
             out.append("  %s:\n".formatted(FlowYaml.flowElement(place.pipeline())));
             place.next()

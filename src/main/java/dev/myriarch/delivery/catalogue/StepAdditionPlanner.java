@@ -80,12 +80,19 @@ final class StepAdditionPlanner {
                 pipelines.stream()
                         .map(each -> place(each, order.getOrDefault(each, List.of())))
                         .toList();
+        boolean needsCopies =
+                RetryCopyFragment.isNeeded(
+                        snapshot, request.blueprint(), pipelines, Stream.empty());
+        if (needsCopies) {
+            notes.add(RetryCopyFragment.NOTE);
+        }
         return new StepAddition(
                 AdditionPlanner.object(snapshot, request.blueprint()),
                 use,
                 request.name().text(),
                 arguments,
                 places,
+                needsCopies ? RetryCopyFragment.YAML : "",
                 List.copyOf(notes));
     }
 

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.pipeline.PipelineGraph.Component;
 import dev.myriarch.delivery.pipeline.PipelineGraph.Kind;
 import dev.myriarch.delivery.pipeline.PipelineGraph.Pipeline;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
@@ -39,7 +40,7 @@ public final class PipelineReader {
     }
 
     public static PipelineGraph read(Value config) {
-        Value service = config.at("service");
+        Value service = RetryCopy.without(config).at("service");
         Value declared = service instanceof Value.Text ? service : service.at("pipelines");
         if (declared instanceof Value.Text(String reference)) {
             return new PipelineGraph(List.of(), Optional.of(reference), List.of(), false);

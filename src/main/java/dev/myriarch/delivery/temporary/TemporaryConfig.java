@@ -9,6 +9,7 @@ import dev.myriarch.fleet.blueprint.render.UnprocessedPaths;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.RetryCopy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,7 +69,9 @@ public record TemporaryConfig(Value base, ComponentSet components) {
     Optional<Obstacle> obstacle(Probe probe, String url) {
         return switch (probe) {
             case Probe.Tap tap ->
-                    pipelineObstacle(tap).or(this::missingComponents).or(() -> references(tap));
+                    pipelineObstacle(tap)
+                            .or(() -> missingComponents(tap))
+                            .or(() -> references(tap));
             case Probe.DebugLog _ ->
                     reference(LOG_PROCESSORS, Value.Sequence.class).or(() -> otherLogExport(url));
         };
@@ -100,7 +103,8 @@ public record TemporaryConfig(Value base, ComponentSet components) {
     }
 
     private Optional<Obstacle> pipelineObstacle(Probe.Tap tap) {
-        Map<String, Value> pipelines = at("service.pipelines").entriesOrEmpty();
+        Map<String, Value> pipelines =
+                RetryCopy.without(base).at("service").at("pipelines").entriesOrEmpty();
         if (!pipelines.containsKey(tap.pipeline()) || !SIGNALS.contains(tap.signal())) {
             List<String> usable =
                     pipelines.keySet().stream()
@@ -148,7 +152,7 @@ public record TemporaryConfig(Value base, ComponentSet components) {
                 && at(READERS).elementsOrEmpty().stream().allMatch(Value.Mapping.class::isInstance);
     }
 
-    private Optional<Obstacle> missingComponents() {
+    private Optional<Obstacle> missingComponents(Probe.Tap tap) {
         if (components.isEmpty()) {
             return Optional.of(
                     new Obstacle(
@@ -159,7 +163,9 @@ public record TemporaryConfig(Value base, ComponentSet components) {
                 Stream.of(
                                 Map.entry(ComponentKind.CONNECTOR, "forward"),
                                 Map.entry(ComponentKind.PROCESSOR, "filter"),
-                                Map.entry(ComponentKind.EXPORTER, "otlp_http"))
+                                Map.entry(ComponentKind.EXPORTER, "otlp_http"),
+                                Map.entry(ComponentKind.EXPORTER, "nop"))
+                        .filter(each -> !each.getValue().equals("nop") || needsRetryCopy(tap))
                         .filter(each -> type(each.getKey(), each.getValue()).isEmpty())
                         .map(each -> each.getKey().singular() + " " + each.getValue())
                         .toList();
@@ -249,6 +255,11 @@ public record TemporaryConfig(Value base, ComponentSet components) {
                             tap.pipeline(),
                             "exporters");
         }
+        if (needsRetryCopy(tap)) {
+            config = put(config, Value.emptyMapping(), "exporters", RetryCopy.EXPORTER);
+            Value copy = RetryCopy.pipeline(RetryCopy.receivers(base));
+            config = put(config, copy, "service", "pipelines", RetryCopy.PIPELINE);
+        }
         Value branch =
                 map(
                         "receivers",
@@ -258,6 +269,11 @@ public record TemporaryConfig(Value base, ComponentSet components) {
                         "exporters",
                         Value.ofTexts(List.of(exporter)));
         return put(config, branch, "service", "pipelines", id(tap.signal()));
+    }
+
+    /** Without copies, the branch's filter can empty a batch that its receiver sends again. */
+    private boolean needsRetryCopy(Probe.Tap tap) {
+        return tap.signal().equals("logs") && !RetryCopy.receivers(base).isEmpty();
     }
 
     /** Drops everything after the deadline, by the host's clock, and samples until then. */

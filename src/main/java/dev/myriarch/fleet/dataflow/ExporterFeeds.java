@@ -2,6 +2,7 @@ package dev.myriarch.fleet.dataflow;
 
 import dev.myriarch.lib.base.Glob;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.RetryCopy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,7 @@ public record ExporterFeeds(Map<ComponentSignal, Feed> byExporter) {
                         .anyMatch(ExporterFeeds::hidesOutput)) {
             return NONE;
         }
-        return new ExporterFeeds(new FeedReader(config, offered).feeds());
+        return new ExporterFeeds(new FeedReader(RetryCopy.without(config), offered).feeds());
     }
 
     /** Otherwise the effective configuration may be that of the process before. */

@@ -46,9 +46,9 @@ final class IsolatedConfig {
     /** The same replacements, by signal. */
     private final Map<OtlpSignal, List<String>> inputs = new EnumMap<>(OtlpSignal.class);
 
-    IsolatedConfig(Value rendered, PipelineCase test, IsolationRules rules) {
-        this.rendered = rendered;
-        this.topology = new PipelineTopology(rendered);
+    IsolatedConfig(Value config, PipelineCase test, IsolationRules rules) {
+        this.topology = new PipelineTopology(config);
+        this.rendered = topology.config();
         this.test = test;
         this.rules = rules;
         this.environment.put("TZ", timeZone(test.setup().timeZone()));

@@ -2,6 +2,7 @@ package dev.myriarch.myrctl.pipeline;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
+import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.otlp.OtlpSignal;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -15,6 +16,10 @@ import java.util.stream.Stream;
 
 /** How the pipelines of a rendered configuration are connected. */
 public record PipelineTopology(Value config) {
+    public PipelineTopology {
+        config = RetryCopy.without(config);
+    }
+
     public Set<String> pipelines() {
         return config.at("service").at("pipelines").entriesOrEmpty().keySet();
     }

@@ -6,7 +6,6 @@ import dev.myriarch.delivery.catalogue.CatalogueBodies;
 import dev.myriarch.delivery.catalogue.ChartValues;
 import dev.myriarch.delivery.catalogue.FieldNotes;
 import dev.myriarch.delivery.catalogue.PlannedAddition;
-import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
 import dev.myriarch.fleet.blueprint.BlueprintParameter;
 import dev.myriarch.fleet.blueprint.entry.Catalogue;
@@ -26,7 +25,6 @@ import dev.myriarch.myrctl.cli.MyrctlVersion;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.declare.ChangeFiles;
 import dev.myriarch.myrctl.declare.EffectNotes;
-import dev.myriarch.myrctl.fix.StepFileEdit;
 import dev.myriarch.myrctl.report.ReportFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -237,12 +235,7 @@ public final class AddCommand implements Callable<Integer> {
         List<RepositoryFile> files = new ArrayList<>(content.files());
         int index = files.stream().map(RepositoryFile::path).toList().indexOf(path);
         try {
-            files.set(
-                    index,
-                    switch (addition) {
-                        case Addition pasted -> BlueprintFileEdit.apply(files.get(index), pasted);
-                        case StepAddition step -> StepFileEdit.add(files.get(index), step);
-                    });
+            files.set(index, BlueprintFileEdit.apply(files.get(index), addition));
         } catch (FormatException e) {
             throw CommandException.negative(
                     "%s:%d: %s. Nothing was written; --dry-run prints the YAML to paste"

@@ -1,6 +1,8 @@
 package dev.myriarch.myrctl.repo;
 
 import dev.myriarch.delivery.catalogue.Addition;
+import dev.myriarch.delivery.catalogue.PlannedAddition;
+import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.fleet.gitops.model.ObjectKind;
 import dev.myriarch.fleet.gitops.model.RepositoryFile;
 import dev.myriarch.fleet.gitops.schema.ObjectOrder;
@@ -11,6 +13,7 @@ import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.lib.yaml.format.FormatException;
 import dev.myriarch.lib.yaml.format.YamlListAppender;
 import dev.myriarch.myrctl.fix.SourceFile;
+import dev.myriarch.myrctl.fix.StepFileEdit;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -21,13 +24,17 @@ public final class BlueprintFileEdit {
     /**
      * @throws FormatException when the blueprint's layout leaves no place for new lines
      */
-    public static RepositoryFile apply(RepositoryFile file, Addition addition) {
+    public static RepositoryFile apply(RepositoryFile file, PlannedAddition addition) {
         String blueprint = addition.target().name();
-        return append(
-                append(file, blueprint, "parameters", addition.parameters()),
-                blueprint,
-                "fragments",
-                addition.fragments());
+        RepositoryFile edited =
+                switch (addition) {
+                    case Addition pasted ->
+                            append(file, blueprint, "parameters", pasted.parameters());
+                    case StepAddition step -> StepFileEdit.add(file, step);
+                };
+        return addition.fragments().isEmpty()
+                ? edited
+                : append(edited, blueprint, "fragments", addition.fragments());
     }
 
     /** Appends to a list of the blueprint's {@code spec}, as {@link YamlListAppender} does. */

@@ -85,6 +85,7 @@ public final class FixCommand implements Callable<Integer> {
         if (only == null || only.equals(CATALOGUE)) {
             fix.upgradeSteps();
             fix.updateCatalogueFragments();
+            fix.addRetryCopies();
         }
         if (only == null || only.equals(NAMES)) {
             fix.renameComponents();
@@ -93,6 +94,10 @@ public final class FixCommand implements Callable<Integer> {
             fix.offerExporterBatching();
         } else if (only.equals(BATCH)) {
             fix.moveBatchingToExporters();
+            // Without the batch processor, the error of a full queue reaches the receivers.
+            if (!fix.files().changed().isEmpty()) {
+                fix.addRetryCopies();
+            }
         }
         fix.finish(snapshot -> publicUrl.applyTo(snapshot, cli));
         if (writes()) {

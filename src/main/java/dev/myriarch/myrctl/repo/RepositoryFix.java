@@ -272,6 +272,19 @@ final class RepositoryFix {
         return problem;
     }
 
+    void addRetryCopies() {
+        for (RetryCopyRepair repair : RetryCopyRepair.of(snapshot, validate().issues())) {
+            if (repair.isNeededIn(snapshot)) {
+                repair.edit(files::get)
+                        .map(file -> apply(List.of(file)))
+                        .orElse(Optional.of("its YAML cannot be edited line by line"))
+                        .ifPresentOrElse(
+                                problem -> say(Kind.KEPT, repair.kept(problem)),
+                                () -> say(Kind.UPDATED, repair.done()));
+            }
+        }
+    }
+
     void offerExporterBatching() {
         for (String blueprint : BatchMigration.candidates(snapshot, objectFiles())) {
             say(

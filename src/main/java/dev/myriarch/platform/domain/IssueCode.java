@@ -351,6 +351,19 @@ public enum IssueCode {
                 processors: [probabilistic_sampler]
             """,
             "Replace it in this pipeline with the entry sample-logs. Or set fail_closed: false, which keeps every record without a trace ID."),
+    RETRY_REPEATS_PROCESSOR(
+            Weight.INFO,
+            "While a queue is full, a log receiver retries a batch that a processor has already changed. Records can be lost or changed twice, and no counter shows it.",
+            """
+            receivers:
+              file_log: {retry_on_failure: {enabled: true}}
+            service:
+              pipelines:
+                logs:
+                  receivers: [file_log]
+                  processors: [filter/sample-logs]   # samples again on each retry
+            """,
+            "Run myrctl fix, or define the exporter nop/copy-for-retry: {} in the blueprint and list it in no pipeline. The collector needs the exporter nop."),
     ENDPOINT_HAS_SIGNAL_PATH(
             Weight.INFO,
             "The endpoint of an otlp_http exporter ends in a signal's path, and the exporter appends another.",

@@ -8,6 +8,7 @@ import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
+import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlReader;
@@ -209,7 +210,8 @@ final class GeneratedConfigurationTest {
                 .forEach((id, exporter) -> {
                     // These exporters have no sending_queue.
                     if (!id.contains("prometheus-remote-write")
-                            && !id.equals(ExportNames.COPY_GUARD)) {
+                            && !id.equals(ExportNames.COPY_GUARD)
+                            && !id.equals(RetryCopy.EXPORTER)) {
                         Value queue = exporter.at("sending_queue");
                         assertThat(queue.at("storage")).as(id).isEqualTo(STATE);
                         assertThat(queue.at("batch").at("sizer"))

@@ -8,9 +8,11 @@ import dev.myriarch.fleet.blueprint.render.RequiredProcessor;
 import dev.myriarch.fleet.blueprint.render.SelfTelemetry;
 import dev.myriarch.lib.base.Secret;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +87,30 @@ class TemporaryConfigTest {
     }
 
     @Test
+    void aTapOfLogsGivesEachRetryingReceiverAPipelineThatOnlyReads() {
+        String base =
+                BASE.replace(
+                                "{otlp: {}}",
+                                "{otlp: {}, file_log: {retry_on_failure: {enabled: true}}}")
+                        .replace("[otlp]", "[otlp, file_log]")
+                        .replace("round_robin", "forward");
+        Map<String, List<String>> withNop = new HashMap<>(OLD_NAMES);
+        withNop.put("exporters", List.of("otlphttp", "nop"));
+
+        for (String tapped : List.of("logs/in", "logs/out")) {
+            for (boolean isBeforeProcessors : List.of(true, false)) {
+                var tap = new Probe.Tap(tapped, isBeforeProcessors);
+                assertThat(pipeline(with(base, withNop, tap), RetryCopy.PIPELINE))
+                        .isEqualTo(
+                                yaml("{receivers: [file_log], exporters: [nop/copy-for-retry]}"));
+                assertThat(refusal(base, OLD_NAMES, tap)).contains("exporter nop");
+            }
+        }
+        assertThat(with(base, withNop, new Probe.DebugLog()).at("service").at("pipelines"))
+                .isEqualTo(yaml(base).at("service").at("pipelines"));
+    }
+
+    @Test
     void aTapBeforeTheProcessorsCanShareAForwardConnector() {
         TemporaryConfig config =
                 new TemporaryConfig(
@@ -150,7 +176,11 @@ class TemporaryConfigTest {
     }
 
     private static Value with(Probe probe) {
-        TemporaryConfig config = new TemporaryConfig(yaml(BASE), new ComponentSet(OLD_NAMES));
+        return with(BASE, OLD_NAMES, probe);
+    }
+
+    private static Value with(String base, Map<String, List<String>> components, Probe probe) {
+        TemporaryConfig config = new TemporaryConfig(yaml(base), new ComponentSet(components));
         assertThat(config.obstacle(probe, URL)).isEmpty();
         return config.with(
                 new TemporaryChange.Terms(probe, 10, 4, Instant.EPOCH, Instant.ofEpochSecond(60)),

@@ -5,6 +5,7 @@ import dev.myriarch.fleet.blueprint.collector.CollectorStorage;
 import dev.myriarch.fleet.blueprint.collector.CollectorStorage.Queue;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
@@ -36,7 +37,9 @@ public final class QueueChange {
     private static Value parse(byte[] text) {
         try {
             List<YamlNode> documents = YamlReader.read(text, YamlLimits.defaults());
-            return documents.isEmpty() ? Value.emptyMapping() : documents.getFirst().toValue();
+            return documents.isEmpty()
+                    ? Value.emptyMapping()
+                    : RetryCopy.without(documents.getFirst().toValue());
         } catch (YamlException _) {
             return Value.emptyMapping();
         }

@@ -8,6 +8,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
@@ -68,8 +69,8 @@ public final class Topology {
         }
     }
 
-    public Topology(Value config) {
-        this.config = config;
+    public Topology(Value rendered) {
+        this.config = RetryCopy.without(rendered);
         new TreeMap<>(config.at("service").at("pipelines").entriesOrEmpty())
                 .forEach((name, each) ->
                         FlowSignal.parse(type(name))

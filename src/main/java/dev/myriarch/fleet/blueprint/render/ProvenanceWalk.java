@@ -94,20 +94,22 @@ final class ProvenanceWalk {
     }
 
     /**
-     * Repeats in the merged tree what steps and self-telemetry changed, so that both trees match
+     * Repeats in the merged tree what the renderer added or removed, so that both trees match
      * again.
      */
     private static MapNode withAdditions(MapNode merged, MapNode evaluated, MapNode complete) {
         Iterator<Map.Entry<String, Entry>> written = merged.entries().entrySet().iterator();
+        Map<String, Map.Entry<String, Entry>> sources = new HashMap<>();
+        evaluated.entries().keySet().forEach(key -> sources.put(key, written.next()));
         Map<String, Entry> entries = new LinkedHashMap<>();
         complete.entries()
                 .forEach((key, after) -> {
                     Entry before = evaluated.entries().get(key);
-                    if (before == null) {
+                    Map.Entry<String, Entry> source = sources.get(key);
+                    if (before == null || source == null) {
                         entries.put(key, after);
                         return;
                     }
-                    Map.Entry<String, Entry> source = written.next();
                     Entry entry = source.getValue();
                     ConfigNode value = withAdditions(entry.value(), before.value(), after.value());
                     entries.put(

@@ -144,7 +144,7 @@ public final class Renderer {
      * How a configuration came about.
      *
      * @param layers names of the layers that were merged
-     * @param complete the evaluated tree with the steps and the sections for self-telemetry
+     * @param complete the evaluated tree with all that the renderer adds, such as the steps
      * @param selfTelemetry where the fleet enables self-telemetry
      */
     record Trace(
@@ -202,14 +202,15 @@ public final class Renderer {
         ComponentFields.Basis basis =
                 ComponentFields.bundled().basis(request.agent().collectorVersion());
         Optional<SelfTelemetry> telemetry = request.fleet().selfTelemetry();
+        MapNode withCopies =
+                RetryCopyPipeline.addTo(
+                        expanded.get().tree(), request.agent().components(), findings);
         MapNode complete =
                 telemetry
                         .map(settings ->
                                 new SelfTelemetrySections(settings, findings)
-                                        .addTo(
-                                                expanded.get().tree(),
-                                                request.agent().collectorVersion()))
-                        .orElse(expanded.get().tree());
+                                        .addTo(withCopies, request.agent().collectorVersion()))
+                        .orElse(withCopies);
         Trace trace =
                 new Trace(
                         chain,

@@ -1,6 +1,7 @@
 package dev.myriarch.fleet.blueprint.render;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.RetryCopy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -100,13 +101,13 @@ public final class UnprocessedPaths {
         return previous.containsKey(new Step(pipeline, true));
     }
 
-    /** The pipelines that give such data to an exporter, each with its first exporter. */
+    /** The pipelines that give such data to a destination, each with its first one. */
     Map<String, String> exports() {
         Map<String, String> exports = new LinkedHashMap<>();
         for (String pipeline : pipelines.entriesOrEmpty().keySet()) {
             if (leaves(pipeline)) {
                 ids(pipeline, "exporters").stream()
-                        .filter(id -> !connectors.contains(id))
+                        .filter(id -> !connectors.contains(id) && !id.equals(RetryCopy.EXPORTER))
                         .findFirst()
                         .ifPresent(id -> exports.put(pipeline, id));
             }

@@ -15,6 +15,7 @@ import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.validate.SelectorAgent;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
 import java.util.HashMap;
@@ -82,7 +83,8 @@ public record FleetRendering(
                                 .getFirst()
                                 .toValue()
                         : Value.ofNull();
-        return new FleetRendering(snapshot, fleet, sample, agent, result, config);
+        return new FleetRendering(
+                snapshot, fleet, sample, agent, result, RetryCopy.without(config));
     }
 
     FleetRendering requireRendered() {

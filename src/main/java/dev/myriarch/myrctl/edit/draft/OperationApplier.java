@@ -5,6 +5,7 @@ import dev.myriarch.delivery.catalogue.AdditionPlanner;
 import dev.myriarch.delivery.catalogue.AdditionRequest;
 import dev.myriarch.delivery.catalogue.ChartValues;
 import dev.myriarch.delivery.catalogue.FieldNotes;
+import dev.myriarch.delivery.catalogue.RetryCopyFragment;
 import dev.myriarch.delivery.catalogue.StepAddition;
 import dev.myriarch.fleet.blueprint.entry.ArgumentFields;
 import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
@@ -14,7 +15,6 @@ import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.fix.SourceFile;
-import dev.myriarch.myrctl.fix.StepFileEdit;
 import dev.myriarch.myrctl.repo.BlueprintFileEdit;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,9 +77,10 @@ record OperationApplier(EditScope scope, List<String> notes) {
         if (StepEntries.isStep(add.entry())) {
             StepAddition step = StepAddition.plan(snapshot, request);
             notes.addAll(step.notes());
-            return files.editBlueprintFile(file -> StepFileEdit.add(file, step));
+            return files.editBlueprintFile(file -> BlueprintFileEdit.apply(file, step));
         }
-        Addition addition = AdditionPlanner.plan(snapshot, request);
+        Addition addition =
+                RetryCopyFragment.appendTo(AdditionPlanner.plan(snapshot, request), snapshot);
         notes.addAll(addition.notes());
         return files.editBlueprintFile(file -> BlueprintFileEdit.apply(file, addition));
     }

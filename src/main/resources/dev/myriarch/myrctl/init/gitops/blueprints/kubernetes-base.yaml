@@ -18,5 +18,9 @@ spec:
       resource/cluster:
         attributes:
           - {key: k8s.cluster.name, action: insert, value: '[[ attrOr "k8s.cluster.name" "unknown" ]]'}
+    exporters:
+      # No destination, and in no pipeline here. It gives processors a copy of each batch of log lines, so
+      # that a receiver's retry sends the original lines.
+      nop/copy-for-retry: {}
     service:
       extensions: [file_storage/state]

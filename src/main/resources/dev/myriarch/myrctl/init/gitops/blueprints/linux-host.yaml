@@ -89,6 +89,9 @@ spec:
             min_size: 3000000
             # A gateway accepts 4 MiB by default.
             max_size: 4000000
+      # No destination, and in no pipeline here. It gives processors a copy of each batch of log lines, so
+      # that a receiver's retry sends the original lines.
+      nop/copy-for-retry: {}
     connectors:
       forward/otlp: {}
     service:
