@@ -247,6 +247,8 @@ final class GuardTablePgTest {
 
                 fleet.edit("all", "queue.v0", "queue.v1");
                 fleet.push();
+                fleet.until(() -> fleet.status().equals("paused"));
+                fleet.run("rollout resume shop");
                 fleet.until(() -> fleet.host(1).runs().get("batch").equals("v3"));
             }
         }
@@ -379,6 +381,8 @@ final class GuardTablePgTest {
             fleet.run("fleet revert shop --to " + first);
             fleet.advance();
             fleet.run("fleet unpin shop");
+            fleet.until(() -> fleet.status().equals("paused"));
+            fleet.run("rollout resume shop");
             fleet.until(() -> fleet.host(1).runs().get("batch").equals("v2"));
 
             fleet.run("rollout rollback shop");

@@ -3,6 +3,7 @@ package dev.myriarch.week;
 import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.myriarch.lib.base.Value;
 import java.io.IOException;
@@ -84,6 +85,100 @@ final class PausesAndFreezesPgTest {
         assertThat(text(newest(), "status")).isEqualTo("paused");
 
         run("git-revert v1; until web-production.retry=v2");
+    }
+
+    @Test
+    void rolledBackChangeStaysBackUntilAnOperatorResumes() throws IOException {
+        run("push web-production.queue=v1; rollback web-production; wait 1");
+        String rolledBack = text(newest(), "id");
+
+        assertThat(plan("web-production.retry=v2"))
+                .contains("the new rollout starts paused", "which an operator rolled back: test");
+        run("push web-production.retry=v2; leader; push web-production.retry=v3; wait 6");
+        run("expect web-production.queue=v0");
+        assertThat(text(newest(), "statusReason"))
+                .endsWith(rolledBack + ", which an operator rolled back: test");
+
+        take("resume");
+        run("until web-production.queue=v1");
+    }
+
+    @Test
+    void adviceToRevertARolledBackChangeOutlastsAnotherCommitAndWorks() {
+        run("push web.filter=v1; promote web-production; rollback web-production; wait 1");
+        String bad = world.git.head().sha();
+
+        run("push web-production.retry=v2; promote web-production; wait 1");
+
+        assertThat(text(newest(), "status")).isEqualTo("paused");
+        NextStep next = Views.read(world.leader()).next(FLEET);
+        assertThat(next.answers())
+                .as(this::status)
+                .extracting(NextStep.Answer::kind, NextStep.Answer::commit)
+                .containsExactly(
+                        tuple("git_revert", bad), tuple("undo", bad), tuple("resume", bad));
+        assertThat(world.leader().myrctl(List.of("rollout", "show", world.name(FLEET))).out())
+                .contains("git revert");
+        take("git_revert");
+        assertThat(Views.read(world.leader()).next(FLEET).offers("resume"))
+                .as(this::status)
+                .isFalse();
+        run("until web-production.retry=v2; expect web-production.filter=");
+    }
+
+    @Test
+    void adviceToUndoARolledBackChangeOutlastsACommitToItsFile() {
+        run("push web.filter=v1; promote web-production; rollback web-production; wait 1");
+        String bad = world.git.head().shortSha();
+
+        run("push web.queue=v2");
+
+        assertThat(status())
+                .contains(
+                        "there is no fix yet, and "
+                                + bad
+                                + " is bad: commit an edit that undoes "
+                                + bad);
+    }
+
+    @Test
+    void rollbackOfARolloutThatStartedPausedStillHoldsTheFirstChangeAlone() {
+        run("push web-production.queue=v1; rollback web-production; wait 1");
+        run("push web-production.retry=v2; rollback web-production; wait 1");
+
+        run("push web-production.retry=v3; wait 6; expect web-production.queue=v0");
+
+        assertThat(text(newest(), "status")).isEqualTo("paused");
+    }
+
+    @Test
+    void rollbackAfterAResumeHoldsTheChangeAgain() {
+        run(PAUSE + "; resume web-production; rollback web-production; wait 1");
+
+        run("push web-production.retry=v2; wait 6; expect web-production.queue=v0");
+    }
+
+    @Test
+    void editOfARolledBackChangeRollsOut() {
+        run("push web-production.queue=v1; rollback web-production; wait 1");
+
+        run("push web-production.queue=v2; until web-production.queue=v2");
+    }
+
+    @Test
+    void abortHoldsNoLaterCommit() {
+        run("push web-production.queue=v1; abort web-production");
+
+        run("push web-production.retry=v2; until web-production.retry=v2");
+    }
+
+    @Test
+    void automaticRollbackHoldsNoLaterCommit() throws IOException {
+        run(
+                "push web-production-policy.rollback=on; push web-production.queue=v1-rejected; wait 2");
+        assertThat(text(newest(), "status")).isEqualTo("rolled_back");
+
+        assertThat(plan("web-production.retry=v2")).doesNotContain("starts paused");
     }
 
     @Test
@@ -223,6 +318,22 @@ final class PausesAndFreezesPgTest {
 
         assertThat(plan("web-production-policy.freeze=2026-06-04T08:00"))
                 .contains(text(newest(), "id") + " ignores the edited freezes");
+    }
+
+    /** Runs the command of the fleet's next step. */
+    private void take(String kind) {
+        NextStep.Answer answer =
+                Views.read(world.leader()).next(FLEET).answers().stream()
+                        .filter(each -> each.kind().equals(kind))
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError(status()));
+        if (answer.advice().isGitRevert()) {
+            world.git.revert(answer.advice().commits(world.git));
+            world.push();
+        } else {
+            myrctl(answer.advice().arguments().toArray(String[]::new));
+        }
+        world.settle();
     }
 
     private void assertPaused() {

@@ -164,4 +164,13 @@ public record HistoryReason(
     public Optional<HistoryAction> action(HistoryAction.Kind kind) {
         return actions.stream().filter(each -> each.kind() == kind).findFirst();
     }
+
+    /**
+     * The {@code git revert} of the commits up to the action's revision, or an edit in its place.
+     */
+    public Optional<HistoryAction> undoInGit() {
+        return action(HistoryAction.Kind.GIT_REVERT)
+                .or(() -> action(HistoryAction.Kind.COMMIT))
+                .filter(each -> !each.revision().isEmpty());
+    }
 }

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.history;
 
 import dev.myriarch.delivery.history.HistoryEntry.State;
 import dev.myriarch.delivery.history.HistoryStore.Lack;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutId;
@@ -9,8 +10,10 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.TargetStatus;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How far one kind of rollout has brought a fleet's entries. Immutable. */
 final class KindProgress {
@@ -274,8 +277,26 @@ final class KindProgress {
         }
         boolean isStopped =
                 delivery.status().isStopped() || delivery.status() == RolloutStatus.ROLLING_BACK;
+        HistoryReason live = RolloutReasons.live(rollout, facts);
         return new Open(
-                isStopped ? State.STOPPED : State.ROLLING_OUT, RolloutReasons.live(rollout, facts));
+                isStopped ? State.STOPPED : State.ROLLING_OUT,
+                live.withActions(
+                        Stream.concat(live.actions().stream(), undoOfPausedChange(rollout).stream())
+                                .toList()));
+    }
+
+    /** For a rollout that started paused: undoes only the commits that the pause is about. */
+    private Optional<HistoryAction> undoOfPausedChange(Rollout rollout) {
+        return facts.rollouts().stream()
+                .filter(origin ->
+                        kind == RolloutKind.CONFIG && OperatorPause.holdsFor(rollout, origin))
+                .findFirst()
+                .flatMap(origin -> {
+                    int index = history.indexOf(origin.change().to(), Instant.MAX, facts.syncs());
+                    return index > completed
+                            ? Optional.of(undo(new Delivery(origin, index, false), index))
+                            : Optional.empty();
+                });
     }
 
     /** A configuration fails as a whole, so its undo has every commit that had not completed. */

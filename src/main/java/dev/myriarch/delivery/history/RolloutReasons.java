@@ -5,6 +5,7 @@ import dev.myriarch.delivery.history.HistoryReason.Cause;
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.HistoryReason.Outlook;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
@@ -33,10 +34,6 @@ public final class RolloutReasons {
     public static Optional<HistoryReason> of(
             Rollout rollout, Optional<Waiting> wait, FleetHistory history) {
         RolloutStatus status = rollout.state().status();
-        if (status.isLive()) {
-            return Optional.of(
-                    live(rollout, status == RolloutStatus.RUNNING ? wait : Optional.empty()));
-        }
         Optional<HistoryReason> recorded =
                 history.entries().stream()
                         .map(HistoryEntry::status)
@@ -48,6 +45,18 @@ public final class RolloutReasons {
                                         ? status == RolloutStatus.COMPLETED
                                         : each.cause().detailCode().equals(status.text()))
                         .findFirst();
+        if (status.isLive()) {
+            // Only the leader knows how to undo the change of a pause that was passed on.
+            return recorded.filter(each -> each.undoInGit().isPresent())
+                    .filter(_ -> OperatorPause.holds(rollout))
+                    .or(() ->
+                            Optional.of(
+                                    live(
+                                            rollout,
+                                            status == RolloutStatus.RUNNING
+                                                    ? wait
+                                                    : Optional.empty())));
+        }
         return recorded.or(() ->
                 DataFlowNotes.findings(rollout).stream()
                         .filter(each ->

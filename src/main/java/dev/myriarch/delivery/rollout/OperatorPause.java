@@ -7,27 +7,32 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A pause that an operator has requested and not ended. It is read from the timeline, so it also
- * counts if a replica of an earlier release wrote it.
+ * A pause that an operator has requested and not ended, or an operator's rollback of a commit's
+ * configuration. It is read from the timeline, so it also counts if a replica of an earlier release
+ * wrote it.
  *
  * @param rollout the one that is paused, or was when it ended
- * @param origin the one that the operator paused, whose change the pause holds back
- * @param text such as {@code paused: looks wrong}
+ * @param origin the one that the operator paused or rolled back, whose change the pause holds back
+ * @param text such as {@code paused: looks wrong} or {@code rolled back}
  */
 public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, String text) {
     /** Annotation of a rollout that started paused: the ID of the one that passed the pause on. */
     public static final String CARRIED_FROM = "pauseCarriedFrom";
+
+    /** Annotation of such a rollout: the ID of {@link #origin}. Earlier releases wrote none. */
+    private static final String ORIGIN = "pauseOrigin";
 
     /** Earlier releases mark an operator's pause only by its text. */
     private static final Pattern REASON = Pattern.compile("paused(?:$|[:;] )");
 
     private static final Pattern CARRIED_REASON =
             Pattern.compile(
-                    "(?:^|; )it still has the change of rollout [0-9a-f-]{36}, which an operator paused(?:$|[:;] )");
+                    "(?:^|; )it still has the change of rollout [0-9a-f-]{36}, which an operator (?:paused|rolled back)(?:$|[:;] )");
 
     public Value.Mapping annotate(Value.Mapping annotations) {
         Map<String, Value> entries = new LinkedHashMap<>(annotations.entries());
         entries.put(CARRIED_FROM, Value.of(rollout.toString()));
+        entries.put(ORIGIN, Value.of(origin.toString()));
         return new Value.Mapping(entries);
     }
 
@@ -43,6 +48,13 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
                                 && carried.find();
         return rollout.state().status() == RolloutStatus.PAUSED
                 && (isCarried || REASON.matcher(reason).lookingAt());
+    }
+
+    /** Whether {@code rollout} has not started because it has the change of {@code origin}. */
+    public static boolean holdsFor(Rollout rollout, Rollout origin) {
+        return holds(rollout)
+                && rollout.state().startedAt().isEmpty()
+                && rollout.annotations().at(ORIGIN).equals(Value.of(origin.id().toString()));
     }
 
     /** The status reason of the rollout that takes the pause over. */

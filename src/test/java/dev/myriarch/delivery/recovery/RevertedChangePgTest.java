@@ -128,6 +128,7 @@ class RevertedChangePgTest {
         lab.start(RevertLab.APPROVAL);
         for (int attempt = 0; attempt < 2; attempt++) {
             lab.commit("new-" + attempt, "new");
+            resumeIf(attempt > 0 && stop == OperatorAction.ROLLBACK && between.equals("good"));
             lab.apply();
             assertThat(lab.offers()).containsOnlyOnce("new");
             lab.act(stop, "user:1");
@@ -143,6 +144,7 @@ class RevertedChangePgTest {
                 fleet.previewer()
                         .of(lab.repository("new", "").snapshot("next"), _ -> Optional.empty());
         lab.commit("again", "new");
+        resumeIf(stop == OperatorAction.ROLLBACK);
         lab.apply();
 
         assertThat(plan.fleets().getFirst().rollout().orElseThrow().waves())
@@ -166,12 +168,23 @@ class RevertedChangePgTest {
 
         lab.commit("r4", "new");
         lab.apply();
+        resumeIf(!isAborted);
 
         assertThat(fleet.rollout().change().to()).isEqualTo("r4");
         assertThat(lab.status()).isEqualTo(RolloutStatus.WAITING_APPROVAL);
         assertThat(lab.offers()).containsOnlyOnce("new");
         lab.finish();
         assertThat(lab.offers()).containsOnly("new");
+    }
+
+    /** A change that an operator has rolled back returns paused. */
+    private void resumeIf(boolean isPaused) {
+        if (isPaused) {
+            assertThat(lab.status()).isEqualTo(RolloutStatus.PAUSED);
+            lab.act(OperatorAction.RESUME, "user:1");
+            lab.run();
+            lab.apply();
+        }
     }
 
     @Test

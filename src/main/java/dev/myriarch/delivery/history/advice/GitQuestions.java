@@ -145,6 +145,7 @@ final class GitQuestions {
                         Kind.FIX,
                         "commit another change of the fleet's configuration, because an unpin alone does not repeat the rolled-back rollout of "
                                 + fix.label()
+                                + "; resume the new rollout if it starts paused"
                                 + thenUnpin(at))
                 : at.onFleet(
                         Kind.UNPIN,
@@ -205,21 +206,33 @@ final class GitQuestions {
             answers.add(
                     at.plain(
                                     Kind.FIX,
-                                    "move them back in Git first; any other change of the fleet repeats the move")
+                                    "move them back in Git first; the rollout of any other change of the fleet includes the move")
                             .onlyIf(
                                     "the hosts that moved in are still in the fleet, and should not be"));
         }
-        awaitFix(at, "wait for its promotion").ifPresent(answers::add);
+        answers.addAll(repairs(at, inGit));
         at.offer(HistoryAction.Kind.REVERT, Kind.REVERT)
                 .ifPresent(each ->
                         answers.add(each.onlyIf("the hosts should still lose the undone change")));
-        revert.ifPresent(each -> answers.add(each.onlyIf(allBad(inGit))));
         at.offer(HistoryAction.Kind.RETRY, Kind.RETRY)
                 .ifPresent(each ->
                         answers.add(each.onlyIf("you have repaired the hosts or the destination")));
         answers.add(
                 fix(at, inGit, ", which starts a new rollout").onlyIf("you can correct the fault"));
         return NextStep.ask("what should become of %s?".formatted(Situation.names(inGit)), answers);
+    }
+
+    /** The ways to end a stopped change in Git: a later commit that waits, or else an undo. */
+    static List<NextAnswer> repairs(Situation at, List<OwnCommit> inGit) {
+        Optional<NextAnswer> wait = awaitFix(at, "wait for its promotion");
+        String unfixed = wait.isPresent() ? "there is no fix yet, and " : "";
+        return Stream.concat(
+                        wait.stream(),
+                        at
+                                .undoInGit(inGit)
+                                .map(each -> each.onlyIf(unfixed + allBad(inGit)))
+                                .stream())
+                .toList();
     }
 
     /**

@@ -57,7 +57,8 @@ final class RolloutQuestions {
     NextStep ofRollout() {
         return switch (reason.cause().detailCode()) {
             case "waiting_approval" -> ofApproval();
-            case "paused" -> ofStop(true);
+            case "paused" ->
+                    reason.undoInGit().map(this::ofCarriedPause).orElseGet(() -> ofStop(true));
             case "failed" -> ofStop(false);
             case "aborted", "rolled_back", "completed" -> GitQuestions.ofEndedRollout(at, entries);
             case "freeze" ->
@@ -102,6 +103,37 @@ final class RolloutQuestions {
                                                 .onlyIf("it should")),
                                 ifBad().stream())
                         .toList());
+    }
+
+    /**
+     * The rollout has started paused. The question is about the change that the operator paused or
+     * rolled back; nothing is known against the commits after it.
+     */
+    private NextStep ofCarriedPause(HistoryAction undo) {
+        long last =
+                at.commits().entryOfRevision(undo.revision()).map(HistoryEntry::number).orElse(0L);
+        List<OwnCommit> held =
+                at.commits()
+                        .standing(entries.stream().filter(each -> each.number() <= last).toList());
+        if (held.isEmpty()) {
+            List<HistoryEntry> waiting = at.commits().withReason(Code.PROMOTION);
+            return waiting.isEmpty()
+                    ? ofStop(true)
+                    : at.stepFor(waiting.getLast().status().reason());
+        }
+        List<NextAnswer> answers = new ArrayList<>(GitQuestions.repairs(at, held));
+        for (NextAnswer each : ofStop(true).answers()) {
+            if (each.kind() == Kind.RESUME) {
+                answers.add(
+                        at.onRollout(Kind.RESUME, "roll it out together with the later commits")
+                                .about(held.getFirst())
+                                .onlyIf("it is fine, or a later commit fixes it"));
+            } else if (each.kind() != Kind.UNDO
+                    || each.arguments().commit().filter(held::contains).isPresent()) {
+                answers.add(each);
+            }
+        }
+        return NextStep.ask("is %s bad?".formatted(Situation.names(held)), answers);
     }
 
     private NextStep ofStop(boolean isPaused) {

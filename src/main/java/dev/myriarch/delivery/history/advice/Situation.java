@@ -101,6 +101,17 @@ record Situation(
                         .map(each -> each.about(own.getFirst()));
     }
 
+    /** As {@link #gitRevert}, or the same by an edit if the command may conflict or do harm. */
+    Optional<NextAnswer> undoInGit(List<OwnCommit> own) {
+        return gitRevert(own)
+                .or(() ->
+                        reason.undoInGit()
+                                .filter(_ ->
+                                        !own.isEmpty() && own.stream().noneMatch(commits::isUndo))
+                                .filter(each -> each.kind() == HistoryAction.Kind.COMMIT)
+                                .map(each -> of(each, Kind.FIX).about(own.getFirst())));
+    }
+
     static String names(List<OwnCommit> commits) {
         return commits.isEmpty()
                 ? "the change"

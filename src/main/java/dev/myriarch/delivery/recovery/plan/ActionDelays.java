@@ -50,7 +50,7 @@ final class ActionDelays {
                 .ifPresent(_ -> delays.add("its unfinished rollout"));
         if (context.rollouts().openPauses(fleet.name(), RolloutKind.CONFIG).stream()
                 .anyMatch(pause -> pause.fleet().equals(fleet.name()))) {
-            delays.add("a resume if it still has the change that an operator paused");
+            delays.add("a resume, if it has the change that an operator paused or rolled back");
         }
         fleet.selfTelemetry().ifPresent(_ -> delays.add("exporter backlogs"));
         return delays;

@@ -26,8 +26,8 @@ import java.util.stream.Gatherers;
 
 /**
  * Starts a new rollout paused if it has, for any agent, the whole change that an operator has
- * paused. It always compares with the rollout that the operator paused, so editing a commit that
- * came later does not end the pause. Thread-safe.
+ * paused or rolled back. It always compares with the rollout that the operator acted on, so editing
+ * a commit that came later does not end the pause. Thread-safe.
  *
  * @param rendered the text of a configuration that the server rendered
  */

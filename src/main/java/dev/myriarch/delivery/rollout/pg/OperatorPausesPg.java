@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.pg;
 
 import dev.myriarch.delivery.rollout.OperatorPause;
+import dev.myriarch.delivery.rollout.RolloutEvent;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.lib.db.Database;
@@ -21,6 +22,9 @@ final class OperatorPausesPg {
      * rollout of its fleet, or one of the asking fleet with any of its agents, ends the pause,
      * except one that takes a commit's change away while Git may still have it, or only lets agents
      * catch up.
+     *
+     * <p>An operator's rollback of a commit's configuration is a pause too. An open pause of that
+     * rollout takes precedence, because it may name an earlier rollout with less of a change.
      */
     private static final String OPEN =
             """
@@ -33,11 +37,14 @@ final class OperatorPausesPg {
                   WHERE n.fleet = r.fleet AND %1$s LIMIT 1) IS NULL)
             SELECT r.id, r.fleet, COALESCE(e.details ->> 'pause', e.text) AS text,
               COALESCE((SELECT id FROM rollouts WHERE id = (e.details ->> 'pausedRollout')::uuid), r.id) AS origin
-            FROM unfinished r CROSS JOIN LATERAL (SELECT type, text, details FROM rollout_events
-              WHERE rollout_id = r.id AND (type IN ('resumed', 'retried') OR type = 'paused'
-                AND (text = 'paused' OR text LIKE 'paused: %%' OR details -> 'pause' IS NOT NULL))
-              ORDER BY id DESC LIMIT 1) e
-            WHERE CASE WHEN e.type = 'paused' THEN (r.status = 'paused' OR (SELECT true FROM rollouts n
+            FROM unfinished r CROSS JOIN LATERAL (SELECT text, details FROM rollout_events
+              WHERE rollout_id = r.id AND (type = 'paused'
+                  AND (text = 'paused' OR text LIKE 'paused: %%' OR details -> 'pause' IS NOT NULL)
+                  OR type = 'rolling_back' AND actor <> '%3$s' AND r.kind = 'config' AND r.purpose = 'change')
+                AND id > COALESCE((SELECT max(id) FROM rollout_events
+                  WHERE rollout_id = r.id AND type IN ('resumed', 'retried')), 0)
+              ORDER BY type = 'paused' DESC, id DESC LIMIT 1) e
+            WHERE CASE WHEN e.text IS NOT NULL THEN (r.status = 'paused' OR (SELECT true FROM rollouts n
               WHERE n.created_at >= r.created_at AND n.annotations ->> '%2$s' = r.id::text LIMIT 1) IS NULL)
               AND (SELECT true FROM rollouts n WHERE n.fleet = ? AND %1$s
                 AND (SELECT true FROM rollout_targets t WHERE t.rollout_id = r.id
@@ -45,7 +52,7 @@ final class OperatorPausesPg {
                 LIMIT 1) IS NULL END
             ORDER BY r.created_at DESC, r.id
             """
-                    .formatted(ENDS_PAUSE, OperatorPause.CARRIED_FROM);
+                    .formatted(ENDS_PAUSE, OperatorPause.CARRIED_FROM, RolloutEvent.SYSTEM);
 
     private OperatorPausesPg() {}
 
