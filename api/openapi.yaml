@@ -3437,7 +3437,7 @@ paths:
       x-permission: rollouts:operate
       x-fleet-scoped: true
       tags: [rollouts]
-      summary: Restart collectors in this rollout although they lose queued data; requires a reason
+      summary: Restart collectors in this rollout although they lose queued data, or an edited exporter has not delivered; requires a reason
       parameters:
         - {$ref: "#/components/parameters/rolloutId"}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -8905,7 +8905,7 @@ components:
         code:
           type: string
           enum:
-            [approval, window, freeze, offline, concurrency, site_limit, other_rollout, backlog, secret, applying, health_wait,
+            [approval, window, freeze, offline, concurrency, site_limit, other_rollout, backlog, exporter, secret, applying, health_wait,
              running_proof, reconnect, artifact, executor, merge, updater_offline, no_updater, wave,
              check, operator, outdated, leader, read_only]
         text: {type: string, description: One human-readable sentence}

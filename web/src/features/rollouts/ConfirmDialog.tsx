@@ -29,7 +29,7 @@ export function consequenceOf(
     case 'override-freeze':
       return `${plural(open, 'agent')} may be changed despite the freeze. Your reason is recorded on the rollout.`;
     case 'override-backlog':
-      return `${plural(open, 'agent')} may be restarted with data still queued, in this wave and all later ones. That data is lost. Your reason is recorded on the rollout.`;
+      return `${plural(open, 'agent')} may be restarted with data still queued, in this wave and all later ones. That data is lost. They also no longer wait for an edited exporter to deliver: if the edit is wrong, they drop what it cannot send. Your reason is recorded on the rollout.`;
     case 'abort':
       return `${plural(open, 'agent')} won't get the change; ${plural(changed, 'agent')} will keep it. ${kind === 'version' ? 'You can pick it up again with “Retry failed”.' : "This can't be undone; the next commit starts a new rollout."}`;
   }

@@ -43,7 +43,7 @@ const DONE: Record<DirectAction, string> = {
   resume: 'Rollout resumed',
   'retry-failed': 'Retrying failed and skipped agents',
   'override-freeze': 'Freeze overridden for this rollout',
-  'override-backlog': 'Restarts no longer wait for queued data in this rollout',
+  'override-backlog': 'Restarts no longer wait for queued data or edited exporters in this rollout',
   abort: 'Rollout aborted; agents stay as they are',
 };
 

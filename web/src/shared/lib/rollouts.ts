@@ -74,6 +74,7 @@ export function waveStatus(
 export function targetStatus(status: RolloutTarget['status'], waiting?: Waiting): StatusWord {
   switch (status) {
     case 'pending':
+      if (waiting?.code === 'exporter') return { tone: 'waiting', word: 'Waiting for exporter' };
       return waiting?.code === 'backlog'
         ? { tone: 'waiting', word: 'Waiting for queue' }
         : { tone: 'unknown', word: 'Pending' };

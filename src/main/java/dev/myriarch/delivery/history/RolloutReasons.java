@@ -176,6 +176,7 @@ public final class RolloutReasons {
                         case FREEZE -> "waits for the end of a freeze";
                         case WINDOW -> "waits for a maintenance window";
                         case BACKLOG -> "waits for queues to drain";
+                        case EXPORTER -> "waits for an edited exporter to deliver";
                         case OFFLINE, UPDATER_OFFLINE -> "waits for an offline host";
                         case MERGE -> "waits for a merge";
                         default -> "is in progress";
@@ -207,6 +208,14 @@ public final class RolloutReasons {
                             HistoryAction.ofRollout(
                                     Kind.OVERRIDE,
                                     "restart now and lose the queued data",
+                                    rollout,
+                                    "override-backlog",
+                                    HistoryAction.REASON));
+            case EXPORTER ->
+                    List.of(
+                            HistoryAction.ofRollout(
+                                    Kind.OVERRIDE,
+                                    "change further hosts now, although they may lose data",
                                     rollout,
                                     "override-backlog",
                                     HistoryAction.REASON));

@@ -38,6 +38,8 @@ public record Waiting(Code code, String text, Instant since, Optional<Instant> u
         OTHER_ROLLOUT,
         /** Restarting the collector now would lose queued data. */
         BACKLOG,
+        /** An exporter that the change adds or edits has yet to deliver on a changed host. */
+        EXPORTER,
         /** The host lacks a host secret that the configuration references. */
         SECRET,
         /** The agent has not said yet that it has what it was offered. */

@@ -252,7 +252,7 @@ public final class RolloutCommand {
 
     @Command(
             name = "override-backlog",
-            description = "Lets a rollout restart collectors although they lose queued data.")
+            description = "Lets a rollout continue despite queued data or an edited exporter.")
     int overrideBacklog(@Mixin RolloutControlOptions control) {
         return control.run(
                 cli, "override-backlog", Operation.OVERRIDE_ROLLOUT_BACKLOG, _ -> Map.of());

@@ -73,6 +73,14 @@ final class RolloutQuestions {
                                             Kind.OVERRIDE_BACKLOG,
                                             "restart now and lose the queued data")
                                     .onlyIf("it matters more than the queued data"));
+            case "exporter" ->
+                    canItWait(
+                            "the edited exporter to deliver",
+                            at.onRollout(
+                                            Kind.OVERRIDE_BACKLOG,
+                                            "change further hosts now; they lose their queued data if the edit is wrong")
+                                    .onlyIf(
+                                            "it is urgent and you have verified the exporter's settings"));
             case "merge" ->
                     NextStep.only(at.plain(Kind.MANUAL, "review the rollout's merge request"));
             case "check" ->

@@ -10,8 +10,10 @@ import dev.myriarch.lib.yaml.YamlException;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlNode;
 import dev.myriarch.lib.yaml.YamlReader;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What a restart from one configuration into another does to the exporter queues. Immutable. */
 public final class QueueChange {
@@ -93,6 +95,30 @@ public final class QueueChange {
         return previous.contains(exporter)
                 && successors.stream()
                         .noneMatch(each -> ExporterConnection.of(after, each).equals(connection));
+    }
+
+    /**
+     * The IDs of the exporters that get other settings, another authenticator or a further signal.
+     * None for a host's first configuration, which replaces nothing that is known to work.
+     */
+    public Set<String> editedExporters() {
+        if (before.entriesOrEmpty().isEmpty()) {
+            return Set.of();
+        }
+        Set<String> edited = new HashSet<>();
+        for (String pipeline : after.at("service").at("pipelines").entriesOrEmpty().keySet()) {
+            String signal = type(pipeline);
+            for (String id : exporters(after, signal)) {
+                if (!exporters(before, signal).contains(id)
+                        || !before.at("exporters").at(id).equals(after.at("exporters").at(id))
+                        || changesConnection(id, signal)) {
+                    edited.add(id);
+                }
+            }
+        }
+        // A pipeline lists connectors as exporters too.
+        edited.retainAll(after.at("exporters").entriesOrEmpty().keySet());
+        return Set.copyOf(edited);
     }
 
     /** Whether the restart loses data if a queue is behind or full. */

@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
+import dev.myriarch.delivery.rollout.backlog.ExporterWait;
 import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.Estimate;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
@@ -57,7 +58,18 @@ public final class EstimateCache {
                 view.targets().stream()
                         .anyMatch(each ->
                                 BacklogRules.holding(view.rollout(), each, now).isPresent());
+        boolean awaitsExporter =
+                view.targets().stream()
+                        .anyMatch(each ->
+                                BacklogRules.exporterWait(view.rollout(), each, now)
+                                        .filter(wait -> wait.state() != ExporterWait.State.UNKNOWN)
+                                        .isPresent());
         return alone(view, now)
+                .map(estimate ->
+                        estimate.latestEnd().isPresent() && awaitsExporter
+                                ? estimate.openEnded(
+                                        "agents wait until an edited exporter delivers")
+                                : estimate)
                 .map(estimate ->
                         estimate.latestEnd().isPresent() && hasBacklog
                                 ? estimate.openEnded("agents wait until their queues have drained")

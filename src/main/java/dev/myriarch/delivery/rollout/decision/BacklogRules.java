@@ -11,15 +11,19 @@ import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.VersionNotes;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
+import dev.myriarch.delivery.rollout.backlog.ExporterWait;
 import dev.myriarch.delivery.rollout.backlog.Restart;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Which targets wait for a {@link Backlog}, and which restarts are checked for lost data. Pure. */
+/**
+ * Which targets wait for a {@link Backlog} or have an {@link ExporterWait}, and which restarts are
+ * checked for lost data. Pure.
+ */
 public final class BacklogRules {
-    /** Annotation of a rollout in which an operator has accepted the loss of queued data. */
+    /** Annotation of a rollout in which an operator has overridden both waits. */
     public static final String OVERRIDE = "backlogOverride";
 
     private BacklogRules() {}
@@ -115,6 +119,22 @@ public final class BacklogRules {
                 .filter(agent -> guarded(rollout, view.target(), agent).isPresent())
                 .flatMap(agent ->
                         view.backlog().filter(each -> each.isCurrent(agent.link().since(), now)));
+    }
+
+    /**
+     * The change of configuration that a target is about to get; empty if no exporter can delay it.
+     */
+    public static Optional<Restart> guardedEdit(Rollout rollout, TargetView view) {
+        return view.agent()
+                .flatMap(agent -> guarded(rollout, view.target(), agent))
+                .filter(restart -> !restart.from().equals(restart.to()));
+    }
+
+    /** The exporter for which a target has to wait now. */
+    public static Optional<ExporterWait> exporterWait(
+            Rollout rollout, TargetView view, Instant now) {
+        return view.exporterWait()
+                .filter(each -> each.isCurrent(now) && guardedEdit(rollout, view).isPresent());
     }
 
     /** Present when a target has finished applying its change or its rollback, well or not. */

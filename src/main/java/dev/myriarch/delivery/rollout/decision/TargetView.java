@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.decision;
 
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
+import dev.myriarch.delivery.rollout.backlog.ExporterWait;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param busyElsewhereUntil another rollout of the fleet holds up the target's start or its
  *     rollback until then at the latest; a tap or a debug log can also delay the start
  * @param backlog what the start of the target would lose, by the agent's last report
+ * @param exporterWait an exporter that its change adds or edits, and that has to deliver first
  * @param peerRestartsUntil another agent of the fleet is restarting until then at the latest; read
  *     only for a policy with {@code oneAtATime}
  * @param secretWait which host secret the configuration waits for, and what to do
@@ -22,6 +24,7 @@ public record TargetView(
         Optional<AgentView> agent,
         Optional<Instant> busyElsewhereUntil,
         Optional<Backlog> backlog,
+        Optional<ExporterWait> exporterWait,
         Optional<Instant> peerRestartsUntil,
         Optional<String> secretWait) {
     public TargetView {
@@ -36,6 +39,7 @@ public record TargetView(
                 busyElsewhereUntil,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -45,20 +49,39 @@ public record TargetView(
 
     public TargetView with(RolloutTarget next) {
         return new TargetView(
-                next, agent, busyElsewhereUntil, backlog, peerRestartsUntil, secretWait);
+                next,
+                agent,
+                busyElsewhereUntil,
+                backlog,
+                exporterWait,
+                peerRestartsUntil,
+                secretWait);
     }
 
     public TargetView withBacklog(Optional<Backlog> found) {
         return new TargetView(
-                target, agent, busyElsewhereUntil, found, peerRestartsUntil, secretWait);
+                target,
+                agent,
+                busyElsewhereUntil,
+                found,
+                exporterWait,
+                peerRestartsUntil,
+                secretWait);
+    }
+
+    public TargetView withExporterWait(Optional<ExporterWait> wait) {
+        return new TargetView(
+                target, agent, busyElsewhereUntil, backlog, wait, peerRestartsUntil, secretWait);
     }
 
     public TargetView withPeerRestart(Optional<Instant> until) {
-        return new TargetView(target, agent, busyElsewhereUntil, backlog, until, secretWait);
+        return new TargetView(
+                target, agent, busyElsewhereUntil, backlog, exporterWait, until, secretWait);
     }
 
     public TargetView withSecretWait(Optional<String> text) {
-        return new TargetView(target, agent, busyElsewhereUntil, backlog, peerRestartsUntil, text);
+        return new TargetView(
+                target, agent, busyElsewhereUntil, backlog, exporterWait, peerRestartsUntil, text);
     }
 
     public boolean isBusyElsewhere(Instant now) {

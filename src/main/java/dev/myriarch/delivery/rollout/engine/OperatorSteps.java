@@ -101,7 +101,9 @@ public final class OperatorSteps {
                 "warning",
                 Optional.empty(),
                 Optional.empty(),
-                text("restarts no longer wait for queued data in this rollout", request));
+                text(
+                        "restarts no longer wait for queued data or edited exporters in this rollout",
+                        request));
     }
 
     private static String text(String done, Requested request) {

@@ -100,8 +100,8 @@ public record RolloutWaiting(
     }
 
     /**
-     * What ends first stands for the whole wave; a backlog or a missing secret also delays those
-     * that await a trial.
+     * What ends first stands for the whole wave; a backlog, an exporter or a missing secret also
+     * delays those that await a trial.
      */
     private static Optional<Waiting> first(
             int wave, TargetHolds holds, Map<AgentId, Waiting> targets) {
@@ -109,6 +109,7 @@ public record RolloutWaiting(
                 .map(targets::get)
                 .min(
                         Comparator.comparing((Waiting each) -> each.until().orElse(Instant.MAX))
+                                .thenComparing(each -> each.code() != Waiting.Code.EXPORTER)
                                 .thenComparing(each -> each.code() != Waiting.Code.BACKLOG)
                                 .thenComparing(each -> each.code() != Waiting.Code.SECRET)
                                 .thenComparing(Waiting::text));

@@ -9,6 +9,7 @@ import dev.myriarch.delivery.rollout.TargetReason;
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting.Code;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
+import dev.myriarch.delivery.rollout.backlog.ExporterWait;
 import dev.myriarch.delivery.rollout.decision.AgentView;
 import dev.myriarch.delivery.rollout.decision.BacklogRules;
 import dev.myriarch.delivery.rollout.decision.DecisionContext;
@@ -87,12 +88,10 @@ final class StartRules {
         }
         Optional<Backlog> backlog = BacklogRules.holding(context.rollout(), view, context.now());
         if (backlog.isPresent()) {
-            // A report is no news for a rollout, so it looks twice in each interval.
-            Duration interval = DataFlowNotes.interval(context.rollout()).orElseThrow();
             return new Hold(
                     Code.BACKLOG,
                     Collections.max(List.of(since, backlog.get().since())),
-                    nextLook(context.now(), Math.max(1, interval.toSeconds() / 2)));
+                    nextReportPoll(context));
         }
         if (context.checksDataFlow()
                 && !target.hasSlot()
@@ -102,7 +101,21 @@ final class StartRules {
                         .isEmpty()) {
             return Hold.open(Code.CHECK, since);
         }
+        Optional<ExporterWait> exporter =
+                BacklogRules.exporterWait(context.rollout(), view, context.now());
+        if (exporter.isPresent()) {
+            return new Hold(
+                    Code.EXPORTER,
+                    Collections.max(List.of(since, exporter.get().since())),
+                    nextReportPoll(context));
+        }
         return context.needsUpdater() ? updater(context, since, target, agent) : READY;
+    }
+
+    /** A report does not wake a rollout, so it polls twice in each interval. */
+    private static Instant nextReportPoll(DecisionContext context) {
+        Duration interval = DataFlowNotes.interval(context.rollout()).orElseThrow();
+        return nextLook(context.now(), Math.max(1, interval.toSeconds() / 2));
     }
 
     /**

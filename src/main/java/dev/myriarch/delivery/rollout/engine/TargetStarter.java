@@ -101,7 +101,7 @@ public final class TargetStarter {
         switch (verdict) {
             case Hold hold -> {
                 draft.wake(hold.until());
-                if (hold.code() == Code.BACKLOG) {
+                if (hold.code() == Code.BACKLOG || hold.code() == Code.EXPORTER) {
                     notifyOfLongWait(view, hold);
                 }
                 boolean isTime = hold.code() == Code.WINDOW || hold.code() == Code.FREEZE;
@@ -122,7 +122,9 @@ public final class TargetStarter {
         }
     }
 
-    /** Once in each wave, for the first target whose backlog does not go away. */
+    /**
+     * Once in each wave, for the first target whose backlog or exporter problem does not go away.
+     */
     private void notifyOfLongWait(TargetView view, Hold hold) {
         Value wave = Value.of(draft.currentWave());
         if (draft.context().now().isBefore(hold.since().plus(LONG_BACKLOG_WAIT))
@@ -130,8 +132,11 @@ public final class TargetStarter {
             return;
         }
         String text =
-                "the rollout has waited for a backlog for over %d minutes: %s"
-                        .formatted(LONG_BACKLOG_WAIT.toMinutes(), WaitingTexts.backlog(view));
+                "the rollout has waited for %s for over %d minutes: %s"
+                        .formatted(
+                                hold.code() == Code.BACKLOG ? "a backlog" : "an exporter",
+                                LONG_BACKLOG_WAIT.toMinutes(),
+                                WaitingTexts.text(draft.context(), view, hold.code()));
         draft.annotate(BACKLOG_NOTIFIED, wave);
         draft.event(
                 "backlog_awaited",

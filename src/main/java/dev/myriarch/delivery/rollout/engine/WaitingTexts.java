@@ -39,7 +39,8 @@ final class WaitingTexts {
                         || hold.code() == Code.CONCURRENCY
                         || hold.code() == Code.OTHER_ROLLOUT
                         || hold.code() == Code.SECRET
-                        || hold.code() == Code.BACKLOG;
+                        || hold.code() == Code.BACKLOG
+                        || hold.code() == Code.EXPORTER;
         Optional<Instant> until = isOpen ? Optional.empty() : Optional.of(hold.until());
         return new Waiting(
                 hold.code(),
@@ -49,7 +50,7 @@ final class WaitingTexts {
                 next(context, view, hold, isStarted));
     }
 
-    private static String text(DecisionContext context, TargetView view, Code code) {
+    static String text(DecisionContext context, TargetView view, Code code) {
         PolicySnapshot policy = context.policy();
         return switch (code) {
             case APPROVAL -> "the wave is awaiting approval";
@@ -70,6 +71,7 @@ final class WaitingTexts {
             case OTHER_ROLLOUT ->
                     "another rollout of the fleet, a tap or a debug log is changing the agent, or its host gets secrets first";
             case BACKLOG -> backlog(view);
+            case EXPORTER -> view.exporterWait().orElseThrow().text();
             case SECRET -> view.secretWait().orElseThrow();
             case APPLYING ->
                     switch (context.kind()) {
@@ -110,7 +112,7 @@ final class WaitingTexts {
         return name.isEmpty() ? view.target().agent().toString() : name;
     }
 
-    static String backlog(TargetView view) {
+    private static String backlog(TargetView view) {
         String host = host(view);
         Backlog backlog = view.backlog().orElseThrow();
         return backlog.isUnknown()
@@ -155,6 +157,7 @@ final class WaitingTexts {
             case OTHER_ROLLOUT ->
                     "the agent finishes in that rollout, the tap or debug log ends, or the host has its secrets";
             case BACKLOG -> "the backend accepts the data";
+            case EXPORTER -> view.exporterWait().orElseThrow().next();
             case SECRET -> "the host gets the secret";
             case APPLYING -> "it confirms, or the target fails";
             case HEALTH_WAIT, RUNNING_PROOF ->

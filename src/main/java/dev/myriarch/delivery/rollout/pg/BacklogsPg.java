@@ -233,7 +233,7 @@ final class BacklogsPg {
                                                 row.bool("upper_bound")))));
     }
 
-    private Optional<byte[]> config(ConfigHash hash) {
+    Optional<byte[]> config(ConfigHash hash) {
         return jdbc.one(
                 CONFIG, parameters -> parameters.text(hash.hex()), row -> row.bytes("body"));
     }

@@ -22,6 +22,7 @@ import dev.myriarch.delivery.rollout.decision.UpdaterView;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.fleet.assignment.SecretWaits;
+import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.lib.base.names.HostPackage;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.db.Jdbc;
@@ -52,6 +53,7 @@ public final class RolloutViewsPg implements RolloutViews {
     private final Database database;
     private final RolloutStorePg rollouts;
     private final BacklogsPg backlogs;
+    private final ExporterWaitsPg exporters;
     private final PeerRestartsPg restarts;
     private final SecretWaits secretWaits;
 
@@ -65,6 +67,7 @@ public final class RolloutViewsPg implements RolloutViews {
         this.database = database;
         this.rollouts = new RolloutStorePg(database);
         this.backlogs = new BacklogsPg(database);
+        this.exporters = new ExporterWaitsPg(database, new FlowStorePg(database), backlogs::config);
         this.restarts = new PeerRestartsPg(database);
     }
 
@@ -314,7 +317,7 @@ public final class RolloutViewsPg implements RolloutViews {
             }
         }
         Map<AgentId, String> waits = secretWaits.of(configs);
-        return backlogs.addTo(rollout, targets).stream()
+        return exporters.addTo(rollout, backlogs.addTo(rollout, targets)).stream()
                 .map(each ->
                         each.withSecretWait(Optional.ofNullable(waits.get(each.target().agent()))))
                 .toList();

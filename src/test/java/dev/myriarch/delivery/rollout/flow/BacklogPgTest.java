@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.delivery.recovery.FleetRestarts;
 import dev.myriarch.delivery.recovery.FleetReverts;
-import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
 import dev.myriarch.delivery.rollout.OperatorAction;
-import dev.myriarch.delivery.rollout.Person;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.backlog.QueueContent;
 import dev.myriarch.delivery.rollout.controller.EstimateCache;
-import dev.myriarch.delivery.rollout.decision.EngineEvent;
 import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
 import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
@@ -119,8 +116,9 @@ final class BacklogPgTest {
         commitHarmlessChange();
         fleet.runFor(MINUTE);
 
-        assertThatThrownBy(() -> override("")).hasMessageContaining("requires a reason");
-        override("the backend is gone for good");
+        assertThatThrownBy(() -> fleet.overrideBacklog(""))
+                .hasMessageContaining("requires a reason");
+        fleet.overrideBacklog("the backend is gone for good");
         fleet.step(Duration.ofSeconds(10));
         assertThat(fleet.started()).containsExactly("in_progress");
         List.of(1, 2, 3).forEach(host -> fleet.stop(host, 8400));
@@ -233,7 +231,7 @@ final class BacklogPgTest {
         assertThat(fleet.rollout().id()).isNotEqualTo(missed);
         assertThat(fleet.waits()).singleElement().asString().startsWith("restarting host-3 ");
 
-        override("the change matters more");
+        fleet.overrideBacklog("the change matters more");
         fleet.runFor(MINUTE);
         assertThat(isOffered(3)).isTrue();
     }
@@ -398,17 +396,6 @@ final class BacklogPgTest {
     private void commitHarmlessChange() {
         fleet.exporter = ", sending_queue: {queue_size: 5000}";
         fleet.commit("good", ReportingFleet.ON);
-    }
-
-    private void override(String reason) {
-        database.replica()
-                .act(
-                        fleet.rollout().id(),
-                        new EngineEvent.Requested(
-                                OperatorAction.OVERRIDE_BACKLOG,
-                                new Person("user:1", Optional.empty()),
-                                reason),
-                        ActionPrecondition.NONE);
     }
 
     private long stuckNotices() {

@@ -163,7 +163,15 @@ final class DataFlowCheckPgTest {
     @Test
     void aFleetThatWasAlreadyDroppingCanBeChangedAndFixed() {
         try (ReportingFleet fleet = new ReportingFleet(2, WAVES, ON, UNAUTHORIZED)) {
-            Rollout other = fleet.rollOut("other", UNAUTHORIZED);
+            fleet.commit("other", ON);
+            fleet.runFor(Duration.ofMinutes(4));
+            assertThat(fleet.waits())
+                    .singleElement()
+                    .asString()
+                    .contains("is failing to send data");
+
+            fleet.overrideBacklog("it failed before, too");
+            Rollout other = fleet.runUntilStopped();
             assertThat(other.state().status()).isEqualTo(COMPLETED);
             assertThat(findings(other, 1)).containsExactly(FlowFinding.FAILING_BEFORE);
             assertThat(findings(fleet.rollOut("fix", HEALTHY), 1))
@@ -229,7 +237,15 @@ final class DataFlowCheckPgTest {
     @Test
     void anOutageThatUnchangedAgentsHaveTooLeavesTheChangeUnproven() {
         try (ReportingFleet fleet = healthy("")) {
-            Rollout during = runIntoAnOutage(fleet, 0);
+            fleet.commit("next", ON);
+            fleet.step(STEP);
+            fleet.step(Duration.ofSeconds(30));
+            fleet.rates = _ -> UNAUTHORIZED;
+            fleet.runFor(Duration.ofMinutes(4));
+            assertThat(fleet.started()).containsExactly("succeeded unproven");
+
+            fleet.overrideBacklog("the new endpoint is right");
+            Rollout during = fleet.runUntilStopped();
 
             assertThat(during.state().status()).isEqualTo(COMPLETED);
             assertThat(during.analysis().orElseThrow().unproven())
@@ -238,16 +254,6 @@ final class DataFlowCheckPgTest {
                     .contains("100 % of logs dropped");
             assertThat(during.counts().of(TargetStatus.FAILED)).isZero();
         }
-    }
-
-    private static Rollout runIntoAnOutage(ReportingFleet fleet, int wave) {
-        fleet.commit("next", ON);
-        do {
-            fleet.step(STEP);
-        } while (fleet.rollout().state().currentWave() < wave);
-        fleet.step(Duration.ofSeconds(30));
-        fleet.rates = _ -> UNAUTHORIZED;
-        return fleet.runUntilStopped();
     }
 
     @Test

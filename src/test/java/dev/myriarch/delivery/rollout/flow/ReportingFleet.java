@@ -374,6 +374,18 @@ final class ReportingFleet implements AutoCloseable {
                         ActionPrecondition.NONE);
     }
 
+    void overrideBacklog(String reason) {
+        database.replica()
+                .act(
+                        rollout().id(),
+                        new EngineEvent.Requested(
+                                OperatorAction.OVERRIDE_BACKLOG,
+                                new Person("user:1", Optional.empty()),
+                                reason,
+                                ""),
+                        ActionPrecondition.NONE);
+    }
+
     @Override
     public void close() {
         database.close();

@@ -1,0 +1,186 @@
+package dev.myriarch.delivery.rollout.pg;
+
+import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.Rollout;
+import dev.myriarch.delivery.rollout.backlog.ChangedHost;
+import dev.myriarch.delivery.rollout.backlog.ExporterWait;
+import dev.myriarch.delivery.rollout.backlog.Restart;
+import dev.myriarch.delivery.rollout.decision.BacklogRules;
+import dev.myriarch.delivery.rollout.decision.TargetView;
+import dev.myriarch.fleet.dataflow.AgentFlow;
+import dev.myriarch.fleet.dataflow.FlowStore;
+import dev.myriarch.lib.base.BoundedMap;
+import dev.myriarch.lib.db.Jdbc;
+import dev.myriarch.lib.db.Row;
+import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+
+/** Reads which targets wait for an edited exporter to deliver. Thread-safe. */
+final class ExporterWaitsPg {
+    /** Pairs of configurations whose edited exporters are kept. */
+    private static final int MAX_COMPARISONS = 10_000;
+
+    /**
+     * The online hosts that this rollout has changed, or an unfinished one before it: otherwise
+     * each further commit would take a wrong exporter to one more host. Of many hosts, the first,
+     * the latest and those that are dropping data stand for all.
+     */
+    private static final String CHANGED_HOSTS =
+            """
+            WITH changed AS MATERIALIZED (
+              SELECT t.agent_id, t.host_name, t.from_ref, t.to_ref, t.started_at,
+                COALESCE(t.verified_at,
+                  CASE WHEN r.id <> own.id OR t.status <> 'in_progress' THEN t.started_at END) AS confirmed_at,
+                a.desired_config_hash, a.assigned_config_hash, COALESCE(a.connected_at, t.started_at) AS connected_at
+              FROM rollouts own
+              JOIN rollouts r ON r.fleet = own.fleet AND r.kind = own.kind AND r.purpose <> 'restart'
+                AND (r.id = own.id OR r.created_at > (SELECT COALESCE(max(created_at), '-infinity') FROM rollouts
+                  WHERE fleet = own.fleet AND kind = own.kind AND purpose <> 'restart' AND status = 'completed'))
+              JOIN rollout_targets t ON t.rollout_id = r.id AND t.started_at IS NOT NULL
+              JOIN agents a ON a.id = t.agent_id AND a.online AND a.fleet_name = own.fleet
+                AND a.desired_config_hash IS NOT NULL AND a.assigned_config_hash IS NOT NULL
+                AND a.failed_config_hash IS DISTINCT FROM a.desired_config_hash
+              WHERE own.id = ?)
+            (SELECT * FROM changed ORDER BY started_at, agent_id LIMIT 10)
+            UNION (SELECT * FROM changed ORDER BY started_at DESC, agent_id LIMIT 20)
+            UNION (SELECT changed.* FROM changed JOIN agent_dropping USING (agent_id)
+              ORDER BY since DESC, agent_id LIMIT 20)
+            ORDER BY started_at, agent_id
+            """;
+
+    private final Jdbc jdbc;
+    private final FlowStore flows;
+    private final Function<ConfigHash, Optional<byte[]>> configs;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final BoundedMap<Set<String>> edits = new BoundedMap<>(MAX_COMPARISONS);
+
+    ExporterWaitsPg(Jdbc jdbc, FlowStore flows, Function<ConfigHash, Optional<byte[]>> configs) {
+        this.jdbc = jdbc;
+        this.flows = flows;
+        this.configs = configs;
+    }
+
+    /** The same targets, each with the exporter that may delay it. */
+    List<TargetView> addTo(Rollout rollout, List<TargetView> targets) {
+        if (targets.stream().allMatch(each -> BacklogRules.guardedEdit(rollout, each).isEmpty())) {
+            return targets;
+        }
+        Map<String, ExporterWait> waits =
+                ChangedHost.waits(
+                        changedHosts(rollout), DataFlowNotes.interval(rollout).orElseThrow());
+        if (waits.isEmpty()) {
+            return targets;
+        }
+        return targets.stream()
+                .map(each ->
+                        each.withExporterWait(
+                                BacklogRules.guardedEdit(rollout, each)
+                                        .flatMap(restart -> longest(restart, waits))))
+                .toList();
+    }
+
+    private Optional<ExporterWait> longest(Restart restart, Map<String, ExporterWait> waits) {
+        return edited(restart.from(), restart.to()).stream()
+                .map(waits::get)
+                .filter(Objects::nonNull)
+                .max(
+                        Comparator.comparing(
+                                        (ExporterWait each) -> each.until().orElse(Instant.MAX))
+                                .thenComparing(ExporterWait::state, Comparator.reverseOrder())
+                                .thenComparing(ExporterWait::exporter));
+    }
+
+    private record Started(
+            AgentId agent,
+            String host,
+            Restart change,
+            List<String> laterConfigs,
+            Instant offeredAt,
+            Optional<Instant> confirmedAt,
+            Instant connectedAt) {
+        static Started read(Row row) {
+            return new Started(
+                    new AgentId(row.uuid("agent_id")),
+                    row.text("host_name"),
+                    new Restart(row.text("from_ref"), row.text("to_ref")),
+                    List.of(row.text("desired_config_hash"), row.text("assigned_config_hash")),
+                    row.instant("started_at"),
+                    row.optionalInstant("confirmed_at"),
+                    row.instant("connected_at"));
+        }
+    }
+
+    private List<ChangedHost> changedHosts(Rollout rollout) {
+        // A retry can reopen a rollout long after its exporter has delivered.
+        List<Instant> completions = DataFlowNotes.earlierCompletions(rollout);
+        List<Started> hosts =
+                jdbc
+                        .list(
+                                CHANGED_HOSTS,
+                                parameters -> parameters.uuid(rollout.id().uuid()),
+                                Started::read)
+                        .stream()
+                        .filter(each -> completions.stream().noneMatch(each.offeredAt()::isBefore))
+                        .filter(each -> !exporters(each).isEmpty())
+                        .toList();
+        Map<AgentId, AgentFlow> found =
+                hosts.isEmpty()
+                        ? Map.of()
+                        : flows.find(hosts.stream().map(Started::agent).distinct().toList());
+        return hosts.stream()
+                .map(each ->
+                        new ChangedHost(
+                                each.host().isEmpty() ? each.agent().toString() : each.host(),
+                                exporters(each),
+                                each.offeredAt(),
+                                each.confirmedAt(),
+                                each.connectedAt(),
+                                Optional.ofNullable(found.get(each.agent()))
+                                        .map(AgentFlow::samples)
+                                        .orElse(List.of())))
+                .toList();
+    }
+
+    /** An edit that the host no longer has, or that Git has corrected since, shows nothing. */
+    private Set<String> exporters(Started host) {
+        Set<String> exporters = new HashSet<>(edited(host.change().from(), host.change().to()));
+        for (String later : host.laterConfigs()) {
+            exporters.removeIf(each -> edited(later, host.change().to()).contains(each));
+        }
+        return exporters;
+    }
+
+    private Set<String> edited(String from, String to) {
+        if (from.equals(to)) {
+            return Set.of();
+        }
+        String key = from + " " + to;
+        lock.lock();
+        try {
+            Set<String> known = edits.get(key);
+            if (known != null) {
+                return known;
+            }
+        } finally {
+            lock.unlock();
+        }
+        Set<String> found = new Restart(from, to).change(configs).editedExporters();
+        lock.lock();
+        try {
+            edits.put(key, found);
+        } finally {
+            lock.unlock();
+        }
+        return found;
+    }
+}
