@@ -27,6 +27,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -124,34 +125,42 @@ public final class CatalogueUpdate {
                             new Documents(files).of(group.blueprint().meta()),
                             group.from(),
                             group.to());
-            // Entries can share their main configuration, as loki and otlp-http do.
-            return entries.stream()
-                    .filter(each -> provenance(each, lines).isPresent())
-                    .max(
-                            Comparator.comparing(
-                                            (ReleasedEntry each) -> each.wrote(group.fragments()))
-                                    .thenComparingLong(each ->
-                                            lines.commentsAbove().stream()
-                                                    .filter(each::wroteComment)
-                                                    .count()))
-                    .or(() ->
-                            entries.stream()
-                                    .filter(each -> each.wrote(group.fragments()))
-                                    .findFirst())
-                    .map(each ->
-                            new CatalogueUpdate(
-                                            snapshot,
-                                            group,
-                                            each,
-                                            lines,
-                                            catalogue.apply(each.entryName()))
-                                    .plan())
-                    .orElse(new Outcome.Nothing());
+            // Releases can write different statements below the same comments.
+            List<Outcome> others = new ArrayList<>();
+            for (ReleasedEntry each : possibleEntries(entries, group, lines)) {
+                CatalogueEntry entry = catalogue.apply(each.entryName());
+                Outcome outcome = new CatalogueUpdate(snapshot, group, each, lines, entry).plan();
+                if (outcome instanceof Outcome.Updated) {
+                    return outcome;
+                }
+                others.add(outcome);
+            }
+            return others.isEmpty() ? new Outcome.Nothing() : others.getFirst();
         } catch (FormatException | MyriarchException e) {
             return entries.stream().anyMatch(each -> each.wrote(group.fragments()))
                     ? new Outcome.Kept(String.valueOf(e.getMessage()))
                     : new Outcome.Nothing();
         }
+    }
+
+    /**
+     * The best match first. The comment decides, because entries can share their main
+     * configuration, as loki and otlp-http do.
+     */
+    private static List<ReleasedEntry> possibleEntries(
+            List<ReleasedEntry> entries, FragmentGroup group, FragmentLines lines) {
+        Comparator<ReleasedEntry> byMatch =
+                Comparator.comparing((ReleasedEntry each) -> each.wrote(group.fragments()))
+                        .thenComparingLong(each ->
+                                lines.commentsAbove().stream().filter(each::wroteComment).count());
+        List<ReleasedEntry> named =
+                entries.stream()
+                        .filter(each -> provenance(each, lines).isPresent())
+                        .sorted(byMatch.reversed())
+                        .toList();
+        return named.isEmpty()
+                ? entries.stream().filter(each -> each.wrote(group.fragments())).limit(1).toList()
+                : named;
     }
 
     private static Optional<ProvenanceComment> provenance(
@@ -165,11 +174,19 @@ public final class CatalogueUpdate {
         Addition addition = add(entry, false);
         String text = withSamePosition(withSameIds(addition.fragments()));
         List<Value> current = list(text);
+        Optional<String> planned =
+                released.forPlanning(entry)
+                        .map(each -> withSamePosition(withSameIds(add(each, false).fragments())));
+        Set<String> plannedLines =
+                planned.orElse("").lines().map(String::strip).collect(Collectors.toSet());
         boolean unedited =
-                hasReleasedFragments(current)
+                (planned.map(CatalogueUpdate::list).equals(Optional.of(group.fragments()))
+                                || hasReleasedText(current))
                         && group.isConsecutive()
                         && released.parameters().stream().allMatch(this::isDeclared)
-                        && !lines.hasOtherComments(released::wroteComment);
+                        && !lines.hasOtherComments(comment ->
+                                released.wroteComment(comment)
+                                        || plannedLines.contains("# " + comment));
         if (current.equals(group.fragments())
                 || (!unedited
                         && current.getFirst().at("config").equals(group.main().at("config")))) {
@@ -190,15 +207,10 @@ public final class CatalogueUpdate {
                 .orElseGet(() -> replace(addition, text));
     }
 
-    private boolean hasReleasedFragments(List<Value> current) {
-        return released.asStep(entry)
-                .map(step ->
-                        list(withSamePosition(withSameIds(add(step, false).fragments())))
-                                .equals(group.fragments()))
-                .orElseGet(() ->
-                        released.wrote(group.fragments())
-                                && hasSharedConditionsOf(current)
-                                && group.joinsPipelinesAs(current));
+    private boolean hasReleasedText(List<Value> current) {
+        return released.wrote(group.fragments())
+                && hasSharedConditionsOf(current)
+                && group.joinsPipelinesAs(current);
     }
 
     /** Two releases can write the same fragments below different comments. */
@@ -368,6 +380,11 @@ public final class CatalogueUpdate {
                                 .map(each -> group.name().parameter(each.name()))
                                 .toList(),
                         withLaterFragments);
+        // A count also joins the metrics pipeline that gets its result.
+        List<String> pipelines =
+                group.pipelines().stream()
+                        .filter(id -> added.signals().contains(id.split("/", 2)[0]))
+                        .toList();
         return AdditionPlanner.plan(
                 new Snapshot(
                         snapshot.revision(),
@@ -375,7 +392,7 @@ public final class CatalogueUpdate {
                                 .map(each ->
                                         each.meta().key().equals(rest.meta().key()) ? rest : each)
                                 .toList()),
-                new AdditionRequest(added, rest.name(), group.name(), values(), group.pipelines()));
+                new AdditionRequest(added, rest.name(), group.name(), values(), pipelines));
     }
 
     /** A step keeps its {@code before}, although a later boundary would give a new step another. */

@@ -66,22 +66,23 @@ record ReleasedEntry(Value fields, InstanceName name) {
     }
 
     /**
-     * A step's statements depend on its fields and its source, so {@link #wrote} cannot recognize
-     * them. The caller adds the returned entry, and compares the fragments.
+     * The fragments of a step, a mask or a destination depend on its arguments, so {@link #wrote}
+     * cannot recognize them. The caller adds the returned entry, and compares the fragments.
      *
-     * @return the current entry with the released templates; empty if this is no step
+     * @return the current entry with the released templates; empty for other entries
      */
-    Optional<CatalogueEntry> asStep(CatalogueEntry current) {
-        if (!isStep()) {
+    Optional<CatalogueEntry> forPlanning(CatalogueEntry current) {
+        if (!isPlanned()) {
             return Optional.empty();
         }
-        var step =
-                new ProcessingStep(
-                        ProcessingStep.Stage.valueOf(
-                                Documents.text(fields.at("stage")).toUpperCase(Locale.ROOT)),
-                        Optional.of(Documents.text(fields.at("operator")))
-                                .filter(operator -> !operator.isEmpty()),
-                        fields.at("findsDottedKeys").equals(Value.of(true)));
+        Optional<ProcessingStep> step =
+                optional("stage")
+                        .map(stage ->
+                                new ProcessingStep(
+                                        ProcessingStep.Stage.valueOf(
+                                                stage.toUpperCase(Locale.ROOT)),
+                                        optional("operator"),
+                                        fields.at("findsDottedKeys").equals(Value.of(true))));
         List<CatalogueEntry.Option> options =
                 fields.at("options").elementsOrEmpty().stream()
                         .map(each ->
@@ -102,11 +103,19 @@ record ReleasedEntry(Value fields, InstanceName name) {
                                 config(fields),
                                 options,
                                 Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
+                                optional("metricProcessors"),
+                                current.configuration().state(),
                                 current.configuration().hostName(),
                                 current.configuration().chart()),
-                        Optional.of(step)));
+                        step));
+    }
+
+    private Optional<String> optional(String key) {
+        return Optional.of(Documents.text(fields.at(key))).filter(text -> !text.isEmpty());
+    }
+
+    private boolean isPlanned() {
+        return isStep() || fields.at("planned").equals(Value.of(true));
     }
 
     private boolean isStep() {
@@ -124,7 +133,7 @@ record ReleasedEntry(Value fields, InstanceName name) {
         List<Value> options = fields.at("options").elementsOrEmpty();
         String enabled = ".params." + name.parameter("enabled");
         Value main = fragments.getFirst();
-        if (isStep()
+        if (isPlanned()
                 || fragments.size() <= options.size()
                 || !isConfig(config(fields), main)
                 || !has(main, Set.of("name", "when", "config", "lists"))
@@ -210,7 +219,7 @@ record ReleasedEntry(Value fields, InstanceName name) {
     Optional<ProvenanceComment> provenance(String comment) {
         return ProvenanceComment.parse(comment)
                 .filter(each -> each.entry().equals(entryName()))
-                .filter(each -> isStep() || each.values().isEmpty());
+                .filter(each -> isPlanned() || each.values().isEmpty());
     }
 
     private boolean isOption(Value option, Value fragment, String enabled) {

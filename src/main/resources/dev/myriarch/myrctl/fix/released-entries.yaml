@@ -2788,3 +2788,1439 @@ config: |
         sizer: bytes
         queue_size: "[[ mul .params.queueMiB 1048576 ]]"
         batch: {sizer: bytes, flush_timeout: "[[ .params.interval ]]", min_size: 3000000, max_size: 4000000}
+---
+# Release 0.6.0. The fragments of a "planned" entry depend on its arguments, as those of a step do.
+name: host-metrics
+title: Host metrics
+summary: CPU, memory, load, disk, file system and network metrics of the host.
+signals: [metrics]
+needs:
+  - No extra permissions. In a container, mount the host's root directory and name it in rootPath.
+parameters:
+  - {name: interval, type: duration, default: 30s}
+  - {name: rootPath, type: string, default: ''}
+  - {name: network, type: bool, default: true}
+  - {name: extended, type: bool, default: false}
+shared: [host-collector]
+config: |
+  receivers:
+    hostmetrics/<name>:
+      collection_interval: "[[ .params.interval ]]"
+      scrapers:
+        cpu: {}
+        disk: {}
+        filesystem:
+          # These file systems use no disk space of their own.
+          exclude_fs_types:
+            fs_types: [autofs, proc, sysfs, tmpfs, devtmpfs, overlay, squashfs, tracefs]
+            match_type: strict
+        load: {}
+        memory: {}
+  processors:
+    # Copies the names from the resource to each data point of this source. Backends such as
+    # Prometheus would otherwise store all hosts, databases or pods as one series.
+    transform/<name>:
+      error_mode: ignore
+      metric_statements:
+        - context: datapoint
+          conditions: ['IsMatch(scope.name, "/hostmetricsreceiver/.+$")']
+          statements:
+            - merge_maps(datapoint.cache, resource.attributes, "upsert")
+            - keep_matching_keys(datapoint.cache, "^(host|k8s[.](cluster|node))[.]name$")
+            - merge_maps(datapoint.attributes, datapoint.cache, "insert")
+options:
+  - name: network
+    when: .params.network
+    config: |
+      receivers:
+        hostmetrics/<name>:
+          scrapers:
+            network: {}
+  - name: container
+    when: (ne .params.rootPath "")
+    config: |
+      receivers:
+        hostmetrics/<name>:
+          root_path: "[[ .params.rootPath ]]"
+          scrapers:
+            filesystem:
+              # The volumes of other containers come and go, and are not readable.
+              exclude_mount_points:
+                mount_points: ['^/(dev|proc|run|snap|sys|var/lib/(containerd|containers|docker|kubelet|rancher))/']
+                match_type: regexp
+  - name: extended
+    when: .params.extended
+    config: |
+      receivers:
+        hostmetrics/<name>:
+          scrapers:
+            cpu:
+              metrics: {system.cpu.utilization: {enabled: true}}
+            filesystem:
+              metrics: {system.filesystem.utilization: {enabled: true}}
+            paging:
+              metrics: {system.paging.utilization: {enabled: true}}
+            processes: {}
+---
+name: journald
+title: journald
+summary: Logs from the systemd journal.
+signals: [logs]
+needs:
+  - Linux with journalctl on the collector's PATH.
+  - 'The collector''s user in the group systemd-journal: usermod -aG systemd-journal otelcol, then restart the supervisor.'
+  - Before a filter by severity, a parser for the field MESSAGE. The severity is the journal's priority, which is info for all that a service prints, also its errors.
+parameters:
+  - {name: units, type: list, default: []}
+  - {name: priority, type: string, default: info}
+  - {name: stateDirectory, type: string, default: ''}
+shared: [state-03ced3f2, host-collector-logs]
+config: |
+  receivers:
+    journald/<name>:
+      units: "[[ .params.units ]]"
+      priority: "[[ .params.priority ]]"
+      operators:
+        - type: severity_parser
+          if: string(body.PRIORITY) matches "^[0-7]$"
+          parse_from: body.PRIORITY
+          preset: none
+          mapping: {fatal: ["0", "1", "2"], error: "3", warn: "4", info: ["5", "6"], debug: "7"}
+          overwrite_text: true
+      # Keeps the read position across restarts.
+      storage: file_storage/state
+      # Waits while the pipeline refuses data, instead of skipping it.
+      retry_on_failure: {enabled: true, max_elapsed_time: 0s}
+options:
+  - name: directory
+    when: (ne .params.stateDirectory "")
+    config: |
+      extensions:
+        file_storage/<name>:
+          directory: "[[ .params.stateDirectory ]]"
+          create_directory: true
+      receivers:
+        journald/<name>:
+          storage: file_storage/<name>
+---
+name: log-files
+title: Log files
+summary: Follows log files, one record per line.
+signals: [logs]
+needs:
+  - Read access to the files for the collector's user. On Debian and Ubuntu, the group adm can read most of /var/log. The collector chart mounts the node's directories that hostFolders lists.
+parameters:
+  - {name: include, type: list}
+  - {name: exclude, type: list, default: []}
+  - {name: archives, type: list, default: ['**/*.{gz,bz2,xz,zst,lz4,zip}', '**\*.{gz,zip}']}
+  - {name: startAt, type: string, default: end}
+  - {name: stateDirectory, type: string, default: ''}
+shared: [state-03ced3f2, host-collector-logs]
+config: |
+  receivers:
+    file_log/<name>:
+      include: "[[ .params.include ]]"
+      exclude: "[[ concat .params.exclude .params.archives ]]"
+      start_at: "[[ .params.startAt ]]"
+      include_file_path: true
+      # Keeps the read position across restarts.
+      storage: file_storage/state
+      # Waits while the pipeline refuses data, instead of skipping it.
+      retry_on_failure: {enabled: true, max_elapsed_time: 0s}
+options:
+  - name: directory
+    when: (ne .params.stateDirectory "")
+    config: |
+      extensions:
+        file_storage/<name>:
+          directory: "[[ .params.stateDirectory ]]"
+          create_directory: true
+      receivers:
+        file_log/<name>:
+          storage: file_storage/<name>
+---
+name: join-multiline
+title: Join multiline records
+summary: Joins the lines of a stack trace or another multiline record in log files.
+signals: [logs]
+stage: lines
+findsDottedKeys: true
+needs:
+  - A source that reads files. Lines before the first match stay single records.
+  - The last record of a file waits in memory for further lines, so a crash of the collector loses it.
+parameters:
+  - {name: firstLine, type: string}
+  - {name: wait, type: duration, default: 2s}
+operator: |
+  - id: <id>
+    type: recombine
+    if: '<limit>'
+    is_first_entry: body matches [[ ottlQuote .params.firstLine ]]
+    combine_field: body
+    force_flush_period: "[[ .params.wait ]]"
+    max_unmatched_batch_size: 1
+    # A longer record is split, so that it fits into a request.
+    max_log_size: 512KiB
+---
+name: drop-logs-by-text
+title: Drop logs by text
+summary: Drops log records whose line has a text, before it is parsed.
+signals: [logs]
+stage: lines
+findsDottedKeys: true
+needs:
+  - The text as the source writes it, in the same case.
+parameters:
+  - {name: text, type: string}
+  - {name: match, type: string, default: contains}
+config: |
+  processors:
+    filter/<id>:
+      error_mode: ignore
+      # A record that matches is dropped.
+      log_conditions:
+        - <limit and>IsMatch(log.body, [[ ottlQuote (index (dict "contains" (regexQuote .params.text) "equals" (printf "^%s$" (regexQuote .params.text)) "regex" .params.text) .params.match) ]])
+---
+name: parse-json
+title: Parse JSON
+summary: Replaces a line of JSON by its fields, and takes the severity from them.
+signals: [logs]
+stage: parse
+findsDottedKeys: true
+needs:
+  - One JSON object per record. Other records, and lines that nest more than 20 levels, are kept as they are.
+  - For a severity, a level with a name. A number, such as pino's 50, needs parse-severity; otherwise sample-logs also samples errors.
+config: |
+  processors:
+    transform/<id>:
+      # A line that does not parse is kept, and stays out of the collector's log.
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - <in record>set(log.cache["line"], <field>) where <guard and>IsString(<field>)
+            - set(log.cache["json"], log.cache["line"]) where IsMatch(log.cache["line"], "^\\s*\\{")
+            # From 0.165 on, a collector rejects the whole request if one record nests more than 33 levels.
+            # So a line with more than 20 stays text; the field itself can be 10 levels deep.
+            - set(log.cache["brackets"], log.cache["json"]) where log.cache["json"] != nil and Len(Split(log.cache["json"], "{")) + Len(Split(log.cache["json"], "[")) > 22
+            - replace_pattern(log.cache["brackets"], "\"(?:[^\"\\\\]|\\\\.)*\"|[^\\[\\]{}\"]+", "") where log.cache["brackets"] != nil
+            - delete_key(log.cache, "json") where log.cache["brackets"] != nil and not IsMatch(log.cache["brackets"], "^(?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[](?:[{\\[][\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*[\\]}])*$")
+            # Numbers of 16 digits or more become strings, because the parser would round them.
+            # A pattern that starts with a literal character is much faster, so there are three.
+            - replace_pattern(log.cache["json"], "\"((?:[^\"\\\\]|\\\\.)*)\"|([:,\\[]\\s*)(-?\\d{16}[\\d.eE+-]*)", "$2\"$1$3\"") where IsMatch(log.cache["json"], ":\\s*-?\\d{16}") or IsMatch(log.cache["json"], ",\\s*-?\\d{16}") or IsMatch(log.cache["json"], "\\[\\s*-?\\d{16}")
+            - set(log.cache["fields"], ParseJSON(log.cache["json"])) where log.cache["json"] != nil
+            - <in record>set(<field>, log.cache["fields"]) where IsMap(log.cache["fields"]) and <guard and><field> == log.cache["line"]
+            # The usual names of levels. The entry parse-severity reads others.
+            - set(log.cache["level"], log.cache["fields"]["level_name"]) where IsString(log.cache["fields"]["level_name"])
+            - set(log.cache["level"], log.cache["fields"]["levelname"]) where IsString(log.cache["fields"]["levelname"])
+            - set(log.cache["level"], log.cache["fields"]["lvl"]) where IsString(log.cache["fields"]["lvl"])
+            - set(log.cache["level"], log.cache["fields"]["log"]["level"]) where IsMap(log.cache["fields"]["log"]) and IsString(log.cache["fields"]["log"]["level"])
+            - set(log.cache["level"], log.cache["fields"]["log.level"]) where IsString(log.cache["fields"]["log.level"])
+            - set(log.cache["level"], log.cache["fields"]["severity"]) where IsString(log.cache["fields"]["severity"])
+            - set(log.cache["level"], log.cache["fields"]["level"]) where IsString(log.cache["fields"]["level"])
+            - set(log.cache["number"], SEVERITY_NUMBER_TRACE) where IsMatch(log.cache["level"], "(?i)^(trace)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_DEBUG) where IsMatch(log.cache["level"], "(?i)^(debug|dbg)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(info|information|informational|notice)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(warn|warning)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(error|err|severe)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
+            - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
+            - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
+---
+name: parse-logfmt
+title: Parse logfmt
+summary: Replaces a line of key=value pairs by its fields, and takes the severity from them.
+signals: [logs]
+stage: parse
+findsDottedKeys: true
+needs:
+  - Lines that have only key=value and key="quoted value" pairs. Other records are kept as they are.
+config: |
+  processors:
+    transform/<id>:
+      # A line that does not parse is kept, and stays out of the collector's log.
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - <in record>set(log.cache["line"], <field>) where <guard and>IsString(<field>)
+            # Rewrites the pairs as JSON. ParseKeyValue takes an apostrophe for a quote, and keeps escapes.
+            - set(log.cache["json"], log.cache["line"]) where IsMatch(log.cache["line"], "^\\s*(?:[\\pL\\pN_.@/-]+=(?:\"(?:[^\"\\\\]|\\\\.)*\"|[^\\s\"]*)(?:\\s+|$))+$")
+            - replace_pattern(log.cache["json"], "(\"(?:[^\"\\\\]|\\\\.)*\")|(\\\\)", "$1$2$2") where IsMatch(log.cache["json"], "\\\\")
+            # "cookie=a=1; b=2" and "authorization=Basic YQ==" are one pair each, so that a mask finds the whole value.
+            - replace_pattern(log.cache["json"], "\\s*([^\\s=]*?)(?:((?i:cookie))=((?:[^\\s\"]*; )+[^\\s\"]+)(?:\\s|$)|((?i:authorization))=([a-zA-Z][\\w-]* +[^\\s=\"]+=+)(?:\\s|$)|=(?:\"((?:[^\"\\\\]|\\\\.)*)\"|(\\S*)))\\s*", "\"$1$2$4\":\"$3$5$6$7\",")
+            - set(log.cache["fields"], ParseJSON(Concat(["{", Trim(log.cache["json"], ","), "}"], ""))) where log.cache["json"] != nil
+            - <in record>set(<field>, log.cache["fields"]) where IsMap(log.cache["fields"]) and <guard and><field> == log.cache["line"]
+            # The usual names of levels. The entry parse-severity reads others.
+            - set(log.cache["level"], log.cache["fields"]["level_name"]) where IsString(log.cache["fields"]["level_name"])
+            - set(log.cache["level"], log.cache["fields"]["levelname"]) where IsString(log.cache["fields"]["levelname"])
+            - set(log.cache["level"], log.cache["fields"]["lvl"]) where IsString(log.cache["fields"]["lvl"])
+            - set(log.cache["level"], log.cache["fields"]["log"]["level"]) where IsMap(log.cache["fields"]["log"]) and IsString(log.cache["fields"]["log"]["level"])
+            - set(log.cache["level"], log.cache["fields"]["log.level"]) where IsString(log.cache["fields"]["log.level"])
+            - set(log.cache["level"], log.cache["fields"]["severity"]) where IsString(log.cache["fields"]["severity"])
+            - set(log.cache["level"], log.cache["fields"]["level"]) where IsString(log.cache["fields"]["level"])
+            - set(log.cache["number"], SEVERITY_NUMBER_TRACE) where IsMatch(log.cache["level"], "(?i)^(trace)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_DEBUG) where IsMatch(log.cache["level"], "(?i)^(debug|dbg)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(info|information|informational|notice)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(warn|warning)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(error|err|severe)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
+            - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
+            - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
+---
+name: parse-regex
+title: Parse with a regular expression
+summary: Replaces a line by the named groups of a pattern, and takes the severity from them.
+signals: [logs]
+stage: parse
+findsDottedKeys: true
+needs:
+  - A named group for each part of the match that you want to keep. Text around the match becomes the field unmatched, and records that do not match are kept as they are.
+parameters:
+  - {name: pattern, type: string}
+config: |
+  processors:
+    transform/<id>:
+      # A line that does not parse is kept, and stays out of the collector's log.
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - <in record>set(log.cache["line"], <field>) where <guard and>IsString(<field>)
+            - set(log.cache["groups"], ExtractPatterns(log.cache["line"], [[ ottlQuote (printf "^(?P<_before>(?s:.*?))(?:%s)(?P<_after>(?s:.*))" .params.pattern) ]])) where log.cache["line"] != nil
+            - set(log.cache["fields"], log.cache["groups"]) where log.cache["groups"]["_after"] != nil
+            - set(log.cache["fields"]["unmatched"], Concat([log.cache["groups"]["_before"], log.cache["groups"]["_after"]], "")) where log.cache["fields"] != nil and (log.cache["groups"]["_before"] != "" or log.cache["groups"]["_after"] != "")
+            - delete_matching_keys(log.cache["fields"], "^_(before|after)$") where log.cache["fields"] != nil
+            - <in record>set(<field>, log.cache["fields"]) where IsMap(log.cache["fields"]) and <guard and><field> == log.cache["line"]
+            # The usual names of levels. The entry parse-severity reads others.
+            - set(log.cache["level"], log.cache["fields"]["level_name"]) where IsString(log.cache["fields"]["level_name"])
+            - set(log.cache["level"], log.cache["fields"]["levelname"]) where IsString(log.cache["fields"]["levelname"])
+            - set(log.cache["level"], log.cache["fields"]["lvl"]) where IsString(log.cache["fields"]["lvl"])
+            - set(log.cache["level"], log.cache["fields"]["log"]["level"]) where IsMap(log.cache["fields"]["log"]) and IsString(log.cache["fields"]["log"]["level"])
+            - set(log.cache["level"], log.cache["fields"]["log.level"]) where IsString(log.cache["fields"]["log.level"])
+            - set(log.cache["level"], log.cache["fields"]["severity"]) where IsString(log.cache["fields"]["severity"])
+            - set(log.cache["level"], log.cache["fields"]["level"]) where IsString(log.cache["fields"]["level"])
+            - set(log.cache["number"], SEVERITY_NUMBER_TRACE) where IsMatch(log.cache["level"], "(?i)^(trace)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_DEBUG) where IsMatch(log.cache["level"], "(?i)^(debug|dbg)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(info|information|informational|notice)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(warn|warning)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(error|err|severe)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
+            - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
+            - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
+---
+name: parse-access-log
+title: Parse an access log
+summary: Replaces a line of nginx or Apache by its fields, and sets the time and the severity.
+signals: [logs]
+stage: parse
+findsDottedKeys: true
+needs:
+  - Lines in the format common, combined or vhost_combined. Text after it becomes the field unmatched, and other records are kept as they are.
+config: |
+  processors:
+    transform/<id>:
+      # A line that does not parse is kept, and stays out of the collector's log.
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - <in record>set(log.cache["line"], <field>) where <guard and>IsString(<field>)
+            - set(log.cache["groups"], ExtractPatterns(log.cache["line"], "^(?:(?P<server>\\S+):(?P<port>\\d+)\\s)?(?P<client>\\S+) (?:-|(?P<ident>\\S+)) (?:-|(?P<user>\\S+)) \\[(?P<time>\\d\\d/\\w{3}/\\d{4}:[\\d:.]+ [+-]\\d{4})\\] \"(?:(?P<method>[A-Z]+) (?P<path>(?:[^\\s\"\\\\?]|\\\\.)+)(?P<query>\\?(?:[^\\s\"\\\\]|\\\\.)*)?(?:\\sHTTP/(?P<version>[\\d.]+))?|-|(?P<request>(?:[^\"\\\\]|\\\\.)*))\" (?P<status>\\d{3}) (?:-|(?P<size>\\d{1,18}))(?:\\s\"(?:-|(?P<referer>(?:[^\"\\\\]|\\\\.)*))\" \"(?:-|(?P<agent>(?:[^\"\\\\]|\\\\.)*))\")?(?:\\s+(?P<rest>(?s:.*)))?$")) where log.cache["line"] != nil
+            - set(log.cache["fields"]["server.address"], log.cache["groups"]["server"]) where log.cache["groups"]["server"] > ""
+            - set(log.cache["fields"]["server.port"], Int(log.cache["groups"]["port"])) where log.cache["groups"]["port"] > ""
+            - set(log.cache["fields"]["client.address"], log.cache["groups"]["client"]) where log.cache["groups"]["client"] > ""
+            - set(log.cache["fields"]["ident"], log.cache["groups"]["ident"]) where log.cache["groups"]["ident"] > ""
+            - set(log.cache["fields"]["user.name"], log.cache["groups"]["user"]) where log.cache["groups"]["user"] > ""
+            - set(log.cache["fields"]["http.request.method"], log.cache["groups"]["method"]) where log.cache["groups"]["method"] > ""
+            - set(log.cache["fields"]["url.path"], log.cache["groups"]["path"]) where log.cache["groups"]["path"] > ""
+            # With its question mark, by which a mask finds where a secret ends.
+            - set(log.cache["fields"]["url.query"], log.cache["groups"]["query"]) where log.cache["groups"]["query"] > ""
+            - set(log.cache["fields"]["network.protocol.version"], log.cache["groups"]["version"]) where log.cache["groups"]["version"] > ""
+            - set(log.cache["fields"]["request"], log.cache["groups"]["request"]) where log.cache["groups"]["request"] > ""
+            - set(log.cache["fields"]["http.response.status_code"], Int(log.cache["groups"]["status"])) where log.cache["groups"]["status"] > ""
+            - set(log.cache["fields"]["http.response.body.size"], Int(log.cache["groups"]["size"])) where log.cache["groups"]["size"] > ""
+            - set(log.cache["fields"]["http.request.header.referer"], log.cache["groups"]["referer"]) where log.cache["groups"]["referer"] > ""
+            - set(log.cache["fields"]["user_agent.original"], log.cache["groups"]["agent"]) where log.cache["groups"]["agent"] > ""
+            - set(log.cache["fields"]["unmatched"], log.cache["groups"]["rest"]) where log.cache["groups"]["rest"] > ""
+            - set(log.cache["nanos"], UnixNano(Time(log.cache["groups"]["time"], "%d/%b/%Y:%H:%M:%S %z", "UTC"))) where log.cache["groups"]["time"] > ""
+            - set(log.time_unix_nano, log.cache["nanos"]) where log.cache["nanos"] > 0
+            - set(log.cache["fields"]["time"], log.cache["groups"]["time"]) where log.cache["groups"]["time"] > "" and not (log.cache["nanos"] > 0)
+            - set(log.cache["level"], "INFO") where log.cache["groups"]["status"] > ""
+            - set(log.cache["level"], "WARN") where log.cache["groups"]["status"] >= "400"
+            - set(log.cache["level"], "ERROR") where log.cache["groups"]["status"] >= "500"
+            - <in record>set(<field>, log.cache["fields"]) where IsMap(log.cache["fields"]) and <guard and><field> == log.cache["line"]
+            # The usual names of levels. The entry parse-severity reads others.
+            - set(log.cache["level"], log.cache["fields"]["level_name"]) where IsString(log.cache["fields"]["level_name"])
+            - set(log.cache["level"], log.cache["fields"]["levelname"]) where IsString(log.cache["fields"]["levelname"])
+            - set(log.cache["level"], log.cache["fields"]["lvl"]) where IsString(log.cache["fields"]["lvl"])
+            - set(log.cache["level"], log.cache["fields"]["log"]["level"]) where IsMap(log.cache["fields"]["log"]) and IsString(log.cache["fields"]["log"]["level"])
+            - set(log.cache["level"], log.cache["fields"]["log.level"]) where IsString(log.cache["fields"]["log.level"])
+            - set(log.cache["level"], log.cache["fields"]["severity"]) where IsString(log.cache["fields"]["severity"])
+            - set(log.cache["level"], log.cache["fields"]["level"]) where IsString(log.cache["fields"]["level"])
+            - set(log.cache["number"], SEVERITY_NUMBER_TRACE) where IsMatch(log.cache["level"], "(?i)^(trace)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_DEBUG) where IsMatch(log.cache["level"], "(?i)^(debug|dbg)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(info|information|informational|notice)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(warn|warning)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(error|err|severe)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
+            - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
+            - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
+---
+name: parse-syslog
+title: Parse a syslog file
+summary: Replaces a line of a file such as /var/log/syslog by its fields, and sets the time.
+signals: [logs]
+stage: parse
+findsDottedKeys: true
+needs:
+  - Lines with time, host, program and message, or in the format of RFC 5424. Other records are kept as they are.
+  - For a severity, a priority such as <11> at the start of the line. Most files have none, so sample-logs also samples their errors.
+parameters:
+  - {name: timeZone, type: string, default: Local}
+config: |
+  processors:
+    transform/<id>:
+      # A line that does not parse is kept, and stays out of the collector's log.
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - <in record>set(log.cache["line"], <field>) where <guard and>IsString(<field>)
+            - set(log.cache["groups"], ExtractPatterns(log.cache["line"], "^(?:<(?P<priority>\\d{1,3})>)?(?P<time>[A-Z][a-z]{2} [ \\d]?\\d \\d\\d:\\d\\d:[\\d.]+|\\d{4}-\\d\\d-\\d\\dT[\\d:.]+(?:Z|[+-]\\d\\d:?\\d\\d)) (?:(?P<host>\\S*[^\\s:]) +)?(?:(?P<app>[^\\s:\\[]+)(?:\\[(?P<process>[^\\s\\]]+)\\])?:(?:\\s|$))?(?P<message>(?s:.*))")) where log.cache["line"] != nil
+            - set(log.cache["groups"], ExtractPatterns(log.cache["line"], "^<(?P<priority>\\d{1,3})>1 (?:-|(?P<time>\\d{4}-\\d\\d-\\d\\dT[\\d:.]+(?:Z|[+-]\\d\\d:?\\d\\d))) (?:-|(?P<host>\\S+)) (?:-|(?P<app>\\S+)) (?:-|(?P<process>\\S+)) (?:-|(?P<type>\\S+)) (?:-|(?P<data>(?:\\[(?:[^\\]\"]|\"(?:[^\"\\\\]|\\\\.)*\")*\\])+))(?:\\s\\x{FEFF}?(?P<message>(?s:.*)))?$")) where log.cache["line"] != nil and log.cache["groups"]["message"] == nil
+            # The names that the syslog receiver uses.
+            - set(log.cache["fields"]["priority"], Int(log.cache["groups"]["priority"])) where log.cache["groups"]["priority"] > ""
+            - set(log.cache["fields"]["hostname"], log.cache["groups"]["host"]) where log.cache["groups"]["host"] > ""
+            - set(log.cache["fields"]["appname"], log.cache["groups"]["app"]) where log.cache["groups"]["app"] > ""
+            - set(log.cache["fields"]["proc_id"], log.cache["groups"]["process"]) where log.cache["groups"]["process"] > ""
+            - set(log.cache["fields"]["msg_id"], log.cache["groups"]["type"]) where log.cache["groups"]["type"] > ""
+            - set(log.cache["fields"]["structured_data"], log.cache["groups"]["data"]) where log.cache["groups"]["data"] > ""
+            - set(log.cache["fields"]["message"], log.cache["groups"]["message"]) where log.cache["groups"]["message"] != nil
+            - set(log.cache["nanos"], UnixNano(Time(log.cache["groups"]["time"], "%b %e %H:%M:%S", [[ ottlQuote .params.timeZone ]]))) where IsMatch(log.cache["groups"]["time"], "^[A-Z]")
+            - set(log.cache["iso"], log.cache["groups"]["time"]) where IsMatch(log.cache["groups"]["time"], "^\\d")
+            - replace_pattern(log.cache["iso"], "([+-]\\d\\d):", "$1") where log.cache["iso"] != nil
+            - set(log.cache["nanos"], UnixNano(Time(log.cache["iso"], "%Y-%m-%dT%H:%M:%S%z", "UTC"))) where log.cache["iso"] != nil
+            - set(log.time_unix_nano, log.cache["nanos"]) where log.cache["nanos"] > 0
+            - set(log.cache["fields"]["time"], log.cache["groups"]["time"]) where log.cache["groups"]["time"] > "" and not (log.cache["nanos"] > 0)
+            # The level is the priority modulo 8.
+            - set(log.cache["index"], log.cache["fields"]["priority"] - (log.cache["fields"]["priority"] / 8) * 8) where log.cache["fields"]["priority"] != nil
+            - set(log.cache["names"], ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"]) where log.cache["index"] != nil
+            - set(log.cache["level"], log.cache["names"][log.cache["index"]]) where log.cache["index"] != nil
+            - <in record>set(<field>, log.cache["fields"]) where IsMap(log.cache["fields"]) and <guard and><field> == log.cache["line"]
+            # The usual names of levels. The entry parse-severity reads others.
+            - set(log.cache["level"], log.cache["fields"]["level_name"]) where IsString(log.cache["fields"]["level_name"])
+            - set(log.cache["level"], log.cache["fields"]["levelname"]) where IsString(log.cache["fields"]["levelname"])
+            - set(log.cache["level"], log.cache["fields"]["lvl"]) where IsString(log.cache["fields"]["lvl"])
+            - set(log.cache["level"], log.cache["fields"]["log"]["level"]) where IsMap(log.cache["fields"]["log"]) and IsString(log.cache["fields"]["log"]["level"])
+            - set(log.cache["level"], log.cache["fields"]["log.level"]) where IsString(log.cache["fields"]["log.level"])
+            - set(log.cache["level"], log.cache["fields"]["severity"]) where IsString(log.cache["fields"]["severity"])
+            - set(log.cache["level"], log.cache["fields"]["level"]) where IsString(log.cache["fields"]["level"])
+            - set(log.cache["number"], SEVERITY_NUMBER_TRACE) where IsMatch(log.cache["level"], "(?i)^(trace)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_DEBUG) where IsMatch(log.cache["level"], "(?i)^(debug|dbg)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], "(?i)^(info|information|informational|notice)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], "(?i)^(warn|warning)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], "(?i)^(error|err|severe)$")
+            - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], "(?i)^(fatal|critical|crit|panic|dpanic|alert|emerg|emergency)$")
+            - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
+            - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
+---
+name: parse-severity
+title: Parse severity
+summary: Sets the severity of log records from a field with names or numbers of your own.
+signals: [logs]
+stage: interpret
+findsDottedKeys: true
+needs:
+  - A field, such as one from a parser. Case is ignored, 5xx stands for 500 to 599, and records with another value keep their severity.
+parameters:
+  - {name: trace, type: list, default: [trace]}
+  - {name: debug, type: list, default: [debug, dbg]}
+  - {name: info, type: list, default: [info, information, informational, notice]}
+  - {name: warn, type: list, default: [warn, warning]}
+  - {name: error, type: list, default: [error, err, severe]}
+  - {name: fatal, type: list, default: [fatal, critical, crit, panic, dpanic, alert, emerg, emergency]}
+config: |
+  processors:
+    transform/<id>:
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - <in record>set(log.cache["level"], String(<field>)) where <guard and><field> != nil
+            # A class such as 4xx comes first, so that a single status such as 404 overrides it.
+            - set(log.cache["class"], Concat([Substring(log.cache["level"], 0, 1), "xx"], "")) where IsMatch(log.cache["level"], "^\\d{3}$")
+            - set(log.cache["number"], SEVERITY_NUMBER_TRACE) where IsMatch(log.cache["class"], [[ regexQuote .params.trace | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_DEBUG) where IsMatch(log.cache["class"], [[ regexQuote .params.debug | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["class"], [[ regexQuote .params.info | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["class"], [[ regexQuote .params.warn | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["class"], [[ regexQuote .params.error | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["class"], [[ regexQuote .params.fatal | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_TRACE) where IsMatch(log.cache["level"], [[ regexQuote .params.trace | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_DEBUG) where IsMatch(log.cache["level"], [[ regexQuote .params.debug | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_INFO) where IsMatch(log.cache["level"], [[ regexQuote .params.info | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_WARN) where IsMatch(log.cache["level"], [[ regexQuote .params.warn | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_ERROR) where IsMatch(log.cache["level"], [[ regexQuote .params.error | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.cache["number"], SEVERITY_NUMBER_FATAL) where IsMatch(log.cache["level"], [[ regexQuote .params.fatal | printf "(?i)^%s$" | ottlQuote ]])
+            - set(log.severity_number, log.cache["number"]) where log.cache["number"] != nil
+            # Backends show the text as the level, so a number gets the name of its severity.
+            - set(log.cache["index"], log.cache["number"] / 4) where log.cache["number"] != nil and IsMatch(log.cache["level"], "^-?[\\d.]+$")
+            - set(log.cache["names"], ["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"]) where log.cache["index"] != nil
+            - set(log.cache["level"], log.cache["names"][log.cache["index"]]) where log.cache["index"] != nil
+            - set(log.severity_text, log.cache["level"]) where log.cache["number"] != nil
+---
+name: parse-timestamp
+title: Parse timestamp
+summary: Sets the time of log records from a field.
+signals: [logs]
+stage: interpret
+findsDottedKeys: true
+needs:
+  - A field, such as one from a parser. Records with another format keep their time.
+parameters:
+  - {name: format, type: string, default: ''}
+  - {name: timeZone, type: string, default: Local}
+config: |
+  processors:
+    transform/<id>:
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - <in record>set(log.cache["time"], String(<field>)) where <guard and><field> != nil
+            # Rewrites 20260701T100000, a time without seconds, "+0200 CEST", "UTC" and "+02".
+            - replace_pattern(log.cache["time"], "^(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)", "$1-$2-$3 $4:$5:$6")
+            - replace_pattern(log.cache["time"], "^([\\d-]{10}[T ]\\d\\d:\\d\\d)([ Z+-]|$)", "$1:00$2")
+            - replace_pattern(log.cache["time"], " ([+-]\\d{4}) [A-Z]{3,5}$", "$1")
+            - replace_pattern(log.cache["time"], " (?:UTC|GMT)$", "Z")
+            - replace_pattern(log.cache["time"], "(:[\\d.,]+ ?[+-]\\d\\d)$", "$1:00")
+            # ISO 8601. %S also reads a fraction.
+            - replace_pattern(log.cache["time"], "^(\\d{4}-\\d\\d-\\d\\d)[T ]([\\d:.,]+) ?(?:([+-]\\d\\d):)?", "$1 $2$3")
+            - set(log.time, Time(log.cache["time"], "%Y-%m-%d %H:%M:%S%z", "UTC")) where IsMatch(log.cache["time"], ":.*[Z+-]")
+            - set(log.time, Time(log.cache["time"], "%Y-%m-%d %H:%M:%S", [[ ottlQuote .params.timeZone ]])) where IsMatch(log.cache["time"], " [\\d:.,]+$")
+            # Unix time since 2001, in any unit from seconds to nanoseconds.
+            - set(log.cache["digits"], Concat([log.cache["time"], "000000000"], "")) where IsMatch(log.cache["time"], "^[1-8]\\d{9}(\\d{3}){0,3}(\\.\\d+)?$")
+            - replace_pattern(log.cache["digits"], "\\.", "")
+            - set(log.time_unix_nano, Int(Substring(log.cache["digits"], 0, 19))) where log.cache["digits"] != nil
+options:
+  - name: format
+    when: (ne .params.format "")
+    config: |
+      processors:
+        transform/<id>:
+          log_statements:
+            - context: log
+              conditions: ['<limit>']
+              statements:
+                - <in record>set(log.time, Time(String(<field>), [[ ottlQuote .params.format ]], [[ ottlQuote .params.timeZone ]])) where <guard and><field> != nil
+---
+name: parse-trace-context
+title: Parse trace context
+summary: Sets the trace ID and span ID of log records from fields, so that a backend links them to traces.
+signals: [logs]
+stage: interpret
+findsDottedKeys: true
+needs:
+  - Fields with 32 and 16 hexadecimal digits, or one with a W3C traceparent. The fields stay, and a record that has a trace ID keeps it.
+config: |
+  processors:
+    transform/<id>:
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - <in record><of traceId>set(log.cache["trace"], <field>) where log.cache["trace"] == nil and <guard and>IsMatch(<field>, "^(?i:[0-9a-f]{32}|00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2})$") and not IsMatch(<field>, "^(00-)?0{32}")
+            - delete_key(log.cache, "trace") where log.trace_id.string != "" and log.trace_id.string != "00000000000000000000000000000000"
+            - set(log.cache["parts"], Split(log.cache["trace"], "-")) where log.cache["trace"] != nil and Len(log.cache["trace"]) > 32
+            - set(log.cache["trace"], log.cache["parts"][1]) where log.cache["parts"] != nil
+            - set(log.cache["span"], log.cache["parts"][2]) where log.cache["parts"] != nil
+            - set(log.flags, ParseInt(log.cache["parts"][3], 16)) where log.cache["parts"] != nil
+            - <in record><of spanId>set(log.cache["span"], <field>) where log.cache["trace"] != nil and log.cache["span"] == nil and <guard and>IsString(<field>) and IsMatch(<field>, "^(?i:[0-9a-f]{16})$")
+            - set(log.trace_id.string, log.cache["trace"]) where log.cache["trace"] != nil
+            - set(log.span_id.string, log.cache["span"]) where log.cache["span"] != nil
+---
+name: drop-logs-by-field
+title: Drop logs by field
+summary: Drops log records by the value of an attribute or a parsed field.
+signals: [logs]
+stage: records
+findsDottedKeys: true
+needs:
+  - An attribute, or a field from a parser. Records without it are kept.
+parameters:
+  - {name: value, type: string}
+  - {name: match, type: string, default: equals}
+config: |
+  processors:
+    filter/<id>:
+      error_mode: ignore
+      # A record that matches is dropped.
+      log_conditions:
+        - >-
+          [[ $text := regexQuote .params.value -]]
+          [[ $pattern := index (dict "contains" $text "equals" (printf "^%s$" $text) "regex" .params.value) .params.match | ottlQuote -]]
+          <limit and>(
+          <in record><guard and>IsMatch(<field>, [[ $pattern ]]) or
+          <in resource>IsMatch(<field>, [[ $pattern ]]) )
+---
+name: sample-logs
+title: Sample logs
+summary: Keeps a random share of log records, and all warnings and errors.
+signals: [logs]
+stage: records
+findsDottedKeys: true
+needs:
+  - A severity on the records that must all be kept. Records without one are sampled.
+parameters:
+  - {name: percent, type: number, default: 10}
+  - {name: keepFrom, type: string, default: WARN}
+config: |
+  processors:
+    filter/<id>:
+      error_mode: ignore
+      # Drops a record by 32 random bits. probabilistic_sampler needs a trace ID, which most logs lack.
+      log_conditions:
+        - context: log
+          conditions:
+            - >-
+              <limit and>[[ if ne .params.keepFrom "none" ]]log.severity_number < SEVERITY_NUMBER_[[ .params.keepFrom ]] and [[ end -]]
+              Double(ParseInt(Substring(UUID(), 0, 8), 16)) / 42949672.96 >= [[ printf "%f" (float .params.percent) ]]
+---
+name: delete-field
+title: Delete a field
+summary: Deletes an attribute or a parsed field from log records.
+signals: [logs]
+stage: records
+findsDottedKeys: true
+needs:
+  - An attribute, or a field from a parser. A line that did not parse keeps the value.
+config: |
+  processors:
+    transform/<id>:
+      error_mode: ignore
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - delete_key(<parent>, <key>) where <guard and><field> != nil
+---
+name: rename-field
+title: Rename a field
+summary: Renames an attribute or a parsed field of log records.
+signals: [logs]
+stage: records
+findsDottedKeys: true
+needs:
+  - An attribute, or a field from a parser. A record that has another value under the new name keeps both fields.
+config: |
+  processors:
+    transform/<id>:
+      error_mode: ignore
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - set(<root>[<to>], <field>) where <guard and><field> != nil and <root>[<to>] == nil
+            - delete_key(<parent>, <key>) where <guard and><field> != nil and String(<field>) == String(<root>[<to>])
+---
+name: deduplicate-logs
+title: Deduplicate logs
+summary: Sends the first of equal log records in each interval, with their number in the attribute log_count.
+signals: [logs]
+stage: records
+findsDottedKeys: true
+needs:
+  - Records with the same body, attributes, severity and resource. Lines that contain their time need a parser first.
+  - Memory for all different records of one interval.
+parameters:
+  - {name: interval, type: duration, default: 10s}
+config: |
+  processors:
+    # On its own, logdedup deletes the ignored fields and gives every record the time of its export.
+    # So it only compares a key, and the times wait in an attribute.
+    transform/<id>:
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - set(log.cache["body"], log.body)
+            - set(log.cache["attributes"], log.attributes)
+            - delete_matching_keys(log.cache["attributes"], "^myriarch\\.")
+            - <in copy><of ignore>delete_key(<parent>, <key>) where IsMap(<root>) and <guard and><field> != nil
+            # Records of a backlog are merged only if their own times are in the same interval.
+            - set(log.cache["interval"], log.time_unix_nano / Nanoseconds(Duration("[[ .params.interval ]]")))
+            - set(log.cache["others"], [log.severity_number, log.severity_text, log.event_name])
+            # A record that has a count already passes, because logdedup would overwrite it.
+            - set(log.cache["text"], String(log.cache)) where log.attributes["log_count"] == nil
+            - set(log.attributes["myriarch.dedup"], {"key":SHA256(log.cache["text"]), "time":log.time_unix_nano, "observed":log.observed_time_unix_nano}) where log.cache["text"] > ""
+    logdedup/<id>:
+      interval: "[[ .params.interval ]]"
+      conditions: ['attributes["myriarch.dedup"] != nil']
+      include_fields: ['attributes.myriarch\.dedup.key']
+    transform/<id>.restore_time:
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['log.attributes["myriarch.dedup"] != nil']
+          statements:
+            - set(log.time_unix_nano, log.attributes["myriarch.dedup"]["time"])
+            - set(log.observed_time_unix_nano, log.attributes["myriarch.dedup"]["observed"])
+            - delete_key(log.attributes, "log_count") where log.attributes["log_count"] == 1
+            - delete_matching_keys(log.attributes, "^(myriarch\\.dedup|(first|last)_observed_timestamp)$")
+---
+name: extract-message
+title: Use the message as the body
+summary: Makes the message of a parsed record its body, and the other fields its attributes.
+signals: [logs]
+stage: output
+findsDottedKeys: true
+needs:
+  - A parsed body. A record is kept as it is if it has no message, or a field with the name of one of its attributes.
+config: |
+  processors:
+    transform/<id>:
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            - set(log.cache["all"], log.body) where IsMap(log.body)
+            - merge_maps(log.cache["all"], log.attributes, "insert") where log.cache["all"] != nil
+            - set(log.cache["distinct"], true) where log.cache["all"] != nil and Len(log.cache["all"]) == Len(log.body) + Len(log.attributes)
+            - <in body><of from>set(log.cache["message"], <field>) where log.cache["distinct"] == true and log.cache["message"] == nil and <guard and>IsString(<field>)
+            - <in body><of from>delete_key(<parent>, <key>) where log.cache["message"] != nil and <guard and><field> == log.cache["message"]
+            - merge_maps(log.attributes, log.body, "insert") where log.cache["message"] != nil
+            - set(log.body, log.cache["message"]) where log.cache["message"] != nil
+---
+name: drop-spans
+title: Drop spans
+summary: Drops spans by their name or an attribute, such as those of health checks.
+signals: [traces]
+stage: records
+findsDottedKeys: true
+needs:
+  - An attribute of the span or its resource, or the field name for the span's name. Spans without it are kept.
+parameters:
+  - {name: value, type: string}
+  - {name: match, type: string, default: equals}
+  - {name: keepErrors, type: bool, default: true}
+config: |
+  processors:
+    filter/<id>:
+      # Errors would print spans.
+      error_mode: silent
+      # A span that matches is dropped.
+      trace_conditions:
+        - context: span
+          conditions:
+            - >-
+              [[ $text := regexQuote .params.value -]]
+              [[ $pattern := index (dict "contains" $text "equals" (printf "^%s$" $text) "regex" .params.value) .params.match | ottlQuote -]]
+              <limit and>[[ if .params.keepErrors ]]span.status.code != STATUS_CODE_ERROR and [[ end ]](
+              <in span><guard and>IsMatch(<field>, [[ $pattern ]]) or
+              <in resource>IsMatch(<field>, [[ $pattern ]]) )
+---
+name: drop-metrics
+title: Drop metrics
+summary: Drops metrics by name.
+signals: [metrics]
+stage: records
+findsDottedKeys: true
+needs:
+  - The names as the collector has them, such as system.cpu.time. A backend may show them with underscores and a unit.
+parameters:
+  - {name: names, type: list}
+config: |
+  processors:
+    filter/<id>:
+      error_mode: ignore
+      # A metric that matches is dropped.
+      metric_conditions:
+        - <limit and>IsMatch(metric.name, [[ regexQuote .params.names | replace "\\*" ".*" | printf "^%s$" | ottlQuote ]])
+---
+name: drop-metric-labels
+title: Drop metric labels
+summary: Removes labels from the named metrics, and merges the series that become equal.
+signals: [metrics]
+stage: records
+findsDottedKeys: true
+needs:
+  - Labels of data points, not of the resource. Summaries and exponential histograms keep theirs, because the collector cannot merge them correctly.
+  - A place before a mask for metrics, whose hash would keep the series apart.
+parameters:
+  - {name: names, type: list}
+  - {name: labels, type: list}
+  - {name: function, type: string}
+config: |
+  processors:
+    transform/<id>:
+      error_mode: silent
+      metric_statements:
+        - context: datapoint
+          conditions:
+            - <limit and>IsMatch(metric.name, [[ regexQuote .params.names | replace "\\*" ".*" | printf "^%s$" | ottlQuote ]]) and metric.type != METRIC_DATA_TYPE_SUMMARY and metric.type != METRIC_DATA_TYPE_EXPONENTIAL_HISTOGRAM
+          statements:
+            - set(datapoint.cache["labels"], Len(datapoint.attributes))
+            - delete_matching_keys(datapoint.attributes, [[ regexQuote .params.labels | printf "^%s$" | ottlQuote ]])
+            - set(metric.metadata["myriarch.merge"], true) where Len(datapoint.attributes) < datapoint.cache["labels"]
+        - context: metric
+          conditions: ['metric.metadata["myriarch.merge"] != nil']
+          statements:
+            - delete_key(metric.metadata, "myriarch.merge")
+            # The aggregation discards the metadata, such as a Prometheus type.
+            - set(metric.cache["metadata"], metric.metadata)
+            - aggregate_on_attributes([[ ottlQuote .params.function ]])
+            - set(metric.metadata, metric.cache["metadata"])
+---
+name: mask
+title: Mask sensitive data
+summary: Masks secrets, email addresses, card numbers, IP addresses, named fields and your own patterns.
+signals: [logs, traces, metrics]
+planned: true
+needs:
+  - Values in the places and forms that the manual's page "Mask sensitive data" lists. Others pass unchanged.
+parameters:
+  - {name: patterns, type: list, default: []}
+config: |
+  processors:
+    transform/<id>:
+      # Errors would print records. A record that cannot be searched is withheld.
+      error_mode: silent
+      <mask signals>
+---
+name: mask-field
+title: Mask a field
+summary: Replaces the value of an attribute or a parsed field of log records, or a part of it.
+signals: [logs]
+stage: records
+findsDottedKeys: true
+needs:
+  - An attribute, or a field from a parser. A line that did not parse keeps the value; the entry mask also finds fields in lines.
+parameters:
+  - {name: pattern, type: string, default: '(?s).+'}
+  - {name: replacement, type: string, default: '****'}
+config: |
+  processors:
+    transform/<id>:
+      # Errors would print records.
+      error_mode: silent
+      log_statements:
+        - context: log
+          conditions: ['<limit>']
+          statements:
+            # Numbers are masked as text, and lists and maps whole.
+            - <in record>set(<field>, String(<field>)) where <as text and><guard and><field> != nil and not IsString(<field>) and not IsMap(<field>) and not IsList(<field>) and IsMatch(<field>, [[ ottlQuote .params.pattern ]])
+            - <in record>replace_pattern(<field>, [[ ottlQuote .params.pattern ]], [[ replace "$" "$$" .params.replacement | ottlQuote ]]) where <as text and><guard and><field> != nil
+            - <in record>set(<field>, [[ ottlQuote .params.replacement ]]) where <as text and><guard and><field> != nil and not IsString(<field>) and (IsMap(<field>) or IsList(<field>))[[ if ne .params.pattern "(?s).+" ]] and IsMatch(<field>, [[ ottlQuote .params.pattern ]])[[ end ]]
+            # Records share their resource, so its attribute is replaced whole: that can be repeated.
+            - <in resource>set(<field>, [[ ottlQuote .params.replacement ]]) where IsMatch(<field>, [[ ottlQuote .params.pattern ]])
+        <mask field>
+---
+name: remove-secrets
+title: Remove secrets
+summary: Masks passwords, tokens and keys in logs and traces. Prefer the entry mask.
+signals: [logs, traces]
+planned: true
+needs:
+  - Secrets in the places and forms that the manual's page "Mask sensitive data" lists. Others pass unchanged.
+  - Both of its processors in each pipeline, and in a boundary that requires it.
+parameters:
+  - {name: attributePatterns, type: list, default: []}
+  - {name: textPatterns, type: list, default: []}
+config: |
+  processors:
+    transform/<id>:
+      # Errors would print records. A record that cannot be searched is withheld.
+      error_mode: silent
+      <mask secrets>
+    # Also masks flat values in a pipeline that lists only this processor. Its own patterns skip
+    # what is masked already, so JSON stays valid.
+    redaction/<name>:
+      # Without this, the processor deletes every attribute that is not listed as allowed.
+      allow_all_keys: true
+      blocked_key_patterns: '[[ concat (list `(?i)(password|passwd|secret|api[_.-]?key|authorization|cookie|token$)`) .params.attributePatterns ]]'
+      # A pattern that starts with a literal character is much faster.
+      blocked_values: '[[ concat (list `(?i)(password|passwd|secret|token|api[_-]?key)("\s*[=:]\s*("[^"*][^"]*"|-?\d+)|''?\s*[=:]\s*("[^"*\s,:\]}][^"]*"|''?[^\s&,;>"''*\\][^\s&,;]*))` `B(?i)earer\s+[\w.~+/=-]{8,}` `b(?i)earer\s+[\w.~+/=-]{8,}` `A[KS]IA[0-9A-Z]{16}\b`) .params.textPatterns ]]'
+      summary: silent
+---
+name: drop-debug-logs
+title: Drop debug logs
+summary: Drops log records below a severity.
+signals: [logs]
+stage: records
+findsDottedKeys: true
+needs:
+  - Records with a severity number; others are kept. For lines of log files, also add parse-json, parse-logfmt or parse-regex.
+parameters:
+  - {name: minSeverity, type: string, default: INFO}
+config: |
+  processors:
+    filter/<name>:
+      error_mode: ignore
+      # A record that matches is dropped.
+      log_conditions:
+        - <limit and>log.severity_number != SEVERITY_NUMBER_UNSPECIFIED and log.severity_number < SEVERITY_NUMBER_[[ .params.minSeverity ]]
+---
+name: otlp-grpc
+title: OTLP over gRPC
+summary: Sends to a gateway or backend that accepts OTLP over gRPC.
+signals: [traces, metrics, logs]
+planned: true
+needs:
+  - 'If the metrics end in Prometheus: storage.tsdb.out_of_order_time_window, as long as your longest outage. Without it, Prometheus rejects what arrives late through a second gateway, or after a collector restarts with a backlog.'
+  - With authentication, the whole Authorization header, such as "Bearer ...", in the variable <NAME>_AUTHORIZATION.
+parameters:
+  - {name: endpoint, type: string}
+  - {name: tls, type: bool, default: true}
+  - {name: login, type: bool, default: false}
+  - {name: queueMiB, type: int, default: 256}
+  - {name: maxRequestBytes, type: int, default: 4000000}
+  - {name: parallelRequests, type: int, default: 1}
+config: |
+  exporters:
+    otlp_grpc/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      tls:
+        insecure: "[[ not .params.tls ]]"
+      # Time for the largest request; one that times out is sent again.
+      timeout: 10s
+      # Retries until the backend is back.
+      retry_on_failure:
+        max_elapsed_time: 0s
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch:
+          sizer: bytes
+          flush_timeout: 1s
+          min_size: "[[ div (mul .params.maxRequestBytes 3) 4 ]]"
+          max_size: "[[ .params.maxRequestBytes ]]"
+        num_consumers: "[[ .params.parallelRequests ]]"
+options:
+  - name: login
+    when: .params.login
+    config: |
+      exporters:
+        otlp_grpc/<name>:
+          headers:
+            Authorization: ${env:<NAME>_AUTHORIZATION}
+---
+name: otlp-http
+title: OTLP over HTTP
+summary: Sends to a gateway or backend that accepts OTLP over HTTP.
+signals: [traces, metrics, logs]
+planned: true
+needs:
+  - 'For Prometheus itself: its flag --web.enable-otlp-receiver (before 3.0, --enable-feature=otlp-write-receiver), an endpoint that ends in /api/v1/otlp, and --pipeline metrics. Debian''s package lacks this receiver.'
+  - 'If the metrics end in Prometheus: storage.tsdb.out_of_order_time_window, as long as your longest outage. Without it, Prometheus rejects what arrives late through a second gateway, or after a collector restarts with a backlog.'
+  - With authentication, the whole Authorization header, such as "Bearer ...", in the variable <NAME>_AUTHORIZATION.
+parameters:
+  - {name: endpoint, type: string}
+  - {name: login, type: bool, default: false}
+  - {name: queueMiB, type: int, default: 256}
+  - {name: maxRequestBytes, type: int, default: 4000000}
+  - {name: parallelRequests, type: int, default: 1}
+config: |
+  exporters:
+    otlp_http/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      # Retries until the backend is back.
+      retry_on_failure:
+        max_elapsed_time: 0s
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch:
+          sizer: bytes
+          flush_timeout: 1s
+          min_size: "[[ div (mul .params.maxRequestBytes 3) 4 ]]"
+          max_size: "[[ .params.maxRequestBytes ]]"
+        num_consumers: "[[ .params.parallelRequests ]]"
+options:
+  - name: login
+    when: .params.login
+    config: |
+      exporters:
+        otlp_http/<name>:
+          headers:
+            Authorization: ${env:<NAME>_AUTHORIZATION}
+---
+name: prometheus-remote-write
+title: Prometheus remote write
+summary: Sends metrics to Prometheus, Mimir, Thanos or another remote write receiver.
+signals: [metrics]
+planned: true
+needs:
+  - For Prometheus itself, the flag --web.enable-remote-write-receiver.
+  - Cumulative metrics; the exporter drops delta metrics.
+  - A backend that is up at restarts of the collector. This exporter cannot use a persistent queue.
+  - 'With two or more gateways: storage.tsdb.out_of_order_time_window in Prometheus, as long as your longest outage.'
+  - With authentication, the whole Authorization header, such as "Bearer ...", in the variable <NAME>_AUTHORIZATION.
+parameters:
+  - {name: endpoint, type: string}
+  - {name: login, type: bool, default: false}
+  - {name: resourceLabels, type: bool, default: true}
+  - {name: labels, type: list, default: [host.name, deployment.environment.name, k8s.cluster.name, k8s.namespace.name, k8s.node.name, k8s.pod.name, k8s.container.name, container.name, process.pid]}
+config: |
+  exporters:
+    prometheusremotewrite/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      # Prometheus rejects samples that are much older.
+      retry_on_failure:
+        max_elapsed_time: 1h
+      # Keeps the series of two hosts apart, also for data without a host name. The chart's
+      # gateways share a value, or a series would split when its sender connects to another one.
+      external_labels:
+        collector: '[[ if eq (attrOr "collector.workload" "") "gateway" ]]gateway[[ else ]][[ attrOr "host.name" "unknown" ]][[ end ]]'
+metricProcessors: |
+  processors:
+    # Does what the exporter's resource_constant_labels does, which 0.149 lacks.
+    transform/<name>:
+      error_mode: ignore
+      metric_statements:
+        - context: datapoint
+          conditions: ["[[ str .params.resourceLabels ]]"]
+          statements:
+            - merge_maps(datapoint.cache, resource.attributes, "upsert")
+            - keep_keys(datapoint.cache, [[ toJson .params.labels ]])
+            - merge_maps(datapoint.attributes, datapoint.cache, "insert")
+options:
+  - name: login
+    when: .params.login
+    config: |
+      exporters:
+        prometheusremotewrite/<name>:
+          headers:
+            Authorization: ${env:<NAME>_AUTHORIZATION}
+---
+name: loki
+title: Loki
+summary: Sends logs to the OTLP endpoint of Grafana Loki.
+signals: [logs]
+planned: true
+needs:
+  - Loki 3.0 or later, with allow_structured_metadata left on.
+  - With authentication, the whole Authorization header, such as "Basic ...", in the variable <NAME>_AUTHORIZATION.
+parameters:
+  - {name: endpoint, type: string}
+  - {name: tenant, type: string, default: ''}
+  - {name: login, type: bool, default: false}
+  - {name: queueMiB, type: int, default: 256}
+  - {name: maxRequestBytes, type: int, default: 2000000}
+config: |
+  exporters:
+    # The exporter appends /v1/logs.
+    otlp_http/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      # Retries until the backend is back.
+      retry_on_failure:
+        max_elapsed_time: 0s
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch:
+          sizer: bytes
+          flush_timeout: 1s
+          min_size: 262144
+          max_size: "[[ .params.maxRequestBytes ]]"
+options:
+  - name: tenant
+    when: (ne .params.tenant "")
+    config: |
+      exporters:
+        otlp_http/<name>:
+          headers:
+            X-Scope-OrgID: "[[ .params.tenant ]]"
+  - name: login
+    when: .params.login
+    config: |
+      exporters:
+        otlp_http/<name>:
+          headers:
+            Authorization: ${env:<NAME>_AUTHORIZATION}
+---
+name: kafka
+title: Kafka
+summary: Writes OTLP protobuf messages to one Kafka topic per signal.
+signals: [traces, metrics, logs]
+planned: true
+needs:
+  - The three topics, or brokers that create topics on demand.
+  - With SASL, the user's password in the variable <NAME>_PASSWORD.
+parameters:
+  - {name: brokers, type: list}
+  - {name: topicPrefix, type: string, default: otlp_}
+  - {name: tls, type: bool, default: true}
+  - {name: sasl, type: string, default: none}
+  - {name: username, type: string, default: otel}
+  - {name: queueMiB, type: int, default: 256}
+  - {name: maxRequestBytes, type: int, default: 900000}
+config: |
+  exporters:
+    kafka/<name>:
+      brokers: "[[ .params.brokers ]]"
+      traces:
+        topic: "[[ .params.topicPrefix ]]spans"
+      metrics:
+        topic: "[[ .params.topicPrefix ]]metrics"
+      logs:
+        topic: "[[ .params.topicPrefix ]]logs"
+      # Retries until the backend is back.
+      retry_on_failure:
+        max_elapsed_time: 0s
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch:
+          sizer: bytes
+          flush_timeout: 1s
+          min_size: 262144
+          max_size: "[[ .params.maxRequestBytes ]]"
+options:
+  - name: tls
+    when: .params.tls
+    config: |
+      exporters:
+        kafka/<name>:
+          # The exporter uses TLS only when this section is present.
+          tls:
+            insecure: false
+  - name: sasl
+    when: (ne .params.sasl "none")
+    config: |
+      exporters:
+        kafka/<name>:
+          auth:
+            sasl:
+              mechanism: "[[ .params.sasl ]]"
+              username: "[[ .params.username ]]"
+              password: ${env:<NAME>_PASSWORD}
+---
+name: grafana-cloud
+title: Grafana Cloud
+summary: Sends to the OTLP gateway of a Grafana Cloud stack.
+signals: [traces, metrics, logs]
+planned: true
+needs:
+  - The endpoint, the instance ID and a token from the stack's OpenTelemetry card.
+  - INSTANCE_ID:TOKEN, encoded as Base64 on one line, in the variable <NAME>_CREDENTIALS.
+parameters:
+  - {name: endpoint, type: string}
+  - {name: queueMiB, type: int, default: 256}
+  - {name: maxRequestBytes, type: int, default: 2000000}
+  - {name: parallelRequests, type: int, default: 1}
+config: |
+  exporters:
+    otlp_http/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      headers:
+        Authorization: Basic ${env:<NAME>_CREDENTIALS}
+      # Retries until the backend is back.
+      retry_on_failure:
+        max_elapsed_time: 0s
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch:
+          sizer: bytes
+          flush_timeout: 1s
+          min_size: "[[ div (mul .params.maxRequestBytes 3) 4 ]]"
+          max_size: "[[ .params.maxRequestBytes ]]"
+        num_consumers: "[[ .params.parallelRequests ]]"
+---
+name: honeycomb
+title: Honeycomb
+summary: Sends to Honeycomb's OTLP endpoint.
+signals: [traces, metrics, logs]
+planned: true
+needs:
+  - An ingest API key in the variable <NAME>_API_KEY.
+  - With Honeycomb Classic, also the header x-honeycomb-dataset in the exporter.
+parameters:
+  - {name: endpoint, type: string, default: 'https://api.honeycomb.io'}
+  - {name: queueMiB, type: int, default: 256}
+  - {name: maxRequestBytes, type: int, default: 4000000}
+config: |
+  exporters:
+    otlp_http/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      headers:
+        x-honeycomb-team: ${env:<NAME>_API_KEY}
+      # Retries until the backend is back.
+      retry_on_failure:
+        max_elapsed_time: 0s
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch:
+          sizer: bytes
+          flush_timeout: 1s
+          min_size: 262144
+          max_size: "[[ .params.maxRequestBytes ]]"
+---
+name: new-relic
+title: New Relic
+summary: Sends to New Relic's OTLP endpoint.
+signals: [traces, metrics, logs]
+planned: true
+needs:
+  - The account's license key in the variable <NAME>_LICENSE_KEY.
+parameters:
+  - {name: endpoint, type: string, default: 'https://otlp.nr-data.net'}
+  - {name: queueMiB, type: int, default: 256}
+  - {name: maxRequestBytes, type: int, default: 900000}
+config: |
+  exporters:
+    otlp_http/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      headers:
+        api-key: ${env:<NAME>_LICENSE_KEY}
+      # Retries until the backend is back.
+      retry_on_failure:
+        max_elapsed_time: 0s
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch:
+          sizer: bytes
+          flush_timeout: 1s
+          min_size: 262144
+          max_size: "[[ .params.maxRequestBytes ]]"
+---
+name: datadog
+title: Datadog
+summary: Sends to Datadog's OTLP intake, with counters and histograms as deltas.
+signals: [traces, metrics, logs]
+planned: true
+needs:
+  - An API key in the variable <NAME>_API_KEY.
+  - All points of a series through one collector, which computes the deltas. Two gateways behind one address count an increase twice, so run one, or add this entry to the agents.
+  - For APM's service pages, also the span_metrics connector from Datadog's documentation.
+  - For Datadog's host pages, the entry host-metrics with extended=true.
+parameters:
+  - {name: endpoint, type: string, default: 'https://otlp.datadoghq.com'}
+  - {name: queueMiB, type: int, default: 256}
+  - {name: maxRequestBytes, type: int, default: 2000000}
+config: |
+  exporters:
+    otlp_http/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      headers:
+        dd-api-key: ${env:<NAME>_API_KEY}
+        # Keeps series apart that differ only in their resource.
+        dd-otel-metric-config: '{"resource_attributes_as_tags": true}'
+      compression: zstd
+      compression_params: {level: 3}
+      # Retries until the backend is back.
+      retry_on_failure:
+        max_elapsed_time: 0s
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch:
+          sizer: bytes
+          flush_timeout: 1s
+          min_size: 262144
+          max_size: "[[ .params.maxRequestBytes ]]"
+metricProcessors: |
+  processors:
+    # The intake rejects cumulative metrics.
+    cumulativetodelta/<name>:
+      # Forgets a series that has ended.
+      max_staleness: 1h
+---
+name: splunk
+title: Splunk
+summary: Sends logs to the HTTP Event Collector (HEC) of Splunk Enterprise or Splunk Cloud Platform.
+signals: [logs]
+planned: true
+needs:
+  - A HEC token without indexer acknowledgment, which may write to the index, in the variable <NAME>_TOKEN.
+  - A certificate that the host trusts. For a private CA, set tls.ca_file in the exporter.
+parameters:
+  - {name: endpoint, type: string}
+  - {name: index, type: string, default: ''}
+  - {name: sourcetype, type: string, default: ''}
+  - {name: queueMiB, type: int, default: 256}
+  - {name: maxRequestBytes, type: int, default: 2000000}
+config: |
+  exporters:
+    splunk_hec/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      token: ${env:<NAME>_TOKEN}
+      index: "[[ .params.index ]]"
+      sourcetype: "[[ .params.sourcetype ]]"
+      # Retries until the backend is back.
+      retry_on_failure:
+        max_elapsed_time: 0s
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch:
+          sizer: bytes
+          flush_timeout: 1s
+          min_size: 262144
+          max_size: "[[ .params.maxRequestBytes ]]"
+---
+name: elasticsearch
+title: Elasticsearch
+summary: Writes to the OpenTelemetry data streams of Elasticsearch, with the bulk API.
+signals: [traces, metrics, logs]
+planned: true
+needs:
+  - Elasticsearch 8.16 or later. For Elastic Cloud's managed OTLP endpoint, use the entry otlp-http.
+  - An encoded API key with auto_configure and create_doc on logs-*, metrics-* and traces-*, in the variable <NAME>_API_KEY.
+  - All points of a histogram through one collector, which computes the deltas. Two gateways behind one address count an increase twice, so run one, or add this entry to the agents.
+  - A cluster that is back before the retries end. This exporter then drops the request, although its queue is on disk.
+parameters:
+  - {name: endpoint, type: string}
+  - {name: queueMiB, type: int, default: 256}
+config: |
+  exporters:
+    elasticsearch/<name>:
+      endpoint: "[[ .params.endpoint ]]"
+      api_key: ${env:<NAME>_API_KEY}
+      # This exporter has no retry_on_failure.
+      retry:
+        max_retries: 30
+        initial_interval: 1s
+        max_interval: 1m
+        retry_on_status: [429, 502, 503, 504]
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        enabled: true
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch: {sizer: bytes, flush_timeout: 5s, min_size: 1000000, max_size: 4000000}
+metricProcessors: |
+  processors:
+    # The exporter drops cumulative histograms. Counters stay cumulative.
+    cumulativetodelta/<name>:
+      include:
+        metric_types: [histogram, exponentialhistogram]
+      # Forgets a series that has ended.
+      max_staleness: 1h
+---
+name: s3
+title: Amazon S3
+summary: Archives compressed OTLP JSON in a bucket of S3 or of a compatible store.
+signals: [traces, metrics, logs]
+planned: true
+needs:
+  - The permission s3:PutObject on the bucket, from a role of the host or pod, or from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the collector's environment.
+  - A collector whose awss3 exporter has retry_on_failure, such as 0.164.
+  - Beside another destination, whenFull=drop, unless the archive must be complete. The exporter retries every error, so a lost permission fills its queue and then stops the other destination too.
+parameters:
+  - {name: bucket, type: string}
+  - {name: region, type: string}
+  - {name: prefix, type: string, default: otel}
+  - {name: endpoint, type: string, default: ''}
+  - {name: interval, type: duration, default: 30s}
+  - {name: queueMiB, type: int, default: 256}
+config: |
+  exporters:
+    awss3/<name>:
+      marshaler: otlp_json
+      s3uploader:
+        s3_bucket: "[[ .params.bucket ]]"
+        region: "[[ .params.region ]]"
+        s3_prefix: "[[ .params.prefix ]]"
+        s3_partition_timezone: UTC
+        endpoint: "[[ .params.endpoint ]]"
+        s3_force_path_style: '[[ ne .params.endpoint "" ]]'
+        compression: gzip
+        # With the default, a short random number, one collector can overwrite another's object.
+        unique_key_func_name: uuidv7
+      timeout: 30s
+      # Retries until the store is back.
+      retry_on_failure:
+        max_elapsed_time: 0s
+      # The queue's files are named after the exporter's ID: renaming it abandons what they hold.
+      sending_queue:
+        enabled: true
+        storage: file_storage/state
+        sizer: bytes
+        queue_size: "[[ mul .params.queueMiB 1048576 ]]"
+        batch: {sizer: bytes, flush_timeout: "[[ .params.interval ]]", min_size: 3000000, max_size: 4000000}
+---
+name: count-logs
+title: Count logs into a metric
+summary: Counts matching log records in a cumulative counter, and still sends the logs.
+signals: [logs]
+planned: true
+needs:
+  - Labels with few values. Each combination is a series, for each resource.
+  - All logs of a resource through one collector. The totals of two gateways would collide in one series.
+parameters:
+  - {name: interval, type: duration, default: 10s}
+  - {name: maxSeries, type: int, default: 10000}
+config: |
+  processors:
+    # Keeps only the labels, as attributes, where the connector reads them.
+    transform/<name>.logs.export:
+      error_mode: silent
+      log_statements:
+        - context: log
+          statements:
+            - set(log.cache[<label>], "")
+            - set(log.cache[<label>], String(<field>)) where <guard and><field> != nil
+            - set(log.attributes, log.cache)
+            - truncate_all(log.attributes, 128)
+            - set(log.body, "")
+            # Points get the time of counting. With the records' times, late ones would be dropped.
+            - set(log.time_unix_nano, 0)
+    # Also discards errors, so that a full queue for metrics does not stop or repeat the logs.
+    batch/<name>.logs.export:
+      timeout: "[[ .params.interval ]]"
+    # Merges equal resources, so that a series has one point for each batch.
+    groupbyattrs/<name>.logs.export: {}
+    # A conversion to deltas drops a first point that starts at its own time.
+    transform/<name>.export:
+      error_mode: silent
+      metric_statements:
+        - set(datapoint.start_time_unix_nano, datapoint.time_unix_nano - 1000000)
+    # Prometheus does not accept the connector's deltas.
+    deltatocumulative/<name>.export:
+      max_stale: 1h
+      max_streams: "[[ .params.maxSeries ]]"
+  connectors:
+    count/<name>.export:
+      logs:
+        <metric>:
+          description: Number of log records.
+          attributes: <labels>
+    forward/<name>.export: {}
+  service:
+    pipelines:
+      metrics/<name>.export:
+        receivers: [count/<name>.export]
+        processors: [transform/<name>.export, deltatocumulative/<name>.export]
+        exporters: [forward/<name>.export]

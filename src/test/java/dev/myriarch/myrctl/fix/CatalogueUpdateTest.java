@@ -23,15 +23,37 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The repository is the starter of release 03ced3f2, with every entry but persistent-queue added.
- * The tests update it to a catalogue in which every entry has one more option.
+ * That of 0b1249cf has the entries that changed. The tests update them to a catalogue in which
+ * every entry has one more option.
  */
 final class CatalogueUpdateTest {
     private static final Path RELEASED =
             Path.of("src/test/resources/dev/myriarch/myrctl/fix/added-by-03ced3f2");
+    private static final Path WITH_ARGUMENTS = RELEASED.resolveSibling("added-by-0b1249cf");
 
     @Test
     void updatesEveryUneditedFragment() throws IOException {
-        List<RepositoryFile> files = files(text -> text);
+        assertThat(updatedEntries(files(RELEASED, text -> text)))
+                .as("45 entries, two limited steps, and five in a blueprint without host.name")
+                .hasSize(52);
+    }
+
+    @Test
+    void updatesMasksCountsAndDestinationsWithArguments() throws IOException {
+        assertThat(updatedEntries(files(WITH_ARGUMENTS, text -> text)))
+                .as("the changed entries, a second mask, and two destinations with conditions")
+                .hasSize(42);
+    }
+
+    @Test
+    void keepsADestinationWhosePipelineWasEdited() throws IOException {
+        List<RepositoryFile> files =
+                files(WITH_ARGUMENTS, text -> text.replace(" timeout: 0s", " timeout: 1s"));
+
+        assertThat(plan("errors", files)).isNotInstanceOf(Outcome.Updated.class);
+    }
+
+    private static List<String> updatedEntries(List<RepositoryFile> files) {
         Snapshot snapshot = snapshot(files);
         List<String> updated = new ArrayList<>();
 
@@ -43,10 +65,7 @@ final class CatalogueUpdateTest {
                 updated.add(update.entry());
             }
         }
-
-        assertThat(updated)
-                .as("45 entries, two limited steps, and five in a blueprint without host.name")
-                .hasSize(52);
+        return updated;
     }
 
     @Test
@@ -105,7 +124,10 @@ final class CatalogueUpdateTest {
     }
 
     private static Outcome plan(String name, UnaryOperator<String> edit) throws IOException {
-        List<RepositoryFile> files = files(edit);
+        return plan(name, files(RELEASED, edit));
+    }
+
+    private static Outcome plan(String name, List<RepositoryFile> files) {
         return CatalogueUpdate.plan(
                 snapshot(files),
                 files,
@@ -142,13 +164,14 @@ final class CatalogueUpdateTest {
         return new Snapshot("test", RepositoryParser.parse(files, TimeBudget.UNLIMITED).objects());
     }
 
-    private static List<RepositoryFile> files(UnaryOperator<String> edit) throws IOException {
+    private static List<RepositoryFile> files(Path directory, UnaryOperator<String> edit)
+            throws IOException {
         List<RepositoryFile> files = new ArrayList<>();
-        try (Stream<Path> paths = Files.walk(RELEASED)) {
+        try (Stream<Path> paths = Files.walk(directory)) {
             for (Path file : paths.filter(Files::isRegularFile).sorted().toList()) {
                 files.add(
                         new RepositoryFile(
-                                RELEASED.relativize(file).toString().replace('\\', '/'),
+                                directory.relativize(file).toString().replace('\\', '/'),
                                 edit.apply(Files.readString(file)).getBytes(UTF_8)));
             }
         }
