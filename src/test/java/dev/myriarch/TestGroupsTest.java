@@ -68,6 +68,7 @@ final class TestGroupsTest {
     @ParameterizedTest
     @CsvSource({
         ".ci/integration-tests, integration",
+        ".ci/gate-tests, integration gate",
         ".ci/slow-tests, integration",
         ".ci/long-unit-tests, long"
     })

@@ -177,7 +177,8 @@ final class TiersScriptTest {
     @Test
     void theGateAlsoRunsTheClassesThatTheLatestCommitsChanged() throws IOException {
         repository.copy("scripts/tools/list-tests", "scripts/tools/changed-tests");
-        for (String list : List.of("integration-tests", "slow-tests", "long-unit-tests")) {
+        for (String list :
+                List.of("integration-tests", "gate-tests", "slow-tests", "long-unit-tests")) {
             repository.write(".ci/" + list, "");
         }
         for (String name : List.of("Listed", "Old", "Edited", "Imports", "Moved", "Deleted")) {
