@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code scripts/release VERSION} tags a release, or changes nothing if it could not finish. */
 final class ReleaseScriptTest {
@@ -61,6 +63,20 @@ final class ReleaseScriptTest {
                 .singleElement()
                 .asString()
                 .contains("set user.name and user.email");
+        assertUnchanged();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.9.7", "0.10.0"})
+    void changesNothingWhenTheNumberIsNoUpgrade(String version) throws IOException {
+        repository.write(
+                "CHANGELOG.md", "## Unreleased\n\n- A change.\n\n## 0.10.0 (2027-01-04)\n");
+        repository.run("git commit -qa --amend --no-edit");
+
+        assertThat(repository.run("! scripts/release " + version + " 2>&1"))
+                .singleElement()
+                .asString()
+                .contains("is no upgrade from the release 0.10.0");
         assertUnchanged();
     }
 

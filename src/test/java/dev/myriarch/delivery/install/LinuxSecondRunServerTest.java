@@ -385,17 +385,18 @@ class LinuxSecondRunServerTest {
         assertThat(succeeded(install("--updater-key base64:UEVN"))).doesNotContain(warning);
     }
 
-    @Test
-    void onlyALaterBuildFromSourceReplacesTheUpdaterOfARollout() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"0.1.0-SNAPSHOT.100", "0.7.0-SNAPSHOT", "0.7.0-SNAPSHOT.3"})
+    void onlyALaterBuildFromSourceReplacesTheUpdaterOfARollout(String later) throws IOException {
         Path home = installer.root.resolve("opt/myriarch/updater");
         Path rolledOut = Files.createDirectories(home.resolve("versions/0.1.0-SNAPSHOT.20/bin"));
         Files.writeString(rolledOut.resolveSibling("install.json"), "{}");
         Files.createSymbolicLink(home.resolve("bin"), home.relativize(rolledOut));
-        String updater = "#!/bin/sh\necho 'verified: any'\necho myriarch-updater 0.1.0-SNAPSHOT.";
+        String updater = "#!/bin/sh\necho 'verified: any'\necho myriarch-updater ";
 
-        installer.replaceVerifier(updater + "3\n");
+        installer.replaceVerifier(updater + "0.1.0-SNAPSHOT.3\n");
         assertThat(succeeded(install(""))).contains("keeping updater");
-        installer.replaceVerifier(updater + "100\n");
+        installer.replaceVerifier(updater + later + "\n");
         assertThat(succeeded(install(""))).doesNotContain("keeping updater");
     }
 }

@@ -24,6 +24,15 @@ class ProgramUpgradeTest {
     private final WatchedDisk disk = new WatchedDisk();
 
     @Test
+    void numberedBuildUpgradesAnUpdaterThatReportsTheFirstSnapshot() throws IOException {
+        ProgramHost host =
+                new ProgramHost(folder, UPDATER, "").with("0.1.0-SNAPSHOT.20270104122855");
+
+        assertThat(host.install(disk, "0.7.0-SNAPSHOT", WELL).phase()).isEqualTo("succeeded");
+        assertThat(host.started()).isEqualTo("0.7.0-SNAPSHOT");
+    }
+
+    @Test
     void updaterExitsForTheNewVersionOnlyAfterItsTrial() throws IOException {
         ProgramHost host = new ProgramHost(folder, UPDATER, "").with("1.0.0");
         Path seen = folder.resolve("seen");
