@@ -2,6 +2,7 @@ package dev.myriarch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.distribution.artifact.io.PackagedInstallers;
 import dev.myriarch.testing.ProcessUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,14 @@ final class PortabilityTest {
     private static final Pattern SCRIPT_REFERENCE = Pattern.compile("(?<=scripts/)[\\w./-]*\\w");
     private static final Pattern OTHER_LOOPBACK_ADDRESS =
             Pattern.compile("(?<![\\d.])127\\.(?!0\\.0\\.[01]\\b)\\d+\\.\\d+\\.\\d*");
+
+    /** Without {@code ec_param_enc}, it writes a curve's parameters instead of its name. */
+    private static final Pattern NOT_IN_LIBRESSL =
+            Pattern.compile(
+                    "ec_paramgen_curve(?!.*ec_param_enc)|openssl .* -(verify_hostname|checkhost|noenc|ext)\\b");
+
+    private static final Pattern ED25519 = Pattern.compile("openssl .*(-algorithm ed25519|-rawin)");
+    private static final Pattern OPENSSL_VERSION = Pattern.compile("OpenSSL \\d");
 
     /** These neither bind nor connect to the addresses that they name. */
     private static final Set<String> ADDRESSES_AS_DATA =
@@ -141,13 +150,51 @@ final class PortabilityTest {
     }
 
     @Test
+    void manualAndEverydayTestsWorkWithLibreSsl() throws IOException {
+        List<Path> files =
+                new ArrayList<>(everydayTests().stream().map(PortabilityTest::source).toList());
+        files.remove(source(getClass().getName()));
+        files.add(source(PackagedInstallers.class.getName()));
+        try (Stream<Path> pages = Files.walk(Path.of("docs"))) {
+            pages.filter(page -> page.toString().endsWith(".md")).forEach(files::add);
+        }
+        List<String> found = new ArrayList<>();
+        for (Path file : files) {
+            libreSslProblems(Files.readString(file))
+                    .forEach(problem -> found.add(file + ": " + problem));
+        }
+
+        assertThat(found).as("the openssl of macOS is LibreSSL 3.3").isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out key",
+                "openssl verify -CAfile ca.crt -verify_hostname NAME new.crt",
+                "openssl genpkey -algorithm ed25519"
+            })
+    void findsWhatLibreSslLacks(String text) {
+        assertThat(libreSslProblems(text)).hasSize(1);
+    }
+
+    /** Ed25519 has no portable command, so the text has to name the version that it needs. */
+    private static List<String> libreSslProblems(String text) {
+        boolean namesVersion = OPENSSL_VERSION.matcher(text).find();
+        return text.lines()
+                .filter(line ->
+                        NOT_IN_LIBRESSL.matcher(line).find()
+                                || (!namesVersion && ED25519.matcher(line).find()))
+                .toList();
+    }
+
+    @Test
     void everydayTestsUseOneLoopbackAddress() throws IOException {
         List<String> found = new ArrayList<>();
         for (String name : everydayTests()) {
             if (!ADDRESSES_AS_DATA.contains(name.substring(name.lastIndexOf('.') + 1))) {
-                Path source = Path.of("src/test/java", name.replace('.', '/') + ".java");
                 OTHER_LOOPBACK_ADDRESS
-                        .matcher(Files.readString(source))
+                        .matcher(Files.readString(source(name)))
                         .results()
                         .forEach(match -> found.add(name + ": " + match.group()));
             }
@@ -172,6 +219,10 @@ final class PortabilityTest {
             assertThat(paths.filter(path -> !seen.add(path.toString().toLowerCase(Locale.ROOT))))
                     .isEmpty();
         }
+    }
+
+    private static Path source(String testClass) {
+        return Path.of("src/test/java", testClass.replace('.', '/') + ".java");
     }
 
     private static List<String> everydayTests() {

@@ -158,7 +158,9 @@ public final class PemFile {
                 .or(() -> key("RSA", Pkcs8.ofRsa(der)))
                 .or(() -> Pkcs8.ofEc(der).flatMap(wrapped -> key("EC", wrapped)))
                 .orElseThrow(() ->
-                        new TlsFileException(path, "the key is damaged, or neither RSA nor EC"));
+                        new TlsFileException(
+                                path,
+                                "the key is damaged, or neither RSA nor EC with a named curve"));
     }
 
     private static Optional<PrivateKey> key(String algorithm, byte[] pkcs8) {

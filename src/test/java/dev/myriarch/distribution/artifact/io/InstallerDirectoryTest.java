@@ -85,8 +85,20 @@ final class InstallerDirectoryTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"EC -pkeyopt ec_paramgen_curve:P-384", "RSA -pkeyopt rsa_keygen_bits:1024"})
+            strings = {
+                "EC -pkeyopt ec_paramgen_curve:P-384 -pkeyopt ec_param_enc:named_curve",
+                "RSA -pkeyopt rsa_keygen_bits:1024"
+            })
     void buildRefusesAKeyThatHostsWouldRefuse(String algorithm) {
         assertThatThrownBy(() -> build(algorithm)).hasMessageContaining("hosts accept only");
+    }
+
+    /** LibreSSL 3.3 writes such a key by default. */
+    @Test
+    void buildSaysHowToReplaceAKeyWithExplicitCurveParameters() {
+        String algorithm = "EC -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:explicit";
+
+        assertThatThrownBy(() -> build(algorithm))
+                .hasMessageContaining("-pkeyopt ec_param_enc:named_curve");
     }
 }

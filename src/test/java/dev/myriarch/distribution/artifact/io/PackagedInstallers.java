@@ -8,7 +8,8 @@ import java.util.Map;
 
 /** Runs scripts/package/installers with a new key. */
 public final class PackagedInstallers {
-    public static final String EC = "EC -pkeyopt ec_paramgen_curve:P-256";
+    public static final String EC =
+            "EC -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:named_curve";
 
     private PackagedInstallers() {}
 
