@@ -6072,6 +6072,10 @@ components:
         reason:
           description: Why it is not well
           $ref: "#/components/schemas/HistoryReason"
+        missingMasking:
+          type: array
+          description: "The masking that Git has, and that a pinned or rolled-back fleet has lost or altered; absent if there is none, and for an agent"
+          items: {$ref: "#/components/schemas/MaskingChange"}
     RevisionTitle:
       type: object
       required: [revision, label, subject, author]
@@ -6284,8 +6288,23 @@ components:
           items: {$ref: "#/components/schemas/RolloutChange"}
         delays: {type: array, items: {type: string}, description: "What can still delay the change, such as approvals, windows and freezes"}
         warnings: {type: array, items: {type: string}, description: "One sentence each, also for undone commits that come back and for lost masking"}
-        lostMasks: {type: array, items: {type: string}, description: The masking processors that agents lose or that change}
+        lostMasks: {type: array, items: {type: string}, description: The processors whose masking is lost or altered}
         lostRequired: {type: array, items: {type: string}, description: "The processors that a boundary requires, and that agents lose"}
+        masking:
+          type: array
+          description: What the action does to masking, losses first
+          items: {$ref: "#/components/schemas/MaskingChange"}
+    MaskingChange:
+      type: object
+      description: Masking that a change loses, alters or gains
+      required: [kind, signal, processor, message]
+      properties:
+        kind:
+          type: string
+          description: "lost, gained, or altered if the configurations do not show whether it masks more or less"
+        signal: {type: string, description: "logs, metrics or traces"}
+        processor: {type: string, description: The ID of the processor that masks}
+        message: {type: string, description: "Such as \"logs: mask no longer finds secrets\""}
     ActionPlanCommit:
       type: object
       description: A commit that a fleet loses or gains
@@ -8081,6 +8100,10 @@ components:
         uncheckedAgents:
           type: integer
           description: Agents beyond the 200 most common changes of the fleet, or with too many paths to compare
+        masking:
+          type: array
+          description: "What the change does to masking, losses first; at most 20, and absent if it does nothing"
+          items: {$ref: "#/components/schemas/MaskingChange"}
     GitOpsPlanPipelineChange:
       type: object
       required: [kind, component, message, agents]

@@ -1,6 +1,7 @@
 import type { RevisionStatus } from '../../shared/api/types';
 import { revisionWord } from '../../shared/lib/history';
 import { sentence } from '../../shared/lib/sentence';
+import { MissingMasking } from '../../shared/ui/MaskingChanges';
 import { Status } from '../../shared/ui/Status';
 import styles from './FleetsPage.module.css';
 
@@ -17,6 +18,7 @@ export function FleetRevision({ status }: { status: RevisionStatus | undefined }
       )}
       <Status status={revisionWord(status)} variant="quiet" />
       {reason && <div className={styles.muted}>{sentence(reason.text)}</div>}
+      <MissingMasking changes={status.missingMasking} />
     </div>
   );
 }

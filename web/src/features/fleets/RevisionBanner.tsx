@@ -10,6 +10,7 @@ import { sentence } from '../../shared/lib/sentence';
 import { NextStepView } from '../../shared/recovery/NextStepView';
 import { PinNote } from '../../shared/recovery/PinNote';
 import { Countdown } from '../../shared/ui/Countdown';
+import { MissingMasking } from '../../shared/ui/MaskingChanges';
 import styles from '../../shared/ui/Revert.module.css';
 
 /** What the fleet runs, why it has stopped and at which commit, and the page's only next step. */
@@ -33,6 +34,7 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
           <strong>{sentence(text)}</strong>
           {finding && `: ${finding}`}
         </p>
+        <MissingMasking changes={status.missingMasking} />
         <div className={history.actions}>
           {named?.subject && (
             <p>

@@ -1,12 +1,14 @@
 import type { GitopsPlanFleet } from '../../shared/api/types';
 import { plural } from '../../shared/lib/numbers';
+import { MaskingChanges } from '../../shared/ui/MaskingChanges';
 
 type Props = NonNullable<GitopsPlanFleet['pipelines']>;
 
 /** Files that are sent again are among the restart costs. */
-export function PipelineChanges({ changes, omittedChanges, uncheckedAgents }: Props) {
+export function PipelineChanges({ changes, masking, omittedChanges, uncheckedAgents }: Props) {
   return (
     <>
+      <MaskingChanges changes={masking} />
       {changes
         .filter(({ kind }) => kind !== 'sent_again')
         .map(({ message, agents }) => (

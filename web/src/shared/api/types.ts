@@ -13,6 +13,7 @@ export type HistoryReason = Schemas['HistoryReason'];
 export type NextStep = Schemas['NextStep'];
 export type NextAnswer = Schemas['NextAnswer'];
 export type ActionPlan = Schemas['ActionPlan'];
+export type MaskingChange = Schemas['MaskingChange'];
 export type CommitActionPlan = Schemas['CommitActionPlan'];
 export type CommitActionResult = Schemas['CommitActionResult'];
 export type CommitFleetState = Schemas['CommitFleetState'];

@@ -180,6 +180,7 @@ final class PackageTable {
                 adapter(
                         "assignment.pg",
                         "assignment",
+                        "blueprint.render: stores the masking steps of a configuration",
                         "audit: a pin is recorded in the transaction that stores it",
                         "blueprint.collector: what a configuration needs on its host",
                         "agent: hashes and assignments are columns of the agent",
@@ -248,12 +249,13 @@ final class PackageTable {
                         "blueprint: a policy says where it begins",
                         "blueprint.render: a fleet's self-telemetry has the interval of the data flow check",
                         "dataflow: each wave is checked against it",
-                        "blueprint.collector: a renamed component continues the series of its old name",
+                        "blueprint.collector: recognizes masking, and a renamed component continues the series of its old name",
                         "gitops.model, gitops.sync: policies",
                         "version: the versions that fleets are to have"),
                 adapter(
                         "rollout.pg",
                         "rollout",
+                        "blueprint.render: the masking steps of a configuration",
                         "agent.pg: the host packages that updaters report, and the events of a catch-up",
                         "artifact, artifact.pg: a failed host is offered its previous secrets with the decision",
                         "agent: what agents report is read with their targets",
@@ -312,6 +314,7 @@ final class PackageTable {
                         "hostpackage: the versions of supervisors and updaters",
                         "promotion: the revisions that wait for an upstream fleet",
                         "rollout.check, rollout.marks: the finding of a failure",
+                        "rollout.graph: the masking that a pinned or rolled-back fleet lacks",
                         "rollout, rollout.controller, rollout.decision, rollout.engine, rollout.plan, rollout.policy: how far a revision has come, and what it waits for"),
                 core(
                         "history.advice",
@@ -330,7 +333,8 @@ final class PackageTable {
                         "agent: the revision that each one runs",
                         "gitops.model: the fleets of the active revision",
                         "promotion: finds a commit that waits",
-                        "rollout, rollout.api: shows the rollouts of an entry"),
+                        "rollout, rollout.api: shows the rollouts of an entry",
+                        "rollout.graph: the masking that a fleet lacks"),
                 core(
                         "recovery",
                         "agent: the agents that are reverted, restarted or promoted",
@@ -339,7 +343,7 @@ final class PackageTable {
                         "blueprint, blueprint.render: quotes input, and the result of rendering",
                         "gitops.model, gitops.parse: fleets, commits and the files of a hotfix",
                         "promotion: what waits",
-                        "catalogue: recognizes masking",
+                        "rollout.graph, dataflow: the masking that an action loses",
                         "gitops.sync, history: the commits that a fleet loses and gains, and the names of revisions",
                         "rollout.check, rollout.decision, rollout.engine, rollout.marks: what a rollback takes back, and what an operator accepts",
                         "rollout, rollout.controller, rollout.policy: reverts and restarts are rollouts"),
@@ -363,7 +367,7 @@ final class PackageTable {
                         "promotion, promotion.api, promotion.hotfix: what is promoted, and where a commit waits",
                         "redaction: no secrets in comparisons of configurations",
                         "rollout, rollout.controller, rollout.decision, rollout.engine, rollout.policy: the rollouts of a commit or a revert, and who may approve them",
-                        "rollout.api: shows changes as rollouts do"),
+                        "rollout.api, rollout.graph: shows changes as rollouts do"),
                 core(
                         "version",
                         "audit: what Git does to a choice is recorded",
@@ -623,7 +627,7 @@ final class PackageTable {
                                 "rollout: judges its answers as the server does",
                                 "rollout.io: asks it",
                                 "rollout.backlog: which exporters have one destination",
-                                "dataflow, rollout.expectation: derives declarations as the server does")
+                                "dataflow, rollout.expectation, rollout.graph: derives declarations and compares masking as the server does")
                         .with("picocli"),
                 rule("proto").with("com.google.protobuf"),
                 rule("updater.disk", "base: digests"),

@@ -3,6 +3,7 @@ package dev.myriarch.app.module;
 import dev.myriarch.delivery.history.FleetObserver;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.HistoryRecorder;
+import dev.myriarch.delivery.history.MissingMasking;
 import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.history.api.HistoryHandlers;
@@ -86,7 +87,10 @@ final class HistoryWiring {
                                 new FleetRenderer(agents, revisions)),
                         observer.rollouts(),
                         promotions.store(),
-                        rollouts);
+                        rollouts,
+                        new MissingMasking(
+                                new FleetRenderer(agents, revisions),
+                                core.stores().repository().rendered()));
     }
 
     static Supplier<HistoryReader.View> views(Core core) {

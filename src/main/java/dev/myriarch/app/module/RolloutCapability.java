@@ -644,7 +644,7 @@ public final class RolloutCapability implements Capability {
                 agents,
                 new FleetRenderer(agents, revisions),
                 new RolloutStorePg(core.database()),
-                core.stores().repository().rendered()::find);
+                core.stores().repository().rendered());
     }
 
     private static RolloutRunner.Joiners joiners(Core core) {

@@ -11,8 +11,10 @@ import dev.myriarch.fleet.agent.Assignment;
 import dev.myriarch.fleet.assignment.AssignmentChange;
 import dev.myriarch.fleet.assignment.AssignmentDecider.Decision;
 import dev.myriarch.fleet.assignment.AssignmentDryRun;
+import dev.myriarch.fleet.assignment.RenderedConfigStore;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.FleetLosses;
 import dev.myriarch.platform.domain.AgentId;
@@ -43,6 +45,7 @@ final class DryRunResults implements AssignmentDryRun.Listener {
     private final Map<String, Members> fleets = new TreeMap<>();
     private final Map<LossKey, LossCount> losses = new LinkedHashMap<>();
     private final Map<ConfigHash, byte[]> texts = new HashMap<>();
+    private final Map<ConfigHash, MaskSteps> masks = new HashMap<>();
     private final Map<String, Set<String>> references = new HashMap<>();
     private final Map<Set<String>, Set<String>> distinctReferences = new HashMap<>();
     private final FleetLosses.Counter moves;
@@ -151,7 +154,7 @@ final class DryRunResults implements AssignmentDryRun.Listener {
             members.touched.put(agent.id(), change);
         }
         if (!isOffered) {
-            decision.renderings().forEach(rendering -> keep(rendering.hash(), rendering.body()));
+            decision.renderings().forEach(this::keep);
         }
         int outdated = members.outdated;
         change.targetVersion().ifPresent(version -> countVersion(members, agent, change, version));
@@ -211,8 +214,7 @@ final class DryRunResults implements AssignmentDryRun.Listener {
     }
 
     PipelineChanges pipelineChanges(List<RolloutStore.RefChange> changes, RenderedConfigs stored) {
-        return PipelineChanges.of(
-                changes, hash -> Optional.ofNullable(texts.get(hash)).or(() -> stored.find(hash)));
+        return PipelineChanges.of(changes, new PlannedConfigs(texts, masks, stored));
     }
 
     RestartCosts restartCosts(
@@ -242,10 +244,13 @@ final class DryRunResults implements AssignmentDryRun.Listener {
         return distinctReferences.computeIfAbsent(HostReferences.of(text), Function.identity());
     }
 
-    private void keep(ConfigHash hash, byte[] text) {
+    private void keep(RenderedConfigStore.RenderedConfig rendering) {
+        ConfigHash hash = rendering.hash();
+        byte[] text = rendering.body();
         references.computeIfAbsent(hash.hex(), _ -> references(text));
         if (bytes + text.length <= MAX_BYTES && texts.putIfAbsent(hash, text) == null) {
             bytes += text.length;
+            masks.put(hash, rendering.masks());
         }
     }
 
@@ -301,6 +306,10 @@ final class DryRunResults implements AssignmentDryRun.Listener {
 
     Map<ConfigHash, byte[]> texts() {
         return texts;
+    }
+
+    Map<ConfigHash, MaskSteps> masks() {
+        return masks;
     }
 
     /** The most agents first. */

@@ -3,30 +3,37 @@ package dev.myriarch.delivery.preview;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
 import dev.myriarch.delivery.rollout.graph.GraphChange;
 import dev.myriarch.delivery.rollout.graph.GraphDiff;
+import dev.myriarch.delivery.rollout.graph.MaskingChange;
 import dev.myriarch.delivery.rollout.graph.Topology;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.TreeSet;
 
 /**
  * What the pipeline graphs show about the changes of one fleet.
  *
+ * @param masking losses first
  * @param omitted how many further ones there are
  * @param unchecked agents whose configurations were not compared in full
  */
-public record PipelineChanges(List<Counted> changes, int omitted, int unchecked) {
+public record PipelineChanges(
+        List<Counted> changes, List<MaskingChange> masking, int omitted, int unchecked) {
     public PipelineChanges {
         changes = List.copyOf(changes);
+        masking = List.copyOf(masking);
     }
 
     public record Counted(GraphChange change, int agents) {}
 
-    static PipelineChanges of(List<RefChange> all, Function<ConfigHash, Optional<byte[]>> texts) {
+    static PipelineChanges of(List<RefChange> all, RenderedConfigs configs) {
+        Set<MaskingChange> masking = new TreeSet<>();
         List<RefChange> running = RestartCosts.running(all);
         int unchecked = running.stream().mapToInt(RefChange::agents).sum();
         Map<GraphChange, Integer> counts =
@@ -35,11 +42,18 @@ public record PipelineChanges(List<Counted> changes, int omitted, int unchecked)
                                 .thenComparing(GraphChange::component)
                                 .thenComparing(GraphChange::text));
         for (RefChange each : running.stream().limit(RestartCosts.MAX_CHECKED_CHANGES).toList()) {
-            Optional<Value> before = RestartCosts.parse(each.refs().from(), texts);
-            Optional<Value> after = RestartCosts.parse(each.refs().to(), texts);
+            Optional<Value> before = RestartCosts.parse(each.refs().from(), configs::find);
+            Optional<Value> after = RestartCosts.parse(each.refs().to(), configs::find);
             if (before.isPresent() && after.isPresent()) {
                 GraphDiff diff =
-                        GraphDiff.of(new Topology(before.get()), new Topology(after.get()));
+                        GraphDiff.of(
+                                new Topology(before.get())
+                                        .withMasks(
+                                                configs.masks(new ConfigHash(each.refs().from()))),
+                                new Topology(after.get())
+                                        .withMasks(
+                                                configs.masks(new ConfigHash(each.refs().to()))));
+                masking.addAll(diff.masking().changes());
                 diff.changes().forEach(change -> counts.merge(change, each.agents(), Integer::sum));
                 unchecked -= diff.arePathsCompared() ? each.agents() : 0;
             }
@@ -49,7 +63,9 @@ public record PipelineChanges(List<Counted> changes, int omitted, int unchecked)
                         .limit(RestartCosts.MAX_LISTED)
                         .map(each -> new Counted(each.getKey(), each.getValue()))
                         .toList(),
-                Math.max(0, counts.size() - RestartCosts.MAX_LISTED),
+                masking.stream().limit(RestartCosts.MAX_LISTED).toList(),
+                Math.max(0, counts.size() - RestartCosts.MAX_LISTED)
+                        + Math.max(0, masking.size() - RestartCosts.MAX_LISTED),
                 unchecked);
     }
 }

@@ -25,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -74,9 +73,8 @@ public record PlannedDeclarations(
                         ConfigChange.of(
                                 refs.from(),
                                 refs.to(),
-                                hash ->
-                                        Optional.ofNullable(preview.texts().get(hash))
-                                                .or(() -> sources.rendered().apply(hash)));
+                                new PlannedConfigs(
+                                        preview.texts(), preview.masks(), sources.rendered()));
                 if (change.isReadable()) {
                     planner.add(
                             fleet,

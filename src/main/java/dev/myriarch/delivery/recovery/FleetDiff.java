@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Comparator;
@@ -29,7 +30,7 @@ import java.util.function.Predicate;
  * @param errors how many the revision does not render for; they keep their configuration
  * @param error the first of those errors; empty for none
  * @param changes the most common first
- * @param texts the new configurations of {@code changes}
+ * @param configs the new configurations of {@code changes}
  */
 public record FleetDiff(
         int agents,
@@ -41,12 +42,14 @@ public record FleetDiff(
         int errors,
         String error,
         List<RolloutStore.RefChange> changes,
-        Map<ConfigHash, byte[]> texts) {
+        Map<ConfigHash, Config> configs) {
     public static final FleetDiff NONE =
             new FleetDiff(0, true, 0, 0, 0, false, 0, "", List.of(), Map.of());
 
     /** Where each host has its own configuration, the first ones stand for the others. */
     public static final int MAX_GROUPS = 200;
+
+    public record Config(byte[] body, MaskSteps masks) {}
 
     /**
      * @param isLeftOut such an agent counts as unchanged
@@ -57,7 +60,7 @@ public record FleetDiff(
             Function<Agent, RenderResult> render,
             BooleanSupplier isOver) {
         Map<RolloutTarget.Refs, RolloutStore.RefChange> groups = new LinkedHashMap<>();
-        Map<ConfigHash, byte[]> texts = new HashMap<>();
+        Map<ConfigHash, Config> configs = new HashMap<>();
         int agents = 0;
         int changed = 0;
         int kept = 0;
@@ -87,7 +90,7 @@ public record FleetDiff(
                     kept += isKept ? 1 : 0;
                     changed += isKept || isNew ? 1 : 0;
                     if (isNew) {
-                        group(agent, rendered, groups, texts);
+                        group(agent, rendered, groups, configs);
                     }
                 }
             }
@@ -106,25 +109,32 @@ public record FleetDiff(
                 errors,
                 error,
                 changes,
-                texts);
+                configs);
     }
 
     /** The text of a configuration in {@link #changes}, which may not be stored yet. */
     public Optional<byte[]> text(ConfigHash hash, RenderedConfigs stored) {
-        return Optional.ofNullable(texts.get(hash)).or(() -> stored.find(hash));
+        return Optional.ofNullable(configs.get(hash)).map(Config::body).or(() -> stored.find(hash));
+    }
+
+    /** The masking steps of such a configuration. */
+    public MaskSteps masks(ConfigHash hash, RenderedConfigs stored) {
+        return Optional.ofNullable(configs.get(hash))
+                .map(Config::masks)
+                .orElseGet(() -> stored.masks(hash));
     }
 
     private static void group(
             Agent agent,
             RenderResult.Rendered next,
             Map<RolloutTarget.Refs, RolloutStore.RefChange> groups,
-            Map<ConfigHash, byte[]> texts) {
+            Map<ConfigHash, Config> configs) {
         RolloutTarget.Refs refs =
                 new RolloutTarget.Refs(
                         agent.assignment().desired().map(ConfigHash::hex).orElse(""),
                         next.hash().hex());
         if (groups.size() < MAX_GROUPS || groups.containsKey(refs)) {
-            texts.putIfAbsent(next.hash(), next.body());
+            configs.putIfAbsent(next.hash(), new Config(next.body(), MaskSteps.of(next.steps())));
             groups.merge(
                     refs,
                     new RolloutStore.RefChange(refs, 1, agent.id()),

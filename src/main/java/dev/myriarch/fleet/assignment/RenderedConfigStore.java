@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.assignment;
 
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -22,9 +23,21 @@ public interface RenderedConfigStore extends RenderedConfigs {
             String fleet,
             String blueprint,
             String revision,
-            List<String> layers) {
+            List<String> layers,
+            MaskSteps masks) {
         public RenderedConfig {
             layers = List.copyOf(layers);
+        }
+
+        /** A configuration without masking steps. */
+        public RenderedConfig(
+                ConfigHash hash,
+                byte[] body,
+                String fleet,
+                String blueprint,
+                String revision,
+                List<String> layers) {
+            this(hash, body, fleet, blueprint, revision, layers, MaskSteps.NONE);
         }
 
         static RenderedConfig of(RenderResult.Rendered rendered, Fleet fleet, String revision) {
@@ -34,7 +47,8 @@ public interface RenderedConfigStore extends RenderedConfigs {
                     fleet.name(),
                     fleet.blueprint(),
                     revision,
-                    rendered.layers());
+                    rendered.layers(),
+                    MaskSteps.of(rendered.steps()));
         }
     }
 }

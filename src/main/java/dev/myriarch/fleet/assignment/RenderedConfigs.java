@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.assignment;
 
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Optional;
 
@@ -7,4 +8,9 @@ import java.util.Optional;
 public interface RenderedConfigs {
     /** The canonical YAML of a hash that the server rendered. */
     Optional<byte[]> find(ConfigHash hash);
+
+    /** The masking steps of a configuration; none if it was stored without them. */
+    default MaskSteps masks(ConfigHash hash) {
+        return MaskSteps.NONE;
+    }
 }

@@ -120,7 +120,8 @@ public final class DiffCommand implements Callable<Integer> {
                                     + " confirms it");
         }
         FleetCounts counts = new FleetCounts();
-        List<RenderingChange> changes = changes(before, after, known, counts);
+        var masking = new SampleMasking(new OutputRedaction(before, after).redactor()::removeKnown);
+        List<RenderingChange> changes = changes(before, after, known, counts, masking);
         if (changes.isEmpty() && counts.isEmpty() && !form.equals("json")) {
             cli.out().print(RenderingChange.nothingCompared(form.equals("markdown")));
             return 0;
@@ -132,13 +133,23 @@ public final class DiffCommand implements Callable<Integer> {
                 Stream.concat(counts.lines().stream(), StageText.planned(stages).stream()).toList();
         switch (form) {
             case "json" ->
-                    cli.out().println(Json.write(value(before, after, changes, counts, stages)));
-            case "markdown" -> cli.out().print(RenderingChange.markdown(changes, summary, isFull));
-            default ->
                     cli.out()
-                            .print(
-                                    RenderingChange.text(
-                                            changes, summary, stat, isFull || !cli.hasPerson()));
+                            .println(
+                                    Json.write(
+                                            value(
+                                                    before, after, changes, counts, stages,
+                                                    masking)));
+            case "markdown" ->
+                    cli.out().print(RenderingChange.markdown(changes, summary, masking, isFull));
+            default -> {
+                cli.out()
+                        .print(
+                                RenderingChange.text(
+                                        changes, summary, stat, isFull || !cli.hasPerson()));
+                // Last, because the statements of one mask fill many screens.
+                cli.out().flush();
+                masking.lines().forEach(cli.err()::println);
+            }
         }
         return changes.isEmpty() || !exitCode ? 0 : CommandException.NEGATIVE;
     }
@@ -185,7 +196,11 @@ public final class DiffCommand implements Callable<Integer> {
     }
 
     private List<RenderingChange> changes(
-            Snapshot before, Snapshot after, Optional<ComponentSet> known, FleetCounts counts) {
+            Snapshot before,
+            Snapshot after,
+            Optional<ComponentSet> known,
+            FleetCounts counts,
+            SampleMasking masking) {
         // A changed sample counts as it is now; its former attributes say nothing of the change.
         Map<String, SampleAgent> all = PipelineRuns.samples(before, after);
         checkNames(all, before, after);
@@ -202,6 +217,7 @@ public final class DiffCommand implements Callable<Integer> {
                 counts.add(now.fleet().or(old::fleet), !old.text().equals(now.text()));
             }
             if (wanted && !old.text().equals(now.text())) {
+                masking.add(old, now);
                 grouped.computeIfAbsent(
                                 new RenderingChange.Kind(
                                         old.fleet(),
@@ -237,7 +253,8 @@ public final class DiffCommand implements Callable<Integer> {
             Snapshot after,
             List<RenderingChange> changes,
             FleetCounts counts,
-            List<Value> stages) {
+            List<Value> stages,
+            SampleMasking masking) {
         Map<String, Value> fields = new LinkedHashMap<>();
         fields.put("formatVersion", Value.of("1.0"));
         fields.put("base", Value.of(before.revision()));
@@ -248,6 +265,9 @@ public final class DiffCommand implements Callable<Integer> {
         fields.put("fleets", counts.toValue());
         if (!stages.isEmpty()) {
             fields.put("stages", new Value.Sequence(stages));
+        }
+        if (!masking.values().isEmpty()) {
+            fields.put("maskingChanges", new Value.Sequence(masking.values()));
         }
         return new Value.Mapping(fields);
     }

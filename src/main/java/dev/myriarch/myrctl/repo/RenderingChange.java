@@ -82,9 +82,13 @@ record RenderingChange(Kind kind, List<String> samples) {
                 + "nothing was compared: add a sample agent that a compared fleet selects\n";
     }
 
-    static String markdown(List<RenderingChange> changes, List<String> summary, boolean isFull) {
+    static String markdown(
+            List<RenderingChange> changes,
+            List<String> summary,
+            SampleMasking masking,
+            boolean isFull) {
         StringBuilder out = new StringBuilder(MARKDOWN_START);
-        out.append(sum(changes)).append('\n');
+        out.append(sum(changes)).append('\n').append(masking.markdown());
         if (!changes.isEmpty()) {
             out.append('\n');
             summary.forEach(line -> out.append("- ").append(line).append('\n'));

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param fleet empty when none configures it
  * @param text the fleet in a comment, then the configuration
  */
-public record SampleRendering(Optional<String> fleet, String text) {
+public record SampleRendering(
+        Optional<String> fleet, String text, Optional<RenderResult.Rendered> rendered) {
     public static SampleRendering of(
             Snapshot snapshot, SampleAgent sample, Optional<ComponentSet> components) {
         RenderRequest.AgentContext agent =
@@ -25,12 +26,19 @@ public record SampleRendering(Optional<String> fleet, String text) {
                         sample.components().or(() -> components));
         return switch (Membership.of(snapshot, sample.attributes(), agent.attributes())) {
             case Membership.None(String reason) ->
-                    new SampleRendering(Optional.empty(), "# no fleet: %s\n".formatted(reason));
-            case Membership.Member(Fleet fleet) ->
                     new SampleRendering(
-                            Optional.of(fleet.name()),
-                            "# fleet: %s\n%s"
-                                    .formatted(fleet.name(), body(snapshot.render(fleet, agent))));
+                            Optional.empty(),
+                            "# no fleet: %s\n".formatted(reason),
+                            Optional.empty());
+            case Membership.Member(Fleet fleet) -> {
+                RenderResult result = snapshot.render(fleet, agent);
+                yield new SampleRendering(
+                        Optional.of(fleet.name()),
+                        "# fleet: %s\n%s".formatted(fleet.name(), body(result)),
+                        result instanceof RenderResult.Rendered rendered
+                                ? Optional.of(rendered)
+                                : Optional.empty());
+            }
         };
     }
 

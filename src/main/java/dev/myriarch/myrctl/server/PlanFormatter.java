@@ -8,6 +8,7 @@ import dev.myriarch.myrctl.declare.PlanDeclarations;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.report.Markdown;
 import dev.myriarch.myrctl.view.Durations;
+import dev.myriarch.myrctl.view.MaskingText;
 import dev.myriarch.myrctl.view.PlanDiffs;
 import dev.myriarch.myrctl.view.StageText;
 import java.util.ArrayList;
@@ -123,6 +124,10 @@ final class PlanFormatter {
 
     private static List<String> warnings(Value plan) {
         List<String> lines = new ArrayList<>();
+        for (Value fleet : ResponseFields.list(plan, "fleets")) {
+            MaskingText.warnings(fleet.at("pipelines").at("masking"))
+                    .forEach(each -> lines.add(plain(fleet, "name") + ": " + each));
+        }
         ResponseFields.list(plan, "moves").forEach(move -> lines.add(plain(move, "text")));
         for (Value approval : ResponseFields.list(plan, "moveApprovals")) {
             lines.add(
@@ -326,6 +331,7 @@ final class PlanFormatter {
                                     ResponseFields.number(fleet, "version.agents"),
                                     plain(fleet, "version.executor")));
         }
+        lines.addAll(MaskingText.gains(fleet.at("pipelines").at("masking")));
         lines.addAll(pipelineChanges(fleet));
         lines.addAll(restartCosts(fleet));
         return lines;

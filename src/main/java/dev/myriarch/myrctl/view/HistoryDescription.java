@@ -36,12 +36,18 @@ public final class HistoryDescription {
                     .forEach(line -> legend.add(List.of(label, line)));
         }
         columns.add(Column.of("STATUS", "revisionStatus.text"));
-        String table = TextTable.of(columns, fleets);
-        if (legend.isEmpty()) {
-            return table;
+        StringBuilder out = new StringBuilder(TextTable.of(columns, fleets));
+        if (!legend.isEmpty()) {
+            legend.addFirst(List.of("REVISION", "COMMIT"));
+            out.append('\n').append(TextTable.of(legend));
         }
-        legend.addFirst(List.of("REVISION", "COMMIT"));
-        return table + "\n" + TextTable.of(legend);
+        for (Value fleet : fleets) {
+            for (String line :
+                    MaskingText.warnings(fleet.at("revisionStatus").at("missingMasking"))) {
+                out.append("! %s: %s\n".formatted(ResponseFields.text(fleet, "fleet"), line));
+            }
+        }
+        return out.toString();
     }
 
     /** One sync can bring the commits of several teams, and the heading names only one. */
@@ -127,6 +133,7 @@ public final class HistoryDescription {
                 "Running",
                 ResponseFields.text(status, "running.subject"),
                 DescriptionBuilder.around("by %s", ResponseFields.text(status, "running.author")));
+        out.lines("Compared with Git", MaskingText.warnings(status.at("missingMasking")));
         out.lines("Details", details(status.at("reason")));
         out.next(status.at("reason").at("next"));
     }

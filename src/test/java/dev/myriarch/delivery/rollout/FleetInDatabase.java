@@ -261,7 +261,7 @@ public final class FleetInDatabase implements AutoCloseable {
                 agents,
                 new FleetRenderer(agents, revisions),
                 new RolloutStorePg(database),
-                new RenderedConfigStorePg(database)::find);
+                new RenderedConfigStorePg(database));
     }
 
     /** The rounds of the data flow check that were requested since the last call. */

@@ -9,6 +9,8 @@ import dev.myriarch.delivery.history.RevisionStatus;
 import dev.myriarch.delivery.history.advice.NextStep;
 import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.rollout.RolloutId;
+import dev.myriarch.delivery.rollout.api.MaskingBodies;
+import dev.myriarch.delivery.rollout.graph.MaskingChange;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.gen.CommitFleetStateDto;
@@ -93,7 +95,7 @@ public record HistoryBodies(
         return new CommitTitleDto(commit.sha(), commit.subjectFor(scope), commit.author());
     }
 
-    RevisionStatusDto status(RevisionStatus status) {
+    RevisionStatusDto status(RevisionStatus status, List<MaskingChange> missingMasking) {
         return new RevisionStatusDto(
                 status.text(),
                 text(status.state()),
@@ -101,7 +103,8 @@ public record HistoryBodies(
                 status.reason().isEmpty(),
                 status.commitsBehind(),
                 status.running().map(each -> title(each, scope)),
-                status.reason().map(each -> reason(each, status)));
+                status.reason().map(each -> reason(each, status)),
+                Optional.of(MaskingBodies.changes(missingMasking)).filter(each -> !each.isEmpty()));
     }
 
     static RevisionTitleDto title(HistoryEntry entry, FleetScope scope) {

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.history.api;
 import dev.myriarch.delivery.history.CommitFinder;
 import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryReader;
+import dev.myriarch.delivery.history.MissingMasking;
 import dev.myriarch.delivery.history.RevisionStatus;
 import dev.myriarch.delivery.promotion.PromotionStore;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -44,7 +45,8 @@ public record HistoryHandlers(
         HistoryReader reader,
         RolloutStore rollouts,
         PromotionStore promotions,
-        RolloutHandlers rolloutHandlers) {
+        RolloutHandlers rolloutHandlers,
+        MissingMasking masking) {
     private static final Pattern HASH = Pattern.compile("[0-9a-z-]{4,100}");
 
     public Map<Operation, ApiHandler> handlers() {
@@ -63,7 +65,9 @@ public record HistoryHandlers(
                                 name -> name,
                                 name ->
                                         HistoryBodies.of(view, name, scope)
-                                                .status(view.status(name))));
+                                                .status(
+                                                        view.status(name),
+                                                        masking.of(view, name))));
     }
 
     public Map<AgentId, RevisionStatusDto> ofAgents(List<Agent> agents, FleetScope scope) {
@@ -74,7 +78,8 @@ public record HistoryHandlers(
             RevisionStatus status = statuses.get(agent.id());
             String fleet = agent.assignment().fleet().orElse("");
             if (status != null && scope.sees(fleet)) {
-                bodies.put(agent.id(), HistoryBodies.of(view, fleet, scope).status(status));
+                bodies.put(
+                        agent.id(), HistoryBodies.of(view, fleet, scope).status(status, List.of()));
             }
         }
         return bodies;
@@ -108,7 +113,8 @@ public record HistoryHandlers(
                     new FleetHistoryRowDto(
                             fleet.name(),
                             fleet.upstreams(),
-                            bodies.status(view.status(fleet.name())),
+                            bodies.status(
+                                    view.status(fleet.name()), masking.of(view, fleet.name())),
                             columns.stream()
                                     .flatMap(each -> Stream.ofNullable(own.get(each.revision())))
                                     .map(bodies.entryMapper())
@@ -141,7 +147,7 @@ public record HistoryHandlers(
         return ApiResponse.json(
                 new FleetHistoryDto(
                                 fleet,
-                                bodies.status(view.status(fleet)),
+                                bodies.status(view.status(fleet), masking.of(view, fleet)),
                                 view.of(fleet).listed().reversed().stream()
                                         .map(bodies.entryMapper())
                                         .toList(),

@@ -13,6 +13,7 @@ import dev.myriarch.delivery.rollout.NewReference;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
+import dev.myriarch.delivery.rollout.api.MaskingBodies;
 import dev.myriarch.delivery.rollout.api.RolloutBodies;
 import dev.myriarch.delivery.rollout.api.RolloutChanges;
 import dev.myriarch.delivery.rollout.expectation.DeclarationPlanner;
@@ -298,7 +299,9 @@ public record PlanBodies(
                                         each.agents()))
                         .toList(),
                 pipelines.omitted(),
-                pipelines.unchecked());
+                pipelines.unchecked(),
+                Optional.of(MaskingBodies.changes(pipelines.masking()))
+                        .filter(each -> !each.isEmpty()));
     }
 
     private static GitOpsPlanRestartDto restart(RestartCosts restart) {

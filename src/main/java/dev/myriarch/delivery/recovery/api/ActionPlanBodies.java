@@ -5,6 +5,7 @@ import dev.myriarch.delivery.recovery.plan.ActionPlan;
 import dev.myriarch.delivery.recovery.plan.ActionTarget;
 import dev.myriarch.delivery.recovery.plan.CommitDelta;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.delivery.rollout.api.MaskingBodies;
 import dev.myriarch.delivery.rollout.api.RolloutChanges;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
@@ -55,7 +56,8 @@ public record ActionPlanBodies(
                 plan.delays(),
                 plan.warnings(),
                 plan.lostMasks(),
-                plan.lostRequired());
+                plan.lostRequired(),
+                Optional.of(MaskingBodies.changes(plan.masking())));
     }
 
     private static List<ActionPlanCommitDto> commits(List<FleetCommit> commits, CommitDelta delta) {

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.recovery.plan;
 
+import dev.myriarch.delivery.rollout.graph.MaskingChange;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.Sha256;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
  * What an action changes in one fleet.
  *
  * @param label the name of the target revision in the fleet's status
- * @param lostMasks the masking processors that agents lose, or that change
+ * @param masking losses first
+ * @param lostMasks the processors whose masking agents lose, or that is altered
  * @param lostRequired the processors that a boundary requires, and that agents may lose
  * @param delays as in {@link ActionDelays}
  * @param warnings one sentence each
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 public record ActionPlan(
         ActionTarget target,
         Optional<String> label,
+        List<MaskingChange> masking,
         List<String> lostMasks,
         List<String> lostRequired,
         List<String> delays,

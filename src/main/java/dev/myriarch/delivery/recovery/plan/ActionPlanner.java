@@ -3,11 +3,13 @@ package dev.myriarch.delivery.recovery.plan;
 import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.recovery.FleetContext;
 import dev.myriarch.delivery.recovery.FleetDiff;
-import dev.myriarch.delivery.recovery.LostMasking;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutStatus;
 import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
+import dev.myriarch.delivery.rollout.graph.MaskingChange;
+import dev.myriarch.delivery.rollout.graph.MaskingDiff;
+import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
@@ -21,9 +23,6 @@ import dev.myriarch.fleet.gitops.model.FleetEffects.Part;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
 import dev.myriarch.lib.base.Plural;
-import dev.myriarch.lib.base.Value;
-import dev.myriarch.lib.yaml.YamlLimits;
-import dev.myriarch.lib.yaml.YamlReader;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,12 +52,15 @@ public record ActionPlanner(
 
     ActionPlan plan(Snapshot active, ActionTarget target) {
         List<String> warnings = new ArrayList<>(warnings(target.commits()));
-        Set<String> masks = lostMasks(target.diff(), warnings);
-        if (!masks.isEmpty()) {
-            warnings.add(
-                    "this removes or changes the masking of %s, so data may be exported unmasked; check the diff"
-                            .formatted(String.join(", ", masks)));
-        }
+        List<MaskingChange> masking = masking(target.diff(), warnings);
+        warnings.addAll(0, masking.stream().flatMap(each -> each.warning().stream()).toList());
+        List<String> masks =
+                masking.stream()
+                        .filter(each -> each.kind() != MaskingChange.Kind.GAINED)
+                        .map(each -> each.processor().id())
+                        .distinct()
+                        .sorted()
+                        .toList();
         for (String processor : target.unenforced()) {
             warnings.add(
                     "the revision is older than a boundary's requirement of the processor %s, so data may be exported without it; check the diff"
@@ -78,7 +80,8 @@ public record ActionPlanner(
         return new ActionPlan(
                 target,
                 target.revision().map(each -> labels.label(target.fleet(), each)),
-                List.copyOf(masks),
+                masking,
+                masks,
                 Stream.concat(target.unenforced().stream(), requiredMasks).distinct().toList(),
                 delays,
                 warnings);
@@ -130,8 +133,8 @@ public record ActionPlanner(
     }
 
     /** Adds a warning if it could not search the configuration of every agent that changes. */
-    private Set<String> lostMasks(FleetDiff diff, List<String> warnings) {
-        Set<String> lost = new TreeSet<>();
+    private List<MaskingChange> masking(FleetDiff diff, List<String> warnings) {
+        Set<MaskingChange> found = new TreeSet<>();
         long room = MAX_SEARCHED_BYTES;
         int searched = 0;
         for (RolloutStore.RefChange change : diff.changes()) {
@@ -139,12 +142,18 @@ public record ActionPlanner(
             if (refs.from().isEmpty()) {
                 searched += change.agents();
             } else if (room > 0) {
-                Optional<byte[]> before = diff.text(new ConfigHash(refs.from()), rendered);
-                Optional<byte[]> after = diff.text(new ConfigHash(refs.to()), rendered);
+                var from = new ConfigHash(refs.from());
+                var to = new ConfigHash(refs.to());
+                Optional<byte[]> before = diff.text(from, rendered);
+                Optional<byte[]> after = diff.text(to, rendered);
                 if (before.isPresent() && after.isPresent()) {
-                    lost.addAll(LostMasking.between(tree(before.get()), tree(after.get())));
+                    MaskingDiff masking =
+                            MaskingDiff.of(
+                                    Topology.of(before.get()).withMasks(diff.masks(from, rendered)),
+                                    Topology.of(after.get()).withMasks(diff.masks(to, rendered)));
+                    found.addAll(masking.changes());
                     room -= before.get().length + after.get().length;
-                    searched += change.agents();
+                    searched += masking.isComplete() ? change.agents() : 0;
                 }
             }
         }
@@ -153,11 +162,7 @@ public record ActionPlanner(
                     "the check for lost masking covers %d of the %s that change"
                             .formatted(searched, Plural.of(diff.changed(), "agent")));
         }
-        return lost;
-    }
-
-    private static Value tree(byte[] config) {
-        return YamlReader.read(config, YamlLimits.defaults()).getFirst().toValue();
+        return List.copyOf(found);
     }
 
     /**

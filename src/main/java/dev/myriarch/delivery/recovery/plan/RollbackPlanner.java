@@ -159,8 +159,10 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
             int changed,
             List<RolloutStore.RefChange> changes,
             JoinedTargets joined) {
-        Map<ConfigHash, byte[]> texts = new HashMap<>();
-        joined.previous().forEach((hash, config) -> texts.put(hash, config.body()));
+        Map<ConfigHash, FleetDiff.Config> configs = new HashMap<>();
+        joined.previous()
+                .forEach((hash, config) ->
+                        configs.put(hash, new FleetDiff.Config(config.body(), config.masks())));
         return new FleetDiff(
                 rollout.counts().total() + joined.targets().size(),
                 true,
@@ -171,6 +173,6 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
                 0,
                 "",
                 changes,
-                texts);
+                configs);
     }
 }

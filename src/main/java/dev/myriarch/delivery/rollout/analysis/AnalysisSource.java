@@ -7,6 +7,7 @@ import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.expectation.Undo;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.Outage;
@@ -114,6 +115,11 @@ public interface AnalysisSource {
 
     /** The text of a rendered configuration. */
     Optional<byte[]> config(String hash);
+
+    /** Its masking steps; none if it was stored without them. */
+    default MaskSteps masks(String hash) {
+        return MaskSteps.NONE;
+    }
 
     /** Agents of other fleets that send to the changed ones and began to drop data. */
     List<SenderFailure> senders(List<AgentId> changed, Instant since);

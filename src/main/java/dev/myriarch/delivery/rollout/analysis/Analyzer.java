@@ -43,7 +43,7 @@ public final class Analyzer {
      */
     public Analyzer(AnalysisSource source, boolean keepsConfiguration) {
         this.source = source;
-        changes = new DistinctChanges(source::config, keepsConfiguration);
+        changes = new DistinctChanges(source::config, source::masks, keepsConfiguration);
         targets = new TargetCache(source);
     }
 

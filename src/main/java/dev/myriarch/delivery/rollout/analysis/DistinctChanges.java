@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.analysis;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.graph.GraphDiff;
 import dev.myriarch.delivery.rollout.graph.Topology;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.lib.base.Sha256;
 import dev.myriarch.lib.base.Value;
 import java.nio.IntBuffer;
@@ -34,6 +35,7 @@ final class DistinctChanges {
     private static final int KEY_BYTES = 6;
 
     private final Function<String, Optional<byte[]>> rendered;
+    private final Function<String, MaskSteps> masks;
     private final boolean keepsConfiguration;
     private final Map<Configs, Difference> differences = new HashMap<>();
     private final Map<Shape, Shape> shapes = new HashMap<>();
@@ -73,10 +75,19 @@ final class DistinctChanges {
      */
     private record Difference(Shape shape, IntBuffer values) {}
 
+    /** For a caller that does not ask about masking. */
+    DistinctChanges(Function<String, Optional<byte[]>> rendered, boolean keepsConfiguration) {
+        this(rendered, _ -> MaskSteps.NONE, keepsConfiguration);
+    }
+
     /**
      * @param keepsConfiguration the change is a version or a restart
      */
-    DistinctChanges(Function<String, Optional<byte[]>> rendered, boolean keepsConfiguration) {
+    DistinctChanges(
+            Function<String, Optional<byte[]>> rendered,
+            Function<String, MaskSteps> masks,
+            boolean keepsConfiguration) {
+        this.masks = masks;
         this.rendered = rendered;
         this.keepsConfiguration = keepsConfiguration;
     }
@@ -136,6 +147,13 @@ final class DistinctChanges {
         Topology after = read(configs.to());
         Topology before = keepsConfiguration ? after : read(configs.from());
         Map<String, Value> changed = ChangeScopes.differences(before, after);
+        // Reading the steps costs two queries, and each host can have its own configurations.
+        if (!before.pipelines().isEmpty()
+                && !after.pipelines().isEmpty()
+                && changed.keySet().stream().anyMatch(path -> path.contains("::processors"))) {
+            before = before.withMasks(masks.apply(configs.from()));
+            after = after.withMasks(masks.apply(configs.to()));
+        }
         Shape shape =
                 new Shape(
                         ChangeScopes.of(before, after, keepsConfiguration),

@@ -2,8 +2,10 @@ package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
+import dev.myriarch.delivery.rollout.graph.GraphChange;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,21 +20,32 @@ final class GraphRule {
 
     /** The graphs do not change after the rollout has completed, so they cause no regression. */
     static List<Symptom> of(RoundInput round, Observation seen) {
-        return round.rules().pausesOnUndeclaredEffect() && !round.isWatch()
-                ? undeclared(seen)
-                : List.of();
+        return applies(round) ? undeclared(seen) : List.of();
+    }
+
+    static boolean applies(RoundInput round) {
+        return round.rules().pausesOnUndeclaredEffect() && !round.isWatch();
     }
 
     static List<Symptom> undeclared(Observation seen) {
-        return Stream.concat(changes(seen), newSources(seen)).toList();
+        return Stream.concat(
+                        changes(seen, seen.scope().graph().declarable(), seen.target().startedAt()),
+                        newSources(seen))
+                .toList();
     }
 
-    private static Stream<Symptom> changes(Observation seen) {
-        return seen.scope().graph().changes().stream()
+    /** The part of {@link #undeclared} that one host must not run, because a leak is for good. */
+    static List<Symptom> lostMasking(Observation waiting, Instant now) {
+        return changes(waiting, waiting.scope().graph().maskingLosses(), now).toList();
+    }
+
+    private static Stream<Symptom> changes(Observation seen, List<GraphChange> all, Instant since) {
+        return all.stream()
                 .filter(each ->
                         !seen.expectations()
                                 .allows(each.component(), each.signal(), each.declaration().type()))
-                .map(each -> symptom(seen, each.declaration(), each.kind().text(), each.text()));
+                .map(each ->
+                        symptom(seen, each.declaration(), each.kind().text(), each.text(), since));
     }
 
     /** A new receiver raises input and output alike, so no comparison of the two finds it. */
@@ -66,11 +79,12 @@ final class GraphRule {
                 isIdle ? effect.possiblyIdle() : effect,
                 "new_source",
                 "the new receiver %s adds %s"
-                        .formatted(receiver.component().id(), receiver.signal().text()));
+                        .formatted(receiver.component().id(), receiver.signal().text()),
+                seen.target().startedAt());
     }
 
     private static Symptom symptom(
-            Observation seen, DeclaredEffect effect, String detail, String text) {
+            Observation seen, DeclaredEffect effect, String detail, String text, Instant since) {
         return new Symptom(
                 new Subject(
                         FindingCode.PIPELINE_CHANGED,
@@ -79,7 +93,7 @@ final class GraphRule {
                         detail),
                 Symptom.Grade.PAUSE,
                 text + "; " + seen.expectations().matchingDeclaration(effect),
-                seen.target().startedAt(),
+                since,
                 Optional.empty());
     }
 }

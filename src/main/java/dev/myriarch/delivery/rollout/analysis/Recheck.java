@@ -181,7 +181,10 @@ public record Recheck(
     private Topology topology(String hash) {
         return hash.isEmpty()
                 ? Topology.EMPTY
-                : source.config(hash).map(Topology::of).orElse(Topology.EMPTY);
+                : source.config(hash)
+                        .map(Topology::of)
+                        .orElse(Topology.EMPTY)
+                        .withMasks(source.masks(hash));
     }
 
     private static AnalyzedTarget target(AgentId agent, Configs configs, Instant since) {

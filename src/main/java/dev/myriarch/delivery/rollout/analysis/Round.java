@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * One round of the analysis: judges the changed agents page by page, and sums up. Confined to it.
@@ -50,6 +51,7 @@ final class Round {
     private final List<AnalyzedTarget> changed;
     private final Set<AgentId> ahead;
     private final Map<Configs, Expectations> expectations;
+    private final MaskingGate masking;
     private final int firstWave;
     private final Tally tally = new Tally();
     private final Recovery recovery;
@@ -90,7 +92,11 @@ final class Round {
         this.cache = cache;
         withAccepted = input.previous();
         targets = cache.all();
-        expectations = source.expectations(targets);
+        masking = new MaskingGate(input, changes, targets);
+        // Of the waiting targets, only the first ones get their expectations.
+        expectations =
+                source.expectations(
+                        Stream.concat(masking.samples().stream(), targets.stream()).toList());
         changed =
                 targets.stream()
                         .filter(each -> each.runsChange() && each.presence().isOnline())
@@ -147,6 +153,7 @@ final class Round {
         settled.addTo(tally);
 
         List<CheckFinding> found = new ArrayList<>(failures);
+        found.addAll(masking.findings(expectations, this::acceptIfUndone));
         found.addAll(tally.raised(recovery.openFamilies()));
         found.addAll(senders.findings());
         tally.noisy().deviating().forEach(each -> addFindingOfSum(each, found));

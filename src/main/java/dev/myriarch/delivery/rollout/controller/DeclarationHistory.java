@@ -13,14 +13,13 @@ import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.gitops.model.Declaration;
 import dev.myriarch.fleet.gitops.model.Lazy;
 import dev.myriarch.fleet.gitops.model.Snapshot;
-import dev.myriarch.platform.domain.ConfigHash;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -44,7 +43,7 @@ public final class DeclarationHistory {
             AgentStore agents,
             FleetRenderer renderer,
             RolloutStore rollouts,
-            Function<ConfigHash, Optional<byte[]>> rendered) {}
+            RenderedConfigs rendered) {}
 
     private record Earlier(FleetSource source, List<Declaration> declarations, boolean isGood) {}
 

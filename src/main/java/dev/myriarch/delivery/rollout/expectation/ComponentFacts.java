@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.expectation;
 
 import dev.myriarch.delivery.rollout.graph.Topology;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.gitops.model.Lazy;
@@ -24,7 +25,15 @@ public final class ComponentFacts {
 
     /** A text that is missing or no configuration has no components. */
     ComponentFacts(Supplier<Optional<byte[]>> text) {
-        topology = new Lazy<>(() -> text.get().map(Topology::of).orElse(Topology.EMPTY));
+        this(text, () -> MaskSteps.NONE);
+    }
+
+    ComponentFacts(Supplier<Optional<byte[]>> text, Supplier<MaskSteps> masks) {
+        topology =
+                new Lazy<>(() ->
+                        text.get()
+                                .map(each -> Topology.of(each).withMasks(masks.get()))
+                                .orElse(Topology.EMPTY));
     }
 
     ComponentFacts(Topology parsed) {

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.expectation;
 
 import dev.myriarch.delivery.rollout.graph.Topology;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
@@ -9,22 +10,21 @@ import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An agent's configuration before and after a change, with the hashes of both. */
 public record ConfigChange(String from, ComponentFacts before, String to, ComponentFacts after) {
-    public static ConfigChange of(
-            String from, String to, Function<ConfigHash, Optional<byte[]>> texts) {
-        return new ConfigChange(
-                from,
-                new ComponentFacts(() -> texts.apply(new ConfigHash(from))),
-                to,
-                new ComponentFacts(() -> texts.apply(new ConfigHash(to))));
+    public static ConfigChange of(String from, String to, RenderedConfigs configs) {
+        return new ConfigChange(from, facts(from, configs), to, facts(to, configs));
+    }
+
+    private static ComponentFacts facts(String hash, RenderedConfigs configs) {
+        return new ComponentFacts(
+                () -> configs.find(new ConfigHash(hash)),
+                () -> configs.masks(new ConfigHash(hash)));
     }
 
     public static ConfigChange between(RenderedRevision before, RenderedRevision after) {

@@ -228,7 +228,7 @@ public final class DeclarationPlanner {
             }
         }
         GraphDiff.of(change.before().topology(), change.after().topology())
-                .changes()
+                .declarable()
                 .forEach(each -> all.add(each.declaration()));
         return all;
     }

@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.rollout.expectation;
 
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Declaration;
 import java.util.List;
@@ -25,7 +26,9 @@ public record RenderedRevision(
         return result instanceof RenderResult.Rendered rendered
                 ? new RenderedRevision(
                         rendered.hash().hex(),
-                        new ComponentFacts(() -> Optional.of(rendered.body())),
+                        new ComponentFacts(
+                                () -> Optional.of(rendered.body()),
+                                () -> MaskSteps.of(rendered.steps())),
                         declarations,
                         isGood)
                 : MISSING;

@@ -5,14 +5,19 @@ import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the configurations before and after a change show about it. Immutable.
@@ -23,8 +28,12 @@ import java.util.stream.Collectors;
  *     only those of receivers
  */
 public record GraphDiff(
-        List<GraphChange> changes, List<ComponentRef> contentEditors, boolean arePathsCompared) {
-    private static final GraphDiff NONE = new GraphDiff(List.of(), List.of(), true);
+        List<GraphChange> changes,
+        List<ComponentRef> contentEditors,
+        boolean arePathsCompared,
+        MaskingDiff masking) {
+    private static final GraphDiff NONE =
+            new GraphDiff(List.of(), List.of(), true, MaskingDiff.NONE);
     private static final int MAX_NAMED = 5;
 
     /** A first configuration has nothing to differ from. */
@@ -40,8 +49,7 @@ public record GraphDiff(
                                 .thenComparing(GraphChange::component)
                                 .thenComparing(
                                         each -> each.signal().map(FlowSignal::text).orElse("")));
-        Optional<PathComparison> paths =
-                side(before).flatMap(old -> side(after).map(next -> new PathComparison(old, next)));
+        Optional<PathComparison> paths = PathComparison.of(before, after);
         paths.ifPresent(each -> changes.addAll(each.changes()));
         changes.addAll(closedAddresses(before, after));
         for (RestartCost cost : RestartCost.of(before.config(), after.config())) {
@@ -60,11 +68,40 @@ public record GraphDiff(
             }
         }
         return new GraphDiff(
-                List.copyOf(changes), ContentEditors.of(before, after), paths.isPresent());
+                List.copyOf(changes),
+                ContentEditors.of(before, after),
+                paths.isPresent(),
+                MaskingDiff.of(before, after, paths));
     }
 
-    private static Optional<PathComparison.Side> side(Topology config) {
-        return DataPath.all(config).map(paths -> new PathComparison.Side(config, paths));
+    /**
+     * One for each processor and signal that loses masking. A mask that finds less is declared like
+     * one that leaves its path.
+     */
+    public List<GraphChange> maskingLosses() {
+        Map<ComponentSignal, String> texts = new TreeMap<>();
+        for (MaskingChange each : masking.of(MaskingChange.Kind.LOST)) {
+            texts.merge(
+                    new ComponentSignal(each.processor(), each.signal()),
+                    each.text(),
+                    (first, next) -> first + "; " + next);
+        }
+        return texts.entrySet().stream()
+                .map(each ->
+                        new GraphChange(
+                                GraphChange.Kind.LEAVES_PATH,
+                                each.getKey().component(),
+                                Optional.of(each.getKey().signal()),
+                                each.getValue()))
+                .toList();
+    }
+
+    /** What a commit has to declare: the losses of masking, then the other changes. */
+    public List<GraphChange> declarable() {
+        Map<DeclaredEffect, GraphChange> all = new LinkedHashMap<>();
+        Stream.concat(maskingLosses().stream(), changes.stream())
+                .forEach(each -> all.putIfAbsent(each.declaration(), each));
+        return List.copyOf(all.values());
     }
 
     private static List<GraphChange> closedAddresses(Topology before, Topology after) {

@@ -65,20 +65,47 @@ final class PathComparison {
         }
     }
 
-    PathComparison(Side before, Side after) {
+    /**
+     * The processors on a path after the change, and on the one that it continues.
+     *
+     * @param old empty for a new path
+     */
+    record Match(Optional<List<ComponentSignal>> old, List<ComponentSignal> next) {}
+
+    private PathComparison(Side before, Side after) {
         this.before = before;
         this.after = after;
+    }
+
+    /** Empty if a configuration has too many paths. */
+    static Optional<PathComparison> of(Topology before, Topology after) {
+        return side(before).flatMap(old -> side(after).map(next -> new PathComparison(old, next)));
+    }
+
+    private static Optional<Side> side(Topology config) {
+        return DataPath.all(config).map(paths -> new Side(config, paths));
+    }
+
+    List<Match> matches() {
+        List<Match> matches = new ArrayList<>();
+        DataPath.groups(after.paths, after::delivery)
+                .forEach(paths -> {
+                    List<DataPath> earlier = earlier(paths);
+                    for (DataPath path : paths) {
+                        matches.add(
+                                new Match(
+                                        predecessor(earlier, path).map(DataPath::processors),
+                                        path.processors()));
+                    }
+                });
+        return matches;
     }
 
     List<GraphChange> changes() {
         List<GraphChange> changes = new ArrayList<>();
         DataPath.groups(after.paths, after::delivery)
                 .forEach(paths -> {
-                    List<DataPath> earlier =
-                            before.paths.stream()
-                                    .filter(old ->
-                                            paths.stream().anyMatch(path -> hasSameEnds(old, path)))
-                                    .toList();
+                    List<DataPath> earlier = earlier(paths);
                     secondPath(earlier, paths).ifPresent(changes::add);
                     for (DataPath path : paths) {
                         skipped(earlier, path).forEach(each -> changes.add(bypassed(each, path)));
@@ -86,6 +113,12 @@ final class PathComparison {
                     }
                 });
         return changes;
+    }
+
+    private List<DataPath> earlier(List<DataPath> paths) {
+        return before.paths.stream()
+                .filter(old -> paths.stream().anyMatch(path -> hasSameEnds(old, path)))
+                .toList();
     }
 
     private boolean hasSameEnds(DataPath old, DataPath path) {
@@ -141,11 +174,13 @@ final class PathComparison {
                                 .formatted(items(added), added.end().id(), copies)));
     }
 
-    /**
-     * The processors that the items of a path no longer go through. Where it is not known which of
-     * several earlier paths it continues, the one that it resembles most counts.
-     */
+    /** The processors that the items of a path no longer go through. */
     private List<ComponentSignal> skipped(List<DataPath> earlier, DataPath path) {
+        return predecessor(earlier, path).map(old -> missing(old, path)).orElse(List.of());
+    }
+
+    /** Of several earlier paths that a path may continue, the one that it resembles most. */
+    private Optional<DataPath> predecessor(List<DataPath> earlier, DataPath path) {
         List<DataPath> candidates =
                 earlier.isEmpty()
                         ? before.paths.stream().filter(old -> isReplaced(old, path)).toList()
@@ -154,9 +189,7 @@ final class PathComparison {
                 .min(
                         Comparator.comparing(
                                         (DataPath old) -> !old.pipelines().equals(path.pipelines()))
-                                .thenComparingInt(old -> missing(old, path).size()))
-                .map(old -> missing(old, path))
-                .orElse(List.of());
+                                .thenComparingInt(old -> missing(old, path).size()));
     }
 
     /** The change gives the same pipelines other ends, or the same source another exporter. */

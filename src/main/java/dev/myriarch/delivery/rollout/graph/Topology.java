@@ -2,6 +2,8 @@ package dev.myriarch.delivery.rollout.graph;
 
 import dev.myriarch.fleet.blueprint.collector.ComponentAliases;
 import dev.myriarch.fleet.blueprint.collector.ComponentKind;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.dataflow.ComponentRef;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
@@ -48,6 +50,7 @@ public final class Topology {
     private static final Duration MAX_DELAY = Duration.ofMinutes(10);
 
     private final Value config;
+    private final MaskSteps masks;
     private final List<Pipeline> pipelines = new ArrayList<>();
 
     /** Connectors stand among its receivers and exporters, with their own kind. */
@@ -70,7 +73,12 @@ public final class Topology {
     }
 
     public Topology(Value rendered) {
-        this.config = RetryCopy.without(rendered);
+        this(RetryCopy.without(rendered), MaskSteps.NONE);
+    }
+
+    private Topology(Value config, MaskSteps masks) {
+        this.config = config;
+        this.masks = masks;
         new TreeMap<>(config.at("service").at("pipelines").entriesOrEmpty())
                 .forEach((name, each) ->
                         FlowSignal.parse(type(name))
@@ -92,6 +100,25 @@ public final class Topology {
         } catch (YamlException _) {
             return EMPTY;
         }
+    }
+
+    public static Topology of(RenderResult.Rendered rendered) {
+        return of(rendered.body()).withMasks(MaskSteps.of(rendered.steps()));
+    }
+
+    /** Without its steps, an edited mask only counts as altered; see {@link MaskingDiff}. */
+    public Topology withMasks(MaskSteps steps) {
+        return new Topology(config, steps);
+    }
+
+    Optional<MaskSteps.Mask> mask(ComponentRef processor) {
+        return masks.find(processor.id());
+    }
+
+    Map<ComponentRef, MaskSteps.Mask> masks(List<ComponentRef> processors) {
+        Map<ComponentRef, MaskSteps.Mask> found = new TreeMap<>();
+        processors.forEach(each -> mask(each).ifPresent(step -> found.put(each, step)));
+        return found;
     }
 
     /**

@@ -21,6 +21,8 @@ import dev.myriarch.delivery.rollout.flow.FlowJson;
 import dev.myriarch.delivery.rollout.flow.FlowSummary;
 import dev.myriarch.delivery.rollout.senders.SenderFailure;
 import dev.myriarch.delivery.rollout.senders.SenderFailures;
+import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.Outage;
@@ -348,6 +350,11 @@ public record AnalysisSourcePg(
     @Override
     public Optional<byte[]> config(String hash) {
         return rendered.apply(new ConfigHash(hash));
+    }
+
+    @Override
+    public MaskSteps masks(String hash) {
+        return new RenderedConfigStorePg(jdbc).masks(new ConfigHash(hash));
     }
 
     @Override

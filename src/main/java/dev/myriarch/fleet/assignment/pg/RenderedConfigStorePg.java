@@ -3,6 +3,7 @@ package dev.myriarch.fleet.assignment.pg;
 import dev.myriarch.fleet.assignment.RenderedConfigStore;
 import dev.myriarch.fleet.blueprint.collector.ConfiguredComponents;
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.lib.json.Json;
@@ -14,15 +15,17 @@ import java.util.Optional;
 /** The table {@code rendered_configs} in PostgreSQL. Thread-safe. */
 public final class RenderedConfigStorePg implements RenderedConfigStore {
     private static final String FIND = "SELECT body FROM rendered_configs WHERE hash = ?";
+    private static final String MASKS = "SELECT masks FROM rendered_configs WHERE hash = ?";
     private static final String LAYERS =
             "SELECT layers FROM rendered_configs WHERE hash = ? AND fleet = ?";
     private static final String PUT =
             """
             INSERT INTO rendered_configs
-              (hash, body, components, fleet, blueprint, revision, layers, created_at, used_at, host_references)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+              (hash, body, components, fleet, blueprint, revision, layers, created_at, used_at, host_references, masks)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             ON CONFLICT (hash) DO UPDATE SET
-              used_at = excluded.used_at, components = excluded.components, host_references = excluded.host_references
+              used_at = excluded.used_at, components = excluded.components, host_references = excluded.host_references,
+              masks = rendered_configs.masks || excluded.masks
             """;
 
     private final Database database;
@@ -35,6 +38,15 @@ public final class RenderedConfigStorePg implements RenderedConfigStore {
     public Optional<byte[]> find(ConfigHash hash) {
         return database.one(
                 FIND, parameters -> parameters.text(hash.hex()), row -> row.bytes("body"));
+    }
+
+    @Override
+    public MaskSteps masks(ConfigHash hash) {
+        return database.one(
+                        MASKS,
+                        parameters -> parameters.text(hash.hex()),
+                        row -> MaskSteps.fromValue(Json.read(row.text("masks"))))
+                .orElse(MaskSteps.NONE);
     }
 
     /**
@@ -65,7 +77,8 @@ public final class RenderedConfigStorePg implements RenderedConfigStore {
                                         .json(Json.write(Value.ofTexts(config.layers())))
                                         .instant(now)
                                         .instant(now)
-                                        .texts(HostReferences.of(config.body())));
+                                        .texts(HostReferences.of(config.body()))
+                                        .json(Json.write(config.masks().toValue())));
         if (hits != 1) {
             throw new IllegalStateException("configuration " + config.hash() + " was not stored");
         }

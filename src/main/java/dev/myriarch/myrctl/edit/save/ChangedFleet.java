@@ -1,5 +1,8 @@
 package dev.myriarch.myrctl.edit.save;
 
+import dev.myriarch.delivery.rollout.graph.MaskingChange;
+import dev.myriarch.delivery.rollout.graph.MaskingDiff;
+import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.Inventory;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +55,23 @@ record ChangedFleet(Fleet fleet, List<Renderings> agents, String note) {
                 .filter(each -> after.fleet(each.name()).isEmpty())
                 .forEach(each -> fleets.add(new ChangedFleet(each, List.of(), "is deleted")));
         return fleets;
+    }
+
+    /** What the save does to the masking of these fleets, with the names of those concerned. */
+    static Map<MaskingChange, Set<String>> masking(List<ChangedFleet> fleets) {
+        Map<MaskingChange, Set<String>> names = new TreeMap<>();
+        for (ChangedFleet changed : fleets) {
+            for (Renderings each : changed.agents) {
+                if (each.before.result() instanceof RenderResult.Rendered before
+                        && each.after.result() instanceof RenderResult.Rendered after) {
+                    for (MaskingChange change : MaskingDiff.of(before, after).changes()) {
+                        names.computeIfAbsent(change, _ -> new TreeSet<>())
+                                .add(changed.fleet.name());
+                    }
+                }
+            }
+        }
+        return names;
     }
 
     private static Set<String> withEditedObjects(Snapshot before, Snapshot after) {

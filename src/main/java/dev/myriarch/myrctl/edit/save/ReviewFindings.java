@@ -54,6 +54,10 @@ public final class ReviewFindings {
         texts.add(text);
     }
 
+    void addFirst(List<String> urgent) {
+        texts.addAll(0, urgent);
+    }
+
     List<String> texts() {
         return texts.stream().map(this::hide).distinct().toList();
     }

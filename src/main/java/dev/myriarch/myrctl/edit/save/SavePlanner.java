@@ -95,6 +95,7 @@ public final class SavePlanner {
             EffectPlan effects = addEffects(before, fleets);
             addGoldenRenderings(before);
             ReviewFindings findings = findings(before, fleets);
+            addMasking(fleets, findings);
             ChangeDescription texts = describe(included, findings, volume(before), effects);
             boolean hasTest = options.optionalFlag("test").orElse(false);
             if (hasTest) {
@@ -234,6 +235,21 @@ public final class SavePlanner {
                 findings.add("not covered: the records ran only through the fleet " + open);
             }
             return findings;
+        }
+
+        /** A gain is only a note. */
+        private void addMasking(List<ChangedFleet> fleets, ReviewFindings findings) {
+            List<String> warnings = new ArrayList<>();
+            ChangedFleet.masking(fleets)
+                    .forEach((change, names) -> {
+                        String where =
+                                fleets.size() > 1 ? " (in " + String.join(", ", names) + ")" : "";
+                        change.warning()
+                                .ifPresentOrElse(
+                                        text -> warnings.add(text + where),
+                                        () -> notes.add(findings.hide(change.text() + where)));
+                    });
+            findings.addFirst(warnings);
         }
 
         private List<String> volume(Snapshot before) {

@@ -1,6 +1,6 @@
 package dev.myriarch.myrctl.pipeline.masking;
 
-import dev.myriarch.delivery.catalogue.MaskingProcessor;
+import dev.myriarch.fleet.blueprint.collector.MaskingProcessor;
 import dev.myriarch.lib.base.Value;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -56,6 +56,7 @@ class PlanBodiesTest {
                         AgentMoves.NONE,
                         List.of(),
                         Map.of(),
+                        Map.of(),
                         List.of(),
                         List.of(),
                         inventory.result(),
@@ -92,6 +93,7 @@ class PlanBodiesTest {
                         List.of(),
                         AgentMoves.NONE,
                         List.of(),
+                        Map.of(),
                         Map.of(),
                         List.of(
                                 new PromotionOrder.Step(
@@ -160,7 +162,7 @@ class PlanBodiesTest {
                         Optional.empty(),
                         Optional.empty(),
                         new RestartCosts(0, 0, List.of(), 0),
-                        new PipelineChanges(List.of(), 0, 0));
+                        new PipelineChanges(List.of(), List.of(), 0, 0));
         Preview preview =
                 new Preview(
                         Optional.empty(),
@@ -170,6 +172,7 @@ class PlanBodiesTest {
                         AgentMoves.NONE,
                         List.of(fleet),
                         Map.of(ConfigHash.of(then), then),
+                        Map.of(),
                         List.of(),
                         List.of(),
                         new InventoryCoverageCheck(new Snapshot("r", List.of()), "an agent")

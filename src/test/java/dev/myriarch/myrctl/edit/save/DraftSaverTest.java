@@ -105,6 +105,21 @@ final class DraftSaverTest {
     }
 
     @Test
+    void reviewWarnsOfLostMaskingAndOnlyNotesAGain() throws IOException {
+        edit.add("mask", "");
+        Value added = plan(FACTOR).toValue();
+        assertThat(added.at("notes").textsOrEmpty()).contains("logs: mask now finds secrets");
+        assertThat(added.at("findings").textsOrEmpty()).noneMatch(each -> each.startsWith("logs:"));
+
+        edit.flush();
+        git.commit("Mask secrets");
+        edit.remove("transform/mask");
+
+        assertThat(plan("").toValue().at("findings").textsOrEmpty())
+                .startsWith("logs: mask no longer finds secrets, so data may be exported unmasked");
+    }
+
+    @Test
     void aFailedCommitLeavesNoTraceAndCanBeRepeated() throws IOException {
         Path hook = folder.resolve(".git/hooks/pre-commit");
         CommandRun.write(

@@ -44,7 +44,14 @@ final class SystemHandlersTest {
 
     private static final RevisionStatusDto BEHIND =
             new RevisionStatusDto(
-                    "behind", "waiting", false, false, 2, Optional.empty(), Optional.empty());
+                    "behind",
+                    "waiting",
+                    false,
+                    false,
+                    2,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
     private static final FlowOverviewDto FLOW =
             FlowOverviewDto.read(
                     Json.read(

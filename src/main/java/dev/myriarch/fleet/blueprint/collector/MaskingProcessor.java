@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.catalogue;
+package dev.myriarch.fleet.blueprint.collector;
 
 import dev.myriarch.lib.base.Value;
 import java.util.List;

@@ -1,0 +1,96 @@
+package dev.myriarch.delivery.history;
+
+import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.rollout.graph.MaskingChange;
+import dev.myriarch.delivery.rollout.graph.MaskingDiff;
+import dev.myriarch.delivery.rollout.graph.Topology;
+import dev.myriarch.fleet.agent.Agent;
+import dev.myriarch.fleet.assignment.FleetRenderer;
+import dev.myriarch.fleet.assignment.FleetSource;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Finds the masking that Git has, and that a pinned or rolled-back fleet lacks. It compares what
+ * agents are offered with what the active revision renders for them. Thread-safe.
+ */
+public final class MissingMasking {
+    /** The reasons of entries that a pin, a rollback or an abort keeps from the agents. */
+    private static final Set<Code> TAKEN_BACK =
+            Set.of(Code.REVERTED, Code.PINNED, Code.STOPPED_ROLLOUT);
+
+    /** Every request for a status asks, so it reads only the first agents of a fleet. */
+    private static final int MAX_AGENTS = 500;
+
+    private static final int MAX_CONFIGS = 10;
+    private static final int MAX_LISTED = 20;
+    private static final int MAX_CACHED = 2_000;
+
+    private final FleetRenderer renderer;
+    private final RenderedConfigs configs;
+    private final Map<Key, MaskingDiff> cache = new ConcurrentHashMap<>();
+
+    private record Key(String revision, String fleet, ConfigHash offered) {}
+
+    public MissingMasking(FleetRenderer renderer, RenderedConfigs configs) {
+        this.renderer = renderer;
+        this.configs = configs;
+    }
+
+    /** What is lost, then what is altered; nothing for a fleet that follows Git. */
+    public List<MaskingChange> of(HistoryReader.View view, String fleet) {
+        boolean isTakenBack =
+                view.of(fleet).entries().stream()
+                        .map(HistoryEntry::status)
+                        .anyMatch(each ->
+                                each.state().isOpen() && TAKEN_BACK.contains(each.reason().code()));
+        if (!isTakenBack || view.fleet(fleet).isEmpty()) {
+            return List.of();
+        }
+        var inGit = new FleetSource(view.active().orElseThrow(), view.fleet(fleet).orElseThrow());
+        Map<ConfigHash, Agent> examples = new LinkedHashMap<>();
+        renderer.members(fleet)
+                .limit(MAX_AGENTS)
+                .forEach(agent ->
+                        agent.assignment()
+                                .desired()
+                                .ifPresent(hash -> examples.putIfAbsent(hash, agent)));
+        return examples.entrySet().stream()
+                .limit(MAX_CONFIGS)
+                .flatMap(each -> diff(inGit, each.getValue(), each.getKey()).changes().stream())
+                .filter(each -> each.kind() != MaskingChange.Kind.GAINED)
+                .distinct()
+                .sorted()
+                .limit(MAX_LISTED)
+                .toList();
+    }
+
+    private MaskingDiff diff(FleetSource inGit, Agent agent, ConfigHash offered) {
+        var key = new Key(inGit.revision().revision(), inGit.fleet().name(), offered);
+        MaskingDiff diff = cache.get(key);
+        if (diff == null) {
+            diff = compare(renderer.render(inGit, agent), offered);
+            if (cache.size() >= MAX_CACHED) {
+                cache.clear();
+            }
+            cache.put(key, diff);
+        }
+        return diff;
+    }
+
+    private MaskingDiff compare(RenderResult inGit, ConfigHash offered) {
+        if (!(inGit instanceof RenderResult.Rendered wanted) || wanted.hash().equals(offered)) {
+            return MaskingDiff.NONE;
+        }
+        return configs.find(offered)
+                .map(text -> Topology.of(text).withMasks(configs.masks(offered)))
+                .map(running -> MaskingDiff.of(Topology.of(wanted), running))
+                .orElse(MaskingDiff.NONE);
+    }
+}

@@ -1,0 +1,22 @@
+package dev.myriarch.delivery.preview;
+
+import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.platform.domain.ConfigHash;
+import java.util.Map;
+import java.util.Optional;
+
+/** The configurations that a preview has rendered, and then the stored ones. */
+record PlannedConfigs(
+        Map<ConfigHash, byte[]> texts, Map<ConfigHash, MaskSteps> steps, RenderedConfigs stored)
+        implements RenderedConfigs {
+    @Override
+    public Optional<byte[]> find(ConfigHash hash) {
+        return Optional.ofNullable(texts.get(hash)).or(() -> stored.find(hash));
+    }
+
+    @Override
+    public MaskSteps masks(ConfigHash hash) {
+        return Optional.ofNullable(steps.get(hash)).orElseGet(() -> stored.masks(hash));
+    }
+}

@@ -1,0 +1,48 @@
+package dev.myriarch.delivery.rollout.graph;
+
+import dev.myriarch.fleet.dataflow.ComponentRef;
+import dev.myriarch.fleet.dataflow.FlowSignal;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Masking that a change loses, alters or gains. Losses sort first.
+ *
+ * @param processor of the old configuration, unless the masking is gained
+ * @param text such as "logs: mask no longer finds secrets"; quotes no pattern, condition or
+ *     replacement, which can hold a secret
+ */
+public record MaskingChange(Kind kind, FlowSignal signal, ComponentRef processor, String text)
+        implements Comparable<MaskingChange> {
+    private static final Comparator<MaskingChange> ORDER =
+            Comparator.comparing(MaskingChange::kind)
+                    .thenComparing(MaskingChange::text)
+                    .thenComparing(MaskingChange::processor)
+                    .thenComparing(MaskingChange::signal);
+
+    public enum Kind {
+        LOST,
+        /** The configurations do not show whether it masks more or less. */
+        ALTERED,
+        GAINED;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Empty for a gain. */
+    public Optional<String> warning() {
+        return switch (kind) {
+            case LOST -> Optional.of(text + ", so data may be exported unmasked");
+            case ALTERED -> Optional.of(text + "; check that it does not mask less");
+            case GAINED -> Optional.empty();
+        };
+    }
+
+    @Override
+    public int compareTo(MaskingChange other) {
+        return ORDER.compare(this, other);
+    }
+}

@@ -1,0 +1,280 @@
+package dev.myriarch.delivery.rollout.graph;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.graph.MaskingChange.Kind;
+import dev.myriarch.fleet.blueprint.Step;
+import dev.myriarch.fleet.blueprint.entry.StepEntries;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
+import dev.myriarch.testing.Seeds;
+import dev.myriarch.testing.StepBlueprints;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A pipeline is written as {@code name: receivers > processors > exporters}. */
+final class MaskingDiffTest {
+    private static final String COMPONENTS =
+            """
+            receivers: {otlp: {}, syslog: {}}
+            connectors: {forward: {}}
+            exporters: {otlp: {endpoint: a}, otlp/other: {endpoint: b}, nop: {}}
+            processors:
+              batch: {}
+              redaction: {blocked_values: [card]}
+              redaction/renamed: {blocked_values: [card]}
+              redaction/other: {blocked_values: [mail]}
+              transform/own: {log_statements: ['replace_pattern(log.body, "[0-9]+", "***")']}
+            """;
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    {use: mask@1, with: {find: [secrets, emails]}} | {use: mask@1, with: {find: [emails]}} | lost logs: mask no longer finds secrets
+                    {use: mask@1} | {use: mask@1, with: {find: [secrets, cards]}} | gained logs: mask now finds cards
+                    {use: mask@1} | {use: mask@1, with: {find: [cards]}} | lost logs: mask no longer finds secrets; gained logs: mask now finds cards
+                    {use: mask@1, with: {fields: [a, b]}} | "" | lost logs: mask no longer finds secrets; lost logs: mask no longer masks the fields a, b
+                    "" | {use: mask@1} | gained logs: mask now finds secrets
+                    {use: mask@1} | {use: mask@1, name: renamed} | ""
+                    {use: mask@1} | {use: mask@1, with: {metrics: true}} | ""
+                    {use: mask@1, with: {find: [secrets, cards]}} | {use: mask@1}, {use: mask@1, name: more, with: {find: [cards]}} | ""
+                    {use: mask@1, with: {patterns: [a, b]}} | {use: mask@1, with: {patterns: [b]}} | lost logs: mask no longer finds 1 pattern
+                    {use: mask@1, with: {patterns: [a]}} | {use: mask@1, with: {patterns: [b]}} | altered logs: mask has an edited pattern
+                    {use: mask@1, with: {patterns: [a]}} | {use: mask@1, with: {patterns: [b, a]}} | gained logs: mask now finds 1 pattern
+                    {use: mask-field@1, with: {field: a}} | {use: mask-field@1, with: {field: .}} | lost logs: mask-field no longer masks the field a; gained logs: mask-field now masks the body
+                    {use: mask-field@1, with: {field: a}} | {use: mask-field@1, with: {field: a, pattern: x}} | lost logs: mask-field no longer masks the whole value
+                    {use: mask-field@1, with: {field: a, pattern: y}} | {use: mask-field@1, with: {field: a, pattern: x}} | altered logs: mask-field has an edited pattern
+                    {use: mask-field@1, with: {field: a}} | {use: mask-field@1, with: {field: a, replacement: gone}} | altered logs: mask-field has another replacement
+                    {use: mask-field@1, with: {field: a}} | {use: mask-field@1, source: app, with: {field: a}} | lost logs: mask-field is limited by a new source
+                    {use: mask-field@1, where: a=b, with: {field: a}} | {use: mask-field@1, with: {field: a}} | gained logs: mask-field is no longer limited by where
+                    {use: mask-field@1, source: app, with: {field: a}} | {use: mask-field@1, source: app, with: {field: a}}, {use: mask-field@1, name: more, source: other, with: {field: a}} | gained logs: more also masks the field a
+                    {use: mask@1} | {use: parse-json@1}, {use: mask@1} | ""
+                    """)
+    void comparesStepsByTheirArguments(String before, String after, String expected) {
+        assertThat(texts(MaskingDiff.of(rendered(before), rendered(after)))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    logs: otlp > redaction, batch > otlp | logs: otlp >> otlp | lost logs: the processor redaction no longer masks
+                    logs: otlp > transform/own > otlp | logs/2: otlp > batch > otlp/other | lost logs: the processor transform/own no longer masks
+                    logs: otlp > redaction > otlp | logs: otlp > redaction/other > otlp | lost logs: the processor redaction no longer masks; gained logs: the processor redaction/other now masks
+                    logs: otlp, syslog > redaction > otlp | logs: otlp > redaction > otlp; logs/2: syslog >> otlp | lost logs: the processor redaction no longer masks on one of the paths
+                    logs: otlp > redaction > otlp | logs/2: otlp > redaction/renamed > otlp | ''
+                    logs: otlp > redaction > otlp | logs: otlp >> forward; logs/2: forward > redaction > otlp | ''
+                    logs: otlp >> otlp; traces: otlp > redaction > otlp | logs: otlp >> otlp | ''
+                    logs: otlp > redaction > otlp | logs: otlp > redaction > otlp; logs/2: syslog >> otlp/other | ''
+                    logs: otlp > redaction > otlp | logs: otlp > redaction > otlp; logs/2: otlp >> nop | ''
+                    logs: otlp >> otlp | logs: otlp >> otlp; logs/2: syslog > redaction > otlp | gained logs: the processor redaction now masks
+                    logs: otlp > batch > otlp | logs: otlp >> otlp | ''
+                    """)
+    void comparesOtherProcessorsAlongThePaths(String before, String after, String expected) {
+        assertThat(texts(MaskingDiff.of(config("", before), config("", after))))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void stepOfAConfigurationStoredWithoutStepsIsAlteredIfEditedAndLostIfRemoved() {
+        Topology before = Topology.of(rendered("{use: mask@1}").body());
+
+        assertThat(texts(MaskingDiff.of(before, Topology.of(rendered("")))))
+                .isEqualTo("lost logs: the processor transform/mask no longer masks");
+        assertThat(
+                        texts(
+                                MaskingDiff.of(
+                                        before,
+                                        Topology.of(
+                                                rendered("{use: mask@1, with: {find: [cards]}}")))))
+                .isEqualTo("altered logs: the processor transform/mask has other settings");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    2 | '' | 1 | '' | lost logs: m0 goes back from mask@2 to mask@1
+                    1 | '' | 2 | ,"keep":[],"deep":true | gained logs: m0 moves on from mask@1 to mask@2
+                    2 | ,"keep":["a"] | 2 | ,"keep":["a","b"] | lost logs: m0 has a new value in keep
+                    2 | ,"keep":["a"] | 2 | ,"keep":[] | altered logs: m0 has fewer values in keep
+                    2 | ,"deep":true | 2 | ,"deep":false | lost logs: m0 may mask less with another deep
+                    """)
+    void comparesVersionsAndArgumentsOfLaterReleases(
+            int oldVersion, String old, int newVersion, String next, String expected) {
+        String with = "{\"find\":[\"secrets\"]%s}";
+        MaskingDiff diff =
+                MaskingDiff.of(
+                        steps(List.of(mask(0, oldVersion, Json.read(with.formatted(old))))),
+                        steps(List.of(mask(0, newVersion, Json.read(with.formatted(next))))));
+
+        assertThat(texts(diff)).isEqualTo(expected);
+    }
+
+    @Test
+    void storedStepsEqualTheRenderedOnes() {
+        MaskSteps steps =
+                MaskSteps.of(
+                        rendered("{use: mask@1}, {use: mask-field@1, with: {field: a}}").steps());
+
+        assertThat(steps.byProcessor()).hasSize(2);
+        assertThat(MaskSteps.fromValue(Json.read(Json.write(steps.toValue())))).isEqualTo(steps);
+    }
+
+    @Test
+    void everyStepNamedMaskIsComparedByItsArguments() {
+        assertThat(StepEntries.bundled().versions().keySet().stream().map(Step.Use::entry))
+                .filteredOn(each -> each.contains("mask"))
+                .hasSameElementsAs(MaskSteps.ENTRIES);
+    }
+
+    @Test
+    void tooManyPathsAreComparedByPipelineName() {
+        String many =
+                IntStream.range(0, DataPath.MAX_HOPS)
+                        .mapToObj("; traces/%d: otlp >> otlp"::formatted)
+                        .collect(Collectors.joining());
+        MaskingDiff diff =
+                MaskingDiff.of(
+                        config("", "logs: otlp > redaction > otlp" + many),
+                        config("", "logs: otlp >> otlp" + many));
+
+        assertThat(diff.isComplete()).isFalse();
+        assertThat(diff.of(Kind.LOST)).hasSize(1);
+    }
+
+    /** The model keeps the newest version that finds each kind and field, in whichever step. */
+    @Test
+    void losesExactlyIfSomethingIsNoLongerFoundOrOnlyByAnOlderVersion() {
+        Random random = Seeds.random();
+        Set<Boolean> outcomes = new HashSet<>();
+        for (int round = 0; round < 300; round++) {
+            List<MaskSteps.Mask> before = randomMasks(random);
+            List<MaskSteps.Mask> after = randomMasks(random);
+            Map<String, Integer> old = found(before);
+            Map<String, Integer> next = found(after);
+            boolean loses =
+                    old.entrySet().stream()
+                            .anyMatch(
+                                    each -> next.getOrDefault(each.getKey(), 0) < each.getValue());
+            MaskingDiff diff = MaskingDiff.of(steps(before), steps(after));
+
+            assertThat(!diff.of(Kind.LOST).isEmpty())
+                    .as("%s to %s", before, after)
+                    .isEqualTo(loses);
+            assertThat(diff.of(Kind.ALTERED)).isEmpty();
+            if (!old.keySet().containsAll(next.keySet())) {
+                assertThat(diff.gainsOrAlters()).as("%s to %s", before, after).isTrue();
+            }
+            List<MaskSteps.Mask> shuffled = new ArrayList<>(before);
+            Collections.shuffle(shuffled, random);
+            assertThat(MaskingDiff.of(steps(before), steps(shuffled)).changes()).isEmpty();
+            outcomes.add(loses);
+        }
+        assertThat(outcomes).hasSize(2);
+    }
+
+    private static List<MaskSteps.Mask> randomMasks(Random random) {
+        return IntStream.range(0, 3)
+                .filter(_ -> random.nextInt(3) > 0)
+                .mapToObj(index ->
+                        mask(
+                                index,
+                                1 + random.nextInt(2),
+                                new Value.Mapping(
+                                        Map.of(
+                                                "find", some(random, "secrets", "emails", "cards"),
+                                                "fields", some(random, "user", "host")))))
+                .toList();
+    }
+
+    private static Value some(Random random, String... values) {
+        return Value.ofTexts(Stream.of(values).filter(_ -> random.nextBoolean()).toList());
+    }
+
+    private static Map<String, Integer> found(List<MaskSteps.Mask> masks) {
+        Map<String, Integer> versions = new HashMap<>();
+        for (MaskSteps.Mask mask : masks) {
+            mask.arguments().values().stream()
+                    .flatMap(each -> each.textsOrEmpty().stream())
+                    .forEach(each -> versions.merge(each, mask.use().version(), Math::max));
+        }
+        return versions;
+    }
+
+    private static MaskSteps.Mask mask(int index, int version, Value with) {
+        return new MaskSteps.Mask(
+                "m" + index, new Step.Use("mask", version), with.entriesOrEmpty());
+    }
+
+    /** The settings of each processor differ exactly if its step does. */
+    private static Topology steps(List<MaskSteps.Mask> masks) {
+        Map<String, MaskSteps.Mask> byId = new HashMap<>();
+        StringBuilder processors = new StringBuilder();
+        List<String> ids = new ArrayList<>();
+        for (MaskSteps.Mask mask : masks) {
+            String id = "transform/" + mask.name();
+            ids.add(id);
+            byId.put(id, mask);
+            processors.append(
+                    "  %s: [%d, %s]\n"
+                            .formatted(
+                                    id,
+                                    mask.use().version(),
+                                    Json.write(new Value.Mapping(mask.arguments()))));
+        }
+        return config(
+                        processors.toString(),
+                        "logs: otlp > %s > otlp".formatted(String.join(", ", ids)))
+                .withMasks(new MaskSteps(byId));
+    }
+
+    private static RenderResult.Rendered rendered(String steps) {
+        String team =
+                """
+                config:
+                  exporters: {debug: {}}
+                  service: {pipelines: {logs: {exporters: [debug]}}}
+                steps: {logs: [%s]}
+                """;
+        return StepBlueprints.render(
+                StepBlueprints.of("", team.formatted(steps)).snapshot(), Map.of());
+    }
+
+    private static Topology config(String processors, String pipelines) {
+        StringBuilder text =
+                new StringBuilder(COMPONENTS + processors + "service:\n  pipelines:\n");
+        for (String pipeline : pipelines.split("; ", -1)) {
+            text.append(
+                    "    %s: {receivers: [%s], processors: [%s], exporters: [%s]}\n"
+                            .formatted((Object[]) pipeline.split("[:>]", -1)));
+        }
+        return Topology.of(text.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String texts(MaskingDiff diff) {
+        return diff.changes().stream()
+                .map(each -> each.kind().text() + " " + each.text())
+                .collect(Collectors.joining("; "));
+    }
+}
