@@ -12,6 +12,7 @@ processors:
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/processor/redactionprocessor v0.164.1
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/processor/transformprocessor v0.164.1
 exporters:
+  - gomod: go.opentelemetry.io/collector/exporter/nopexporter v0.164.0
   - gomod: go.opentelemetry.io/collector/exporter/otlphttpexporter v0.164.0
 extensions:
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/extension/storage/filestorage v0.164.1

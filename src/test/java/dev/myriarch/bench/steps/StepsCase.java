@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.fleet.blueprint.entry.ParameterValues;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.yaml.YamlLimits;
 import dev.myriarch.lib.yaml.YamlReader;
@@ -75,6 +76,10 @@ record StepsCase(Value definition) {
         Map<String, Value> steps = new LinkedHashMap<>();
         processorIds(rendered).forEach(id -> steps.put(id, rendered.at("processors").at(id)));
         processorIds(starter).forEach(steps::remove);
+        if (definition.at("copies").equals(Value.of(true))) {
+            String plain = config(rendered, List.of(), steps);
+            return new Configurations(withRetryCopy(plain), plain);
+        }
         Value baseline = definition.at("baseline");
         return new Configurations(
                 config(rendered, List.of(), steps),
@@ -110,6 +115,15 @@ record StepsCase(Value definition) {
                         Json.write(new Value.Mapping(processors)),
                         Json.write(rendered.at("exporters").at("otlp_grpc").at("sending_queue")),
                         processors.keySet());
+    }
+
+    private static String withRetryCopy(String config) {
+        return config.replace(
+                        "\nexporters:\n", "\nexporters:\n  %s: {}\n".formatted(RetryCopy.EXPORTER))
+                + "    %s: %s\n"
+                        .formatted(
+                                RetryCopy.PIPELINE,
+                                Json.write(RetryCopy.pipeline(List.of("file_log"))));
     }
 
     private static List<String> processorIds(Value config) {

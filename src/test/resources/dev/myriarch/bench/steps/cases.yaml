@@ -4,6 +4,9 @@
 #   removes    the kinds of planted values that must not arrive; all others must
 #   parses     whether the records arrive with fields and a severity
 #   drops      whether health checks are dropped
+#   copies     compares the steps with and without the pipeline logs/copy-for-retry, which the other cases omit
+- {name: copy, group: copies, copies: true}
+- {name: copy-parse-mask, group: copies, copies: true, add: [[parse-json], [mask]], removes: [SECRET], parses: true}
 - {name: none, group: goals}
 - name: mask
   group: goals
