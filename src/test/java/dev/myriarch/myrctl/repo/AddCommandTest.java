@@ -175,7 +175,7 @@ final class AddCommandTest {
 
     @Test
     void namesWhatCanStillLoseTheLinesOfANewSource() throws IOException {
-        blueprint("receivers: {}");
+        blueprint("exporters: {nop/copy-for-retry: {}}");
         assertThat(add("journald").out()).contains("added").doesNotContain("note:");
 
         blueprint(

@@ -3,12 +3,12 @@ package dev.myriarch.fleet.blueprint.collector;
 import dev.myriarch.fleet.blueprint.ConfigNode;
 import dev.myriarch.fleet.blueprint.ConfigNode.MapNode;
 import dev.myriarch.fleet.blueprint.Finding;
+import dev.myriarch.fleet.blueprint.Origin;
 import dev.myriarch.fleet.blueprint.Quote;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.RetryCopy;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.platform.domain.IssueCode;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +28,11 @@ import java.util.stream.Stream;
 final class RetryCheck {
     /** Limits the depth of the recursion. */
     private static final int MAX_PIPELINES = 100;
+
+    /** In characters of JSON. The time grows with the square of the lists. */
+    private static final int MAX_PIPELINES_LENGTH = 32_000;
+
+    private static final int MAX_RECEIVERS = 100;
 
     /** They take the records out of the batch and report success, so no later error returns. */
     private static final Set<String> BUFFERING = Set.of("batch", "logdedup");
@@ -52,23 +57,22 @@ final class RetryCheck {
     }
 
     static List<Finding> check(MapNode tree) {
-        List<Finding> findings = new ArrayList<>();
-        SignalCheck.map(tree, "receivers")
-                .entries()
-                .forEach((id, entry) -> {
-                    if (retries(entry.value())) {
-                        new RetryCheck(tree.toValue())
-                                .processor(id)
-                                .map(processor -> message(id, processor))
-                                .map(text ->
-                                        Finding.info(
-                                                IssueCode.RETRY_REPEATS_PROCESSOR,
-                                                entry.keyOrigin(),
-                                                text))
-                                .ifPresent(finding -> findings.add(finding.advisory()));
-                    }
-                });
-        return findings;
+        Map<String, ConfigNode.Entry> receivers = SignalCheck.map(tree, "receivers").entries();
+        List<Map.Entry<String, ConfigNode.Entry>> retrying =
+                receivers.entrySet().stream()
+                        .filter(each -> retries(each.getValue().value()))
+                        .limit(MAX_RECEIVERS)
+                        .toList();
+        if (retrying.isEmpty()) {
+            return List.of();
+        }
+        RetryCheck check = new RetryCheck(tree.toValue());
+        return check.canFollow()
+                ? retrying.stream()
+                        .flatMap(each ->
+                                check.finding(each.getKey(), each.getValue().keyOrigin()).stream())
+                        .toList()
+                : List.of();
     }
 
     private static boolean retries(ConfigNode receiver) {
@@ -80,11 +84,22 @@ final class RetryCheck {
                 .formatted(Quote.of(receiver), Quote.of(processor));
     }
 
-    private Optional<String> processor(String receiver) {
-        return pipelines.size() > MAX_PIPELINES
-                        || Json.write(new Value.Mapping(pipelines)).contains("${")
-                ? Optional.empty()
-                : behind(receiver, false);
+    private boolean canFollow() {
+        String text = Json.write(new Value.Mapping(pipelines));
+        return pipelines.size() <= MAX_PIPELINES
+                && text.length() <= MAX_PIPELINES_LENGTH
+                && !text.contains("${");
+    }
+
+    private Optional<Finding> finding(String receiver, Origin origin) {
+        visited.clear();
+        return behind(receiver, false)
+                .map(processor ->
+                        Finding.info(
+                                IssueCode.RETRY_REPEATS_PROCESSOR,
+                                origin,
+                                message(receiver, processor)))
+                .map(Finding::advisory);
     }
 
     /**
