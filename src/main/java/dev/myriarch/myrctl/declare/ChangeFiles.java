@@ -75,26 +75,32 @@ public final class ChangeFiles {
                 TimeBudget.UNLIMITED);
     }
 
-    /** Never replaces a file, and follows no link out of the repository. */
     public static void write(CliContext cli, Path root, ChangeDraft draft) {
-        Path file = cli.resolve(root.resolve(draft.path()));
+        create(cli, root.resolve(draft.path()), draft.yaml().getBytes(StandardCharsets.UTF_8));
+        cli.out()
+                .println(
+                        "declared the effect on %s in %s"
+                                .formatted(
+                                        String.join(", ", draft.fleets()),
+                                        OutputText.plain(cli.shown(root.resolve(draft.path())))));
+    }
+
+    /** Never replaces a file, and follows no link out of the repository. */
+    public static void create(CliContext cli, Path path, byte[] content) {
+        Path file = cli.resolve(path);
         Path directory = Objects.requireNonNull(file.getParent());
-        String shown = OutputText.plain(cli.shown(root.resolve(draft.path())));
+        String shown = OutputText.plain(cli.shown(path));
         if (Files.isSymbolicLink(directory)) {
             throw CommandException.trouble(
                     "%s is not written, because its directory is a link".formatted(shown));
         }
         try {
             Files.createDirectories(directory);
-            Files.writeString(file, draft.yaml(), StandardOpenOption.CREATE_NEW);
+            Files.write(file, content, StandardOpenOption.CREATE_NEW);
         } catch (IOException e) {
             throw CommandException.trouble(
                     "%s cannot be written: %s".formatted(shown, FileErrors.of(e)));
         }
-        cli.out()
-                .println(
-                        "declared the effect on %s in %s"
-                                .formatted(String.join(", ", draft.fleets()), shown));
     }
 
     /** The file as it is printed, after a comment with its path. */

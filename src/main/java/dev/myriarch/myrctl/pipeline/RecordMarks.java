@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,11 @@ import java.util.stream.Stream;
 final class RecordMarks {
     private static final String FIELD = "droppedAttributesCount";
     private static final int FIRST = 1_000_000_000;
+
+    /** What sample-logs chooses by: a random number, or a hash with the observed time. */
+    private static final Pattern DRAW =
+            Pattern.compile(
+                    "(?<=Substring\\()(?:UUID\\(\\)|SHA256\\(Concat\\(\\[[^]]*+], \" \"\\)\\))(?=,)");
 
     private final List<Mark> marks = new ArrayList<>();
     private final boolean isEnabled;
@@ -63,7 +69,7 @@ final class RecordMarks {
         String hash =
                 "SHA256(Concat([log.dropped_attributes_count, %s], \"/\"))"
                         .formatted(path.get(1).hashCode());
-        return Value.of(condition.replace("Substring(UUID(),", "Substring(" + hash + ","));
+        return Value.of(DRAW.matcher(condition).replaceAll(hash));
     }
 
     List<Value> mark(String input, int numbering, List<Value> requests) {

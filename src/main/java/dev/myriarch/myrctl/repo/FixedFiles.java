@@ -6,13 +6,20 @@ import dev.myriarch.lib.base.LineDiff;
 import dev.myriarch.lib.base.TextDecoder;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
+import dev.myriarch.myrctl.cli.FileErrors;
 import dev.myriarch.myrctl.cli.OutputText;
+import dev.myriarch.myrctl.declare.ChangeFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -25,6 +32,7 @@ final class FixedFiles {
     private final Path root;
     private final Map<String, RepositoryFile> originals = new TreeMap<>();
     private final Map<String, RepositoryFile> current = new TreeMap<>();
+    private final Set<String> created = new HashSet<>();
 
     FixedFiles(CliContext cli, Path root, List<RepositoryFile> files) {
         this.cli = cli;
@@ -50,6 +58,13 @@ final class FixedFiles {
     private void add(RepositoryFile file) {
         originals.put(file.path(), file);
         current.put(file.path(), file);
+    }
+
+    /** Adds the file of a new {@code Change}. */
+    void create(String path, String text) {
+        created.add(path);
+        originals.put(path, new RepositoryFile(path, new byte[0]));
+        put(new RepositoryFile(path, text.getBytes(StandardCharsets.UTF_8)));
     }
 
     RepositoryFile get(String path) {
@@ -84,13 +99,30 @@ final class FixedFiles {
         List<String> written = new ArrayList<>();
         try {
             for (String path : changed()) {
-                RepositoryFiles.replace(cli.resolve(root.resolve(path)), get(path).content());
+                if (created.contains(path)) {
+                    ChangeFiles.create(cli, root.resolve(path), get(path).content());
+                } else {
+                    RepositoryFiles.replace(cli.resolve(root.resolve(path)), get(path).content());
+                }
                 written.add(path);
             }
         } catch (CommandException e) {
-            written.forEach(path ->
-                    RepositoryFiles.replace(cli.resolve(root.resolve(path)), original(path)));
+            written.forEach(this::restore);
             throw CommandException.trouble(e.getMessage() + "; no file was changed");
+        }
+    }
+
+    private void restore(String path) {
+        Path file = cli.resolve(root.resolve(path));
+        if (!created.contains(path)) {
+            RepositoryFiles.replace(file, original(path));
+            return;
+        }
+        try {
+            Files.delete(file);
+        } catch (IOException e) {
+            throw CommandException.trouble(
+                    "%s cannot be deleted: %s".formatted(shown(path), FileErrors.of(e)));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.delivery.rollout.expectation.ChangeDraft;
 import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.fleet.blueprint.entry.StepEntries;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
@@ -22,6 +23,7 @@ import dev.myriarch.myrctl.fix.CatalogueUpdate;
 import dev.myriarch.myrctl.fix.CatalogueUpdate.Outcome;
 import dev.myriarch.myrctl.fix.ComponentRenaming;
 import dev.myriarch.myrctl.fix.ComponentRenaming.StoredQueue;
+import dev.myriarch.myrctl.fix.FixDeclarations;
 import dev.myriarch.myrctl.fix.FleetCollectors;
 import dev.myriarch.myrctl.fix.PipelineTestFiles;
 import dev.myriarch.myrctl.fix.RemainingMentions;
@@ -358,7 +360,8 @@ final class RepositoryFix {
     }
 
     /**
-     * Reports abandoned storage, and carries the change into the golden files of the samples.
+     * Reports abandoned storage, declares the effects, and carries the change into the golden files
+     * of the samples.
      *
      * @param served sets the public URL
      */
@@ -375,6 +378,7 @@ final class RepositoryFix {
                                     "fleet %s: %s".formatted(pair.fleet(), cost.message())));
         }
         renamedQueues.forEach(queue -> warnUnlessRendered(queue, pairs));
+        FixDeclarations.drafts(original, snapshot).forEach(this::declare);
         Set<String> compared = pairs.stream().map(RenderingPair::fleet).collect(Collectors.toSet());
         original.fleets().stream()
                 .filter(fleet -> !compared.contains(fleet.name()))
@@ -394,6 +398,14 @@ final class RepositoryFix {
         original.samples().stream()
                 .filter(sample -> Files.exists(cli.resolve(root).resolve(goldenFile(sample))))
                 .forEach(sample -> updateGolden(sample, served));
+    }
+
+    private void declare(ChangeDraft draft) {
+        files.create(draft.path(), draft.yaml());
+        say(
+                Kind.NOTE,
+                "%s declares the effect on %s; commit it with the change, or the rollout can pause"
+                        .formatted(files.shown(draft.path()), String.join(", ", draft.fleets())));
     }
 
     /** A fragment can give a persistent queue to agents that no sample agent stands for. */

@@ -341,6 +341,15 @@ public enum IssueCode {
                 processors: [redaction/remove-secrets]   # lacks transform/remove-secrets
             """,
             "Run myrctl fix. Replace an edited fragment with myrctl add step mask, and rotate the secrets that may have reached the backend."),
+    SAMPLER_DROPS_SAMPLED_SPANS(
+            Weight.INFO,
+            "The sampler of sample-traces@1, or of that entry's fragment up to release 0.6.0, drops every span whose trace state has ot=th or ot=rv. It writes both itself, so an agent and its gateway together deliver nothing.",
+            """
+            steps:
+              traces:
+                - use: sample-traces@1
+            """,
+            "Run myrctl fix, and roll out gateways before their agents. Replace an edited fragment or your own sampler with myrctl add step sample-traces."),
     SAMPLER_DROPS_LOGS(
             Weight.INFO,
             "A probabilistic_sampler gets log records without a trace ID, and drops all of them whatever its percentage.",

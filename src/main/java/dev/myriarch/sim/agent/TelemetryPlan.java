@@ -207,9 +207,12 @@ record TelemetryPlan(
                     .orElse(1.0);
         }
 
+        /** The second sampler of sample-traces keeps all that the first has chosen. */
         private double share(String processor) {
-            return number(config.at("processors").at(processor).at("sampling_percentage"), 100)
-                    / 100;
+            return processor.endsWith(".presampled")
+                    ? 1
+                    : number(config.at("processors").at(processor).at("sampling_percentage"), 100)
+                            / 100;
         }
 
         private boolean reports(String id) {

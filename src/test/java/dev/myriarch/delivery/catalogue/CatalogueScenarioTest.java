@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -433,25 +434,37 @@ final class CatalogueScenarioTest {
                 .doesNotContain("hunter");
     }
 
+    /** Two samplers in a row keep a quarter of each kind, as one does. */
     private static void sampleTraces(CatalogueHost host) throws Exception {
         host.add("sample-traces", "percent=25");
+        host.add("sample-traces", "percent=25", "--name=again");
         ProcessUnderTest collector = host.start();
         Random ids = new Random(1);
-        host.send(
-                "traces",
-                spans(
-                        IntStream.range(0, 400)
-                                .mapToObj(_ ->
-                                        "{\"traceId\": \"%016x%016x\", \"spanId\": \"%016x\"}"
-                                                .formatted(ids.nextLong(), ids.nextLong(), 1))
-                                .collect(Collectors.joining(","))));
+        Map<String, String> states = Map.of("fresh", "", "marked", "ot=th:0", "by-ratio", "");
+        for (String kind : new TreeSet<>(states.keySet())) {
+            // An SDK's ratio sampler at 0.1 % leaves only IDs with a small second half.
+            long limit = kind.equals("by-ratio") ? Long.MAX_VALUE / 1000 : Long.MAX_VALUE;
+            host.send(
+                    "traces",
+                    spans(
+                            IntStream.range(0, 400)
+                                    .mapToObj(_ ->
+                                            "{\"traceId\": \"%016x%016x\", \"spanId\": \"%016x\", \"name\": \"%s\", \"traceState\": \"%s\"}"
+                                                    .formatted(
+                                                            ids.nextLong(),
+                                                            ids.nextLong(limit),
+                                                            1,
+                                                            kind,
+                                                            states.get(kind)))
+                                    .collect(Collectors.joining(","))));
+        }
         host.sendLogs(RECORD.formatted("last", 9));
-        assertThat(
-                        await(collector, "Str(last)")
-                                .lines()
-                                .filter(line -> line.startsWith("Span #"))
-                                .count())
-                .isBetween(60L, 140L);
+        String output = await(collector, "Str(last)");
+        for (String kind : states.keySet()) {
+            assertThat(output.lines().filter(line -> line.endsWith(": " + kind)).count())
+                    .as(kind)
+                    .isBetween(60L, 140L);
+        }
     }
 
     private static String spans(String spans) {

@@ -73,7 +73,7 @@ final class AddStepTest {
         assertThat(run("validate")).doesNotContain("step_order", "declaration_unmatched");
         assertThat(run("explain --sample linux processors::filter/sample-logs"))
                 .contains(
-                        "linux-host.yaml:" + (lines.indexOf("      - use: sample-logs@1") + 1),
+                        "linux-host.yaml:" + (lines.indexOf("      - use: sample-logs@2") + 1),
                         "linux-host#logs:sample-logs");
         assertThat(run("explain Blueprint.spec.steps.logs[0].before")).contains("inherited step");
         run("fmt --check");

@@ -48,6 +48,7 @@ final class FixCatalogueTest {
                         "updated fragment log-files ",
                         "updated fragment otlp-http ",
                         "updated fragment kafka ",
+                        "updated fragment sample-traces ",
                         "adds host.name to the data of host-metrics")
                 .doesNotContain("kept fragment", "warning:", "to the data of syslog");
         assertThat(spec().at("parameters").elementsOrEmpty())

@@ -5,6 +5,7 @@ import dev.myriarch.delivery.rollout.graph.Topology;
 import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.gitops.model.DeclaredEffect;
 import dev.myriarch.fleet.gitops.model.DeclaredEffect.Bounds;
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.base.Value;
@@ -34,8 +35,24 @@ public final class DiffFactors {
 
     /** The percentage in the condition of the catalogue's {@code sample-logs}. */
     private static final Pattern LOG_SAMPLING =
-            Pattern.compile(
-                    "UUID\\(\\), 0, 8\\), 16\\)\\) / 42949672\\.96 >= (\\d{1,3}\\.\\d{1,9})");
+            Pattern.compile("\\), 0, 8\\), 16\\)\\) / 42949672\\.96 >= (\\d{1,3}\\.\\d{1,9})");
+
+    /** What a {@code probabilistic_sampler} does with items that were sampled before. */
+    private enum SamplerMode {
+        DROPS_SAMPLED,
+        SAMPLES_AGAIN,
+        MAY_KEEP_ALL;
+
+        static SamplerMode of(Value sampler) {
+            if (sampler.at("mode").equals(Value.of("proportional"))) {
+                return SAMPLES_AGAIN;
+            }
+            return sampler.at("mode").equals(Value.of("equalizing"))
+                            || sampler.at("fail_closed").equals(Value.of(false))
+                    ? MAY_KEEP_ALL
+                    : DROPS_SAMPLED;
+        }
+    }
 
     private DiffFactors() {}
 
@@ -146,10 +163,20 @@ public final class DiffFactors {
             return ratio(
                             after.has(key) ? percentage(next) : all,
                             before.has(key) ? percentage(old) : all)
-                    .map(Bounds::exactly);
+                    .flatMap(ratio ->
+                            ofSampler(
+                                    ratio,
+                                    SamplerMode.of(before.has(key) ? old : next),
+                                    SamplerMode.of(after.has(key) ? next : old)));
         }
         if (!after.has(key)) {
             return Optional.empty();
+        }
+        if (before.has(key) && !samplesByHash(old) && samplesByHash(next)) {
+            // Behind an agent with the same step, it now keeps all that the agent has kept.
+            return ratio(logPercentage(next), logPercentage(old))
+                    .map(each ->
+                            spanning(List.of(each, 1.0, 100 / logPercentage(old).orElseThrow())));
         }
         if (logPercentage(next).isPresent()
                 && (!before.has(key) || withoutPercentage(old).equals(withoutPercentage(next)))) {
@@ -159,6 +186,22 @@ public final class DiffFactors {
                     .map(each -> spanning(List.of(each, 1.0)));
         }
         return before.has(key) ? DiffDirection.of(old, next).bounds() : Optional.of(Bounds.FEWER);
+    }
+
+    /**
+     * The settings do not show how many items an earlier sampler has marked, so the bounds allow
+     * for none and for all of them.
+     */
+    private static Optional<Bounds> ofSampler(double ratio, SamplerMode old, SamplerMode next) {
+        if (old == next) {
+            return Optional.of(
+                    old == SamplerMode.MAY_KEEP_ALL
+                            ? spanning(List.of(ratio, 1.0))
+                            : Bounds.exactly(ratio));
+        }
+        return old == SamplerMode.DROPS_SAMPLED
+                ? Optional.of(Bounds.between(ratio, DeclaredEffect.MAX_FACTOR))
+                : Optional.empty();
     }
 
     private static Optional<Bounds> ofReceiver(ConfigChange change, ComponentSignal key) {
@@ -196,6 +239,11 @@ public final class DiffFactors {
                         .findFirst()
                         .map(each -> Double.valueOf(each.group(1)))
                 : Optional.empty();
+    }
+
+    /** Whether it is {@code sample-logs} from version 2 on. */
+    private static boolean samplesByHash(Value filter) {
+        return logPercentage(filter).isPresent() && filter.toString().contains("Substring(SHA256(");
     }
 
     private static String withoutPercentage(Value filter) {

@@ -68,6 +68,7 @@ public final class CollectorConfig {
         check.findings.addAll(WeakMaskingCheck.check(tree));
         check.findings.addAll(LogSamplerCheck.check(tree));
         check.findings.addAll(RetryCheck.check(tree));
+        check.findings.addAll(TraceSamplerCheck.check(tree));
         check.findings.addAll(SignalPathCheck.check(tree));
         check.findings.addAll(FileExcludeCheck.check(tree));
         check.checkReferences(tree);

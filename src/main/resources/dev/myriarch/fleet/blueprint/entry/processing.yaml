@@ -85,15 +85,23 @@ keywords: [sampling, probabilistic, spans, percent, cost]
 signals: [traces]
 tested: end-to-end
 needs:
-  - The same percentage on all collectors that see a trace, or traces arrive incomplete. Errors are sampled like all other traces.
+  - The same percentage for all services of a trace, or traces arrive incomplete. After an earlier sampler that wrote its share into the trace state, as this one does, the lower percentage applies.
 loses:
   - The other traces, also those with errors.
 parameters:
   - {name: percent, type: number, description: Share of traces to keep., default: 10, min: 0, max: 100}
 config: |
   processors:
+    # Samples by a hash of the trace ID, which also suits IDs that an SDK has already selected by value.
     probabilistic_sampler/<name>:
       sampling_percentage: "[[ .params.percent ]]"
+      # Passes on the spans whose trace state shows an earlier sampler. The default drops them all.
+      fail_closed: false
+    # Reduces those spans to the same percentage, and keeps what the first sampler chose.
+    probabilistic_sampler/<name>.presampled:
+      mode: equalizing
+      sampling_percentage: "[[ .params.percent ]]"
+      fail_closed: false
 ---
 name: persistent-queue
 title: Persistent queue

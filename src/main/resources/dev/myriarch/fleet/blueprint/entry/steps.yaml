@@ -371,13 +371,17 @@ config: |
   processors:
     filter/<id>:
       error_mode: ignore
-      # Drops a record by 32 random bits. probabilistic_sampler needs a trace ID, which most logs lack.
+      # Drops a record by 32 bits of its hash, so that a retry keeps the same records. Without an observed
+      # time, repeated lines would share a hash. probabilistic_sampler needs a trace ID, which most logs lack.
       log_conditions:
         - context: log
           conditions:
             - >-
               <limit and>[[ if ne .params.keepFrom "none" ]]log.severity_number < SEVERITY_NUMBER_[[ .params.keepFrom ]] and [[ end -]]
-              Double(ParseInt(Substring(UUID(), 0, 8), 16)) / 42949672.96 >= [[ printf "%f" (float .params.percent) ]]
+              ((log.observed_time_unix_nano != 0 and
+              Double(ParseInt(Substring(SHA256(Concat(["<id>", log.observed_time_unix_nano, log.time_unix_nano, log.body], " ")), 0, 8), 16)) / 42949672.96 >= [[ printf "%f" (float .params.percent) ]]) or
+              (log.observed_time_unix_nano == 0 and
+              Double(ParseInt(Substring(UUID(), 0, 8), 16)) / 42949672.96 >= [[ printf "%f" (float .params.percent) ]]))
 ---
 name: delete-field
 title: Delete a field

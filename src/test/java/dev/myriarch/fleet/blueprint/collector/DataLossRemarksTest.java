@@ -78,6 +78,27 @@ final class DataLossRemarksTest {
                 .allMatch(each -> each.contains(path) && !each.contains("private"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "probabilistic_sampler/sample-traces, '', traces, 1",
+        "probabilistic_sampler/mine, '', traces/a, 1",
+        "probabilistic_sampler/sample-traces, 'fail_closed: false', traces, 0",
+        "probabilistic_sampler/sample-traces, 'mode: equalizing', traces, 0",
+        "probabilistic_sampler/sample-traces, '', logs, 0",
+        "probabilistic_sampler, '', traces, 0"
+    })
+    void traceSamplerIsReportedOnlyInTheFormOfTheReleasedEntry(
+            String id, String setting, String pipeline, int count) {
+        String config =
+                """
+                processors: {%1$s: {sampling_percentage: 20, %2$s}}
+                service: {pipelines: {%3$s: {receivers: [otlp], processors: [%1$s], exporters: [debug]}}}
+                """
+                        .formatted(id, setting, pipeline);
+
+        assertThat(remarks(config, IssueCode.SAMPLER_DROPS_SAMPLED_SPANS)).hasSize(count);
+    }
+
     private static List<String> remarks(String config, IssueCode code) {
         Optional<String> version = Optional.of("0.164.0");
         List<Finding> found =

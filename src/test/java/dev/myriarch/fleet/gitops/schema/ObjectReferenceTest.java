@@ -69,6 +69,7 @@ final class ObjectReferenceTest {
                     "collector_rejects",
                     "collector_not_checked",
                     "collector_checked_nothing",
+                    "sampler_drops_sampled_spans",
                     "sampler_drops_logs",
                     "endpoint_has_signal_path",
                     "distribution_not_declared",
