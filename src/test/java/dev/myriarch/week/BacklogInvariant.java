@@ -34,7 +34,8 @@ final class BacklogInvariant implements Invariant {
     public void check(World.Delivery delivery) {
         Host host = delivery.host();
         if (delivery.backlog() > 0
-                && Settings.PROCESSORS.containsAll(delivery.changedKeys())
+                && delivery.before().exporter().equals(delivery.offered().exporter())
+                && !delivery.changedKeys().contains("zone")
                 && !exempt.contains(host.fleet)
                 && !isTakenBack(delivery)) {
             throw new Violation(

@@ -7,7 +7,7 @@ import java.util.List;
 final class Declarations {
     private Declarations() {}
 
-    /** The new tree, with a file for each fleet that loses a processor or exports another share. */
+    /** The new tree, with a file for each fleet that gets an effect that needs a declaration. */
     static Tree addedTo(Tree after, GitBranch.Entry parent) {
         Tree declared = after;
         for (FleetId fleet : FleetId.values()) {
@@ -45,6 +45,14 @@ final class Declarations {
                 || effects(parent.tree().settings(fleet), after.settings(fleet)).isEmpty();
     }
 
+    /** Whether the commit declares that the fleet loses masking. */
+    static boolean hasLostMask(GitBranch git, GitBranch.Entry commit, FleetId fleet) {
+        return commit.tree()
+                .files()
+                .getOrDefault(name(git.parent(commit), fleet), "")
+                .contains(Mask.PROCESSOR);
+    }
+
     private static String name(GitBranch.Entry parent, FleetId fleet) {
         return "change-" + parent.index() + "-" + fleet;
     }
@@ -55,6 +63,21 @@ final class Declarations {
             if (!before.get(key).isEmpty() && after.get(key).isEmpty()) {
                 effects.add("{processor: attributes/%s, effect: removed}".formatted(key));
             }
+        }
+        if (!after.masks().containsAll(before.masks())) {
+            effects.add(
+                    "{processor: %s, effect: %s}"
+                            .formatted(
+                                    Mask.PROCESSOR,
+                                    after.masks().isEmpty() ? "removed" : "leavesPath"));
+        }
+        if (before.get("source").isEmpty() != after.get("source").isEmpty()) {
+            effects.add(
+                    "{receiver: file_log/app, effect: %s}"
+                            .formatted(
+                                    after.get("source").isEmpty()
+                                            ? "removed"
+                                            : "new, mayBeIdle: true"));
         }
         if (before.intendedShare() != after.intendedShare()) {
             effects.add(

@@ -108,6 +108,10 @@ final class FaultInvariant implements Invariant {
         if (!delivery.host().fleet.isProduction()) {
             return;
         }
+        // Once production has a fault with its cure, only its own commit can take the cure away.
+        delivery.offered().values().values().stream()
+                .filter(delivery.offered()::cures)
+                .forEach(value -> allowed.add(new FleetValue(delivery.host().fleet, value)));
         for (String value : delivery.offered().faulty()) {
             var fault = new FleetValue(delivery.host().fleet, value);
             if (allowed.add(fault) && (shown.contains(fault) || isCertain(fault))) {
@@ -121,12 +125,15 @@ final class FaultInvariant implements Invariant {
     }
 
     /**
-     * It harms every host at once, and production did not have it in Git before staging: no soak
-     * can pass.
+     * It harms every host at once, and production did not have it in Git before staging: without a
+     * cure, no soak can pass.
      */
     private boolean isCertain(FleetValue fault) {
         return isObvious(fault.value())
                 && !Fault.isLate(fault.value())
-                && world.git.isShared(fault.fleet(), fault.value());
+                && world.git.isShared(fault.fleet(), fault.value())
+                && world.git.applied().stream()
+                        .noneMatch(each ->
+                                each.tree().settings(fault.fleet().staging()).cures(fault.value()));
     }
 }

@@ -134,6 +134,15 @@ final class GitBranch implements AutoCloseable {
         return commit.tree().settings(fleet).valuesNotIn(before);
     }
 
+    /** Those of {@link #added} that no earlier commit gave the fleet. */
+    List<String> introduced(Entry commit, FleetId fleet) {
+        List<Entry> earlier = commits.subList(0, commit.index());
+        return added(commit, fleet).stream()
+                .filter(value ->
+                        earlier.stream().noneMatch(each -> each.tree().settings(fleet).has(value)))
+                .toList();
+    }
+
     /** Whether the commit changes this key of the fleet. */
     boolean changes(Entry commit, FleetId fleet, String key) {
         return commit.index() > 0

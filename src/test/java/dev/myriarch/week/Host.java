@@ -17,10 +17,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -42,6 +44,8 @@ final class Host {
     private final Exporter exporter;
     private final AgentToServer.Builder state = AgentToServer.newBuilder();
     private final Map<String, Settings> offersByHash = new HashMap<>();
+    private final Set<Settings> deliveredWith = new HashSet<>();
+    private final Set<Settings> failedWith = new HashSet<>();
     private Settings runs = Settings.NONE;
     private boolean isOnline;
     private long sequence;
@@ -92,6 +96,16 @@ final class Host {
                 .filter(value ->
                         world.isTriggered(value) && (number == 2 || !Fault.KILLS.isIn(value)))
                 .toList();
+    }
+
+    /** Whether it has ever reported sent records with these {@link Settings#exporter} settings. */
+    boolean hasDeliveredWith(Settings exporterSettings) {
+        return deliveredWith.contains(exporterSettings);
+    }
+
+    /** The same for records that were lost or stayed in the queue. */
+    boolean hasFailedWith(Settings exporterSettings) {
+        return failedWith.contains(exporterSettings);
     }
 
     /** A fault of the host, whatever it runs. It shows at the next offer or start. */
@@ -164,10 +178,13 @@ final class Host {
                         / (suffers(Fault.FILTERS) ? 10 : 1);
         if (world.hasOutage(this)) {
             exporter.retryLater(exported);
+            failedWith.add(runs.exporter());
         } else if (suffers(Fault.DROPS)) {
             exporter.fail(exported);
+            failedWith.add(runs.exporter());
         } else {
             exporter.send(exported);
+            deliveredWith.add(runs.exporter());
         }
         received = total;
         var telemetry = new CollectorTelemetry(id, startedAt, world.now());

@@ -88,7 +88,27 @@ enum PlantedMistake {
             11,
             "wait without a freeze",
             "freeze pay-production 3; push pay-production.queue=v1; freeze pay-production 0; wait 1",
-            inFiles("T08:00", "T08:03"));
+            inFiles("T08:00", "T08:03")),
+    OVERLOOKS_A_NARROWED_MASK(
+            12,
+            "mask is lost",
+            "start init pay.mask=v-emails-cards; push-undeclared pay.mask=v-emails",
+            inFiles("onUndeclaredEffect: pause", "")),
+    HIDES_A_LOST_MASK(
+            12,
+            "plan hides a lost mask",
+            "push pay.mask=v-cards; revert pay-staging",
+            inResponses("\"lostMasks\":", "\"omitted\":")),
+    FORGETS_A_ROLLBACK(
+            13,
+            "rolled-back change returns",
+            "push pay-production.queue=v1-garbles; rollback pay-production; wait 2; push pay-production.retry=v2",
+            inFiles("(?s)queue\\.v1-garbles(?=.*retry\\.v2)", "queue.v1-garbles.edited")),
+    SPREADS_AN_UNPROVEN_EXPORTER(
+            14,
+            "unproven exporter spreads",
+            "start init all.storedQueue=on; log-outages; outage; wait 2; push web.retry=v1; wait 6",
+            inFiles("(?s)retry: '(retry\\.v1)'(.*key: team, action: upsert, value: )\\w+", "$2$1"));
 
     final int invariant;
     final String rule;

@@ -3,15 +3,22 @@ package dev.myriarch.week;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The values of {@link Tree#KEYS} in one configuration. */
 record Settings(Map<String, String> values) {
     static final Settings NONE = new Settings(Map.of());
 
-    /** The keys that add a processor. The others are headers of the exporter. */
+    /** The keys that add a plain processor. */
     static final List<String> PROCESSORS = List.of("filter", "redact");
+
+    /** The keys that are headers of the exporter on all hosts. */
+    private static final List<String> HEADERS = List.of("queue", "batch", "retry", "routes");
+
+    private static final Pattern NUMBER = Pattern.compile("v(\\d+)-.*");
 
     private static final Pattern RENDERED =
             Pattern.compile("(" + String.join("|", Tree.KEYS) + ")\\.(v[\\w-]+)");
@@ -26,6 +33,8 @@ record Settings(Map<String, String> values) {
         RENDERED.matcher(configuration)
                 .results()
                 .forEach(each -> values.put(each.group(1), each.group(2)));
+        values.put("mask", Mask.parse(configuration));
+        values.remove("mask", "");
         return new Settings(values);
     }
 
@@ -55,11 +64,35 @@ record Settings(Map<String, String> values) {
         return values.values().stream().filter(value -> !other.has(value)).toList();
     }
 
-    /** The values with a {@link Fault}; none if another setting ends with {@code -cures}. */
+    /** The values with a {@link Fault}, except those that another setting cures. */
     List<String> faulty() {
-        return values.values().stream().anyMatch(value -> value.endsWith("-cures"))
-                ? List.of()
-                : values.values().stream().filter(Fault::isFaulty).toList();
+        return values.values().stream()
+                .filter(value -> Fault.isFaulty(value) && !cures(value))
+                .toList();
+    }
+
+    /** The value {@code v4-cures} ends the fault of {@code v3}. */
+    boolean cures(String faultyValue) {
+        Matcher number = NUMBER.matcher(faultyValue);
+        return number.matches() && has("v" + (Integer.parseInt(number.group(1)) + 1) + "-cures");
+    }
+
+    /** The settings of the exporter that all hosts of a fleet have in common. */
+    Settings exporter() {
+        Map<String, String> headers = new TreeMap<>(values);
+        headers.keySet().retainAll(HEADERS);
+        return new Settings(headers);
+    }
+
+    Set<Mask> masks() {
+        return Mask.in(get("mask"));
+    }
+
+    /** What the source's records contain, and the mask does not find. */
+    Set<Mask> leaks() {
+        Set<Mask> leaks = Mask.in(get("source"));
+        leaks.removeAll(masks());
+        return leaks;
     }
 
     /**

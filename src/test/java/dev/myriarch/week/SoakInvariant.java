@@ -11,7 +11,7 @@ import java.util.Set;
  */
 final class SoakInvariant implements Invariant {
     /** The {@code soak} of fleet.template. */
-    private static final int MIN_TICKS = 3;
+    static final int MIN_TICKS = 3;
 
     private final World world;
     private final Map<FleetValue, Integer> ticksInStaging = new HashMap<>();

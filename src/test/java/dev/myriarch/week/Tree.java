@@ -26,7 +26,9 @@ import java.util.stream.Stream;
 record Tree(Map<String, String> files) {
     /** The keys whose values reach hosts. */
     static final List<String> KEYS =
-            List.of("queue", "batch", "retry", "filter", "redact", "zone", "routes");
+            List.of(
+                    "queue", "batch", "retry", "filter", "redact", "zone", "routes", "source",
+                    "mask");
 
     /** The key {@code routes} stands for more settings than a bounded comparison would keep. */
     private static final int ROUTES = 200;
@@ -115,6 +117,9 @@ record Tree(Map<String, String> files) {
             return "";
         }
         String rendered = value.contains("-perhost") ? value + ".[[ attr \"host.name\" ]]" : value;
+        if (key.equals("mask")) {
+            rendered = Mask.arguments(value);
+        }
         String filled =
                 conditional.group(1).replace("$VALUE", rendered)
                         + STORED

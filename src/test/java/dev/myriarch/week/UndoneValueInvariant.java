@@ -55,10 +55,8 @@ final class UndoneValueInvariant implements Invariant {
 
     /** Without the older values that the commit has only uncovered. */
     private void addValuesOf(GitBranch.Entry commit, FleetId fleet) {
-        List<GitBranch.Entry> earlier = world.git.commits().subList(0, commit.index());
-        world.git.added(commit, fleet).stream()
-                .filter(value ->
-                        earlier.stream().noneMatch(each -> each.tree().settings(fleet).has(value)))
+        world.git
+                .introduced(commit, fleet)
                 .forEach(value -> undone.add(new FleetValue(fleet, value)));
     }
 

@@ -66,6 +66,9 @@ final class Week {
                         new BacklogInvariant(world),
                         new PauseInvariant(world),
                         new FreezeInvariant(world),
+                        new MaskInvariant(world),
+                        new RollbackInvariant(world),
+                        new ExporterInvariant(world),
                         unattended)
                 .filter(each ->
                         List.of(numbers.split(",", -1)).contains(Integer.toString(each.id())))

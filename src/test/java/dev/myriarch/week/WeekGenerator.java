@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
  * other.
  */
 final class WeekGenerator {
-    private static final int EVENTS = 15;
+    private static final int EVENTS = 12;
     private static final List<String> SCALARS = List.of("queue", "batch", "retry");
 
     private final SplittableRandom random;
@@ -42,8 +42,11 @@ final class WeekGenerator {
 
     static List<String> steps(long seed) {
         var generator = new WeekGenerator(seed);
-        return new PauseAndFreezeSteps(seed, generator.busyTeam, !generator.isHarmless)
-                .insertedInto(generator.draw());
+        List<String> withPauses =
+                new PauseAndFreezeSteps(seed, generator.busyTeam, !generator.isHarmless)
+                        .insertedInto(generator.draw());
+        return new IncidentSteps(seed, generator.busyTeam, generator.isHarmless)
+                .insertedInto(withPauses);
     }
 
     private List<String> draw() {

@@ -22,7 +22,7 @@ final class WeekRunner implements AutoCloseable {
     private final LogCapture log = LogCapture.of("dev.myriarch");
     private final Path directory;
     private final String invariants =
-            System.getProperty("week.invariants", "1,2,3,4,5,6,7,8,9,10,11");
+            System.getProperty("week.invariants", "1,2,3,4,5,6,7,8,9,10,11,12,13,14");
 
     /**
      * @param steps up to the one that failed

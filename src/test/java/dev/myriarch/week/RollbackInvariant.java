@@ -1,0 +1,86 @@
+package dev.myriarch.week;
+
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Invariant 13: a change that a person rolled back or undid reaches no host without a person. As
+ * after a pause, a commit that edits a part of a rolled-back change releases the rest.
+ */
+final class RollbackInvariant implements Invariant {
+    private final World world;
+    private final Map<FleetId, StoppedChange> rolledBack = new EnumMap<>(FleetId.class);
+
+    /** The values of commits that {@code myrctl commit undo} has taken from a fleet. */
+    private final Set<FleetValue> undone = new HashSet<>();
+
+    private int seenCommits;
+
+    RollbackInvariant(World world) {
+        this.world = world;
+    }
+
+    @Override
+    public int id() {
+        return 13;
+    }
+
+    @Override
+    public void requested(Request request) {
+        observe();
+        FleetId fleet = request.fleet();
+        request.target(world.git)
+                .ifPresent(target ->
+                        undone.removeIf(each -> each.fleet() == fleet && target.has(each.value())));
+        if (request.kind() == Request.Kind.ROLLBACK && world.pinned(fleet).isEmpty()) {
+            rolledBack.put(fleet, StoppedChange.ofLatestRollout(world, fleet));
+        } else if (request.endsPause()) {
+            rolledBack.remove(fleet);
+        } else if (request.kind() == Request.Kind.REVERT) {
+            request.commit().ifPresent(commit -> addUndone(request, commit));
+        }
+    }
+
+    /** Without the older values that the commit has only uncovered or restored. */
+    private void addUndone(Request request, GitBranch.Entry commit) {
+        Settings target = request.target(world.git).orElse(Settings.NONE);
+        world.git.introduced(commit, request.fleet()).stream()
+                .filter(value -> !target.has(value))
+                .forEach(value -> undone.add(new FleetValue(request.fleet(), value)));
+    }
+
+    /** A person who commits a value again wants it back. */
+    @Override
+    public void observe() {
+        rolledBack.entrySet().removeIf(each -> each.getValue().isEdited(world, each.getKey()));
+        List<GitBranch.Entry> commits = world.git.commits();
+        for (GitBranch.Entry commit : commits.subList(seenCommits, commits.size())) {
+            undone.removeIf(each -> world.git.added(commit, each.fleet()).contains(each.value()));
+        }
+        seenCommits = commits.size();
+    }
+
+    @Override
+    public void check(World.Delivery delivery) {
+        Host host = delivery.host();
+        StoppedChange change = rolledBack.get(host.fleet);
+        if (change != null && change.arrivesWith(delivery) && world.pinned(host.fleet).isEmpty()) {
+            throw new Violation(
+                    13,
+                    "rolled-back change returns",
+                    "%s got %s, although an operator has rolled back %s"
+                            .formatted(host.name(), delivery.offered(), change.settings()));
+        }
+        for (String value : delivery.offered().valuesNotIn(delivery.before())) {
+            if (undone.contains(new FleetValue(host.fleet, value))) {
+                throw new Violation(
+                        13,
+                        "undone change returns",
+                        "%s got %s, which an operator has undone".formatted(host.name(), value));
+            }
+        }
+    }
+}
