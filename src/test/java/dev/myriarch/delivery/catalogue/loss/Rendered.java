@@ -1,0 +1,106 @@
+package dev.myriarch.delivery.catalogue.loss;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.fleet.blueprint.entry.Catalogue;
+import dev.myriarch.fleet.blueprint.entry.CatalogueEntry;
+import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.yaml.YamlLimits;
+import dev.myriarch.lib.yaml.YamlReader;
+import dev.myriarch.myrctl.CommandRun;
+import dev.myriarch.testing.SupervisorFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What {@code myrctl render} prints for a plan, after {@code init} and each group of {@code add}.
+ *
+ * @param reference without samplers, routes and counter
+ * @param gateway without routes and counter
+ */
+record Rendered(Value reference, Value gateway, Value agent) {
+    private static final String BLUEPRINT = "gitops/blueprints/linux-host.yaml";
+
+    /** A user's own processor, whose result shows how often the agent ran it on a record. */
+    private static final String OWN_PROCESSOR =
+            """
+                processors:
+                  transform/own:
+                    log_statements:
+                      - set(log.attributes["runs"], Concat([log.attributes["runs"], "+"], "")) where "${env:TIER}" == "agent"
+            """;
+
+    /** The processing entries that cannot be steps. */
+    private static final List<String> FRAGMENTS = List.of("persistent-queue", "remove-secrets");
+
+    static Rendered of(Plan plan, Path directory) throws IOException {
+        myrctl(Files.createDirectories(directory), List.of("init"));
+        if (plan.style() != Plan.Style.RELEASED) {
+            Path file = directory.resolve(BLUEPRINT);
+            String text = Files.readString(file);
+            text = SupervisorFile.replace(text, "\n    processors:\n", "\n" + OWN_PROCESSOR);
+            text =
+                    SupervisorFile.replace(
+                            text, "[resource/host]", "[resource/host, transform/own]");
+            Files.writeString(file, text);
+        }
+        Value reference = addAndRender(plan, plan.entries(), directory);
+        Path blueprint = directory.resolve(BLUEPRINT);
+        String unsampled = Files.readString(blueprint);
+        boolean renames =
+                plan.trials().stream().anyMatch(each -> each.gateway() == Plan.Gateway.OTHER_NAMES);
+        List<String> samplers =
+                plan.samplers().stream()
+                        .map(line -> renames ? line + " --name=second-" + Entries.name(line) : line)
+                        .toList();
+        Value gateway = addAndRender(plan, samplers, directory);
+        Files.writeString(blueprint, unsampled);
+        List<String> others =
+                Stream.concat(plan.samplers().stream(), plan.branches().stream()).toList();
+        return new Rendered(reference, gateway, addAndRender(plan, others, directory));
+    }
+
+    private static Value addAndRender(Plan plan, List<String> lines, Path directory)
+            throws IOException {
+        lines.forEach(line -> myrctl(directory, add(line, plan.style())));
+        if (plan.style() == Plan.Style.RELEASED) {
+            removeProtection(directory.resolve(BLUEPRINT));
+        }
+        String text = myrctl(directory, List.of("render", "--sample", "linux"));
+        if (plan.style() == Plan.Style.RELEASED) {
+            assertThat(text).doesNotContain("nop");
+        }
+        return YamlReader.read(text, YamlLimits.defaults()).getFirst().toValue();
+    }
+
+    /** Up to 0.6.0, init and add wrote no exporter nop for a source. */
+    private static void removeProtection(Path blueprint) throws IOException {
+        Files.writeString(blueprint, Files.readString(blueprint).replaceAll("(?m)^ +nop/.*\n", ""));
+    }
+
+    private static List<String> add(String line, Plan.Style style) {
+        List<String> words = List.of(line.split(" "));
+        CatalogueEntry entry = Catalogue.bundled().entry(words.getFirst());
+        List<String> arguments = new ArrayList<>(List.of("add"));
+        if (style == Plan.Style.STEPS
+                && entry.category() == CatalogueEntry.Category.PROCESSING
+                && !FRAGMENTS.contains(entry.name())) {
+            arguments.add("step");
+        }
+        arguments.addAll(List.of(entry.name(), "--blueprint=linux-host"));
+        words.stream()
+                .skip(1)
+                .forEach(word -> arguments.add(word.startsWith("--") ? word : "--param=" + word));
+        return arguments;
+    }
+
+    private static String myrctl(Path directory, List<String> arguments) {
+        CommandRun run = CommandRun.in(directory, arguments.toArray(String[]::new));
+        assertThat(run.exitCode()).as("%s: %s", arguments, run.transcript()).isZero();
+        return run.out();
+    }
+}
