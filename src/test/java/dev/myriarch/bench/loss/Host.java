@@ -1,5 +1,6 @@
 package dev.myriarch.bench.loss;
 
+import dev.myriarch.delivery.temporary.TemporaryConfig;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,6 +122,31 @@ final class Host implements AutoCloseable {
         lab.repository().writeFleet(name, settings);
     }
 
+    /** Until the collector runs with a tap of the pipeline with the file. */
+    void startTap(Duration duration) {
+        ApiClient api = lab.server().api();
+        String agent =
+                ApiClient.text(api.get("/agents?kind=collector&fleet=" + name), "items.0.id");
+        String request =
+                """
+                {"kind": "tap", "pipeline": "logs", "oneIn": 100, "duration": "%ds"}
+                """
+                        .formatted(duration.toSeconds());
+        // The server rejects a tap while a rollout verifies the host.
+        await(
+                "the server accepts a tap",
+                () -> api.post("/agents/" + agent + "/temporary-changes", request) / 100 == 2);
+        awaitConfiguration(TemporaryConfig.PATH);
+        awaitAcknowledgement();
+    }
+
+    /** Until the supervisor's configuration has no tap any more. */
+    void awaitEndOfTap() {
+        awaitConfiguration(
+                "the tap is removed",
+                file -> file.contains("pipelines") && !file.contains(TemporaryConfig.PATH));
+    }
+
     void killCollector() {
         supervisor().killCollector();
     }
@@ -132,15 +159,19 @@ final class Host implements AutoCloseable {
 
     /** Until the supervisor has written a configuration with this text for its collector. */
     void awaitConfiguration(String text) {
+        awaitConfiguration("the configuration has " + text, file -> file.contains(text));
+    }
+
+    private void awaitConfiguration(String what, Predicate<String> condition) {
         Await.present(
-                "the configuration has " + text,
+                what,
                 LIMIT,
                 () ->
                         Await.attempt(() ->
                                         Files.readString(
                                                 directory.resolve("storage/effective.yaml")))
                                 .get()
-                                .filter(file -> file.contains(text)));
+                                .filter(condition));
     }
 
     void awaitInSync() {

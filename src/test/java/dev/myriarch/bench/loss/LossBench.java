@@ -136,7 +136,8 @@ public final class LossBench {
             host.awaitAcknowledgement();
             Thread.sleep(Duration.ofSeconds(5));
             host.traffic.close();
-            drain(host.traffic);
+            int percent = scenario.blueprint().percent();
+            drain(host.traffic, percent);
             Records.Tally file = host.traffic.file.tally();
             Records.Tally otlp = host.traffic.otlp.tally();
             print(
@@ -148,7 +149,15 @@ public final class LossBench {
                             otlp.owed(),
                             otlp.lost(),
                             otlp.duplicated()));
-            return file.lost() + otlp.lost() == 0;
+            if (percent < 100) {
+                print(
+                        "%-30s kept %.1f %% of the lines, and samples %d %%%n"
+                                .formatted(
+                                        scenario.name(),
+                                        100.0 * (file.owed() - file.lost()) / file.owed(),
+                                        percent));
+            }
+            return file.hasKept(percent) && otlp.lost() == 0;
         } catch (AssertionError failure) {
             print("%-30s did not finish: %s%n".formatted(scenario.name(), failure.getMessage()));
             return false;
@@ -156,7 +165,7 @@ public final class LossBench {
     }
 
     /** Until nothing has arrived for a while: briefly if only duplicates can still come. */
-    private static void drain(Traffic traffic) throws InterruptedException {
+    private static void drain(Traffic traffic, int percent) throws InterruptedException {
         List<Records.Tally> last = List.of();
         int quiet = 0;
         do {
@@ -164,7 +173,10 @@ public final class LossBench {
             List<Records.Tally> now = List.of(traffic.file.tally(), traffic.otlp.tally());
             quiet = now.equals(last) ? quiet + 1 : 0;
             last = now;
-        } while (quiet < (last.stream().anyMatch(each -> each.lost() > 0) ? QUIET_SECONDS : 5));
+        } while (quiet
+                < (last.getFirst().hasKept(percent) && last.getLast().lost() == 0
+                        ? 5
+                        : QUIET_SECONDS));
     }
 
     /** In one write, so that the rows of two threads do not mix. */

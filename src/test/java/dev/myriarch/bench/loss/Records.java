@@ -14,7 +14,14 @@ final class Records {
     private int duplicated;
 
     /** {@code owed} counts what was written to the file or acknowledged. */
-    record Tally(int owed, int lost, int duplicated) {}
+    record Tally(int owed, int lost, int duplicated) {
+        /** Within five standard deviations, which for 100 % means that none is lost. */
+        boolean hasKept(int percent) {
+            double share = percent / 100.0;
+            return Math.abs(owed - lost - share * owed)
+                    <= 5 * Math.sqrt(owed * share * (1 - share));
+        }
+    }
 
     record Numbered(int number, String text) {}
 

@@ -19,4 +19,13 @@ class RecordsTest {
 
         assertThat(records.tally()).isEqualTo(new Records.Tally(4, 2, 1));
     }
+
+    @Test
+    void onlyASamplerMayDeviateFromItsShare() {
+        assertThat(new Records.Tally(10_000, 0, 7).hasKept(100)).isTrue();
+        assertThat(new Records.Tally(10_000, 1, 0).hasKept(100)).isFalse();
+        assertThat(new Records.Tally(10_000, 5_200, 0).hasKept(50)).isTrue();
+        assertThat(new Records.Tally(10_000, 5_300, 0).hasKept(50)).isFalse();
+        assertThat(new Records.Tally(10_000, 4_700, 0).hasKept(50)).isFalse();
+    }
 }

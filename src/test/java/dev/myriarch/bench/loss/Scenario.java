@@ -22,6 +22,8 @@ record Scenario(String name, Blueprint blueprint, boolean hasUpdater, Steps step
     /** How long a fault lasts before and after the event that it accompanies. */
     private static final Duration FAULT = Duration.ofSeconds(20);
 
+    private static final Duration FULL_QUEUE = Duration.ofMinutes(1);
+
     private static final String REFUSING = "Refusing data";
     private static final int KILLS = 6;
 
@@ -39,7 +41,14 @@ record Scenario(String name, Blueprint blueprint, boolean hasUpdater, Steps step
                     of("long-lines", Scenario::writeLongLines),
                     new Scenario("version-update", Blueprint.GENERATED, true, Scenario::update),
                     of("kill-9", Scenario::kill),
-                    of("kill-9-during-outage", duringOutage(Scenario::kill)));
+                    of("kill-9-during-outage", duringOutage(Scenario::kill)),
+                    new Scenario(
+                            "tap-during-full-queue", Blueprint.SMALL_QUEUE, false, Scenario::tap),
+                    new Scenario(
+                            "sampler-during-full-queue",
+                            Blueprint.SAMPLED,
+                            false,
+                            Scenario::fillQueue));
 
     @FunctionalInterface
     interface Steps {
@@ -58,6 +67,26 @@ record Scenario(String name, Blueprint blueprint, boolean hasUpdater, Steps step
             Thread.sleep(FAULT);
             host.gateway.setDown(false);
         };
+    }
+
+    /** The tap expires while the queue is full, and the server removes it after the backlog. */
+    private static void tap(Host host) throws InterruptedException {
+        host.startTap(FULL_QUEUE);
+        fillQueue(host);
+        host.awaitEndOfTap();
+    }
+
+    /** The outage lasts until the collector has reported a full queue, and a minute longer. */
+    private static void fillQueue(Host host) throws InterruptedException {
+        host.gateway.setDown(true);
+        for (int padding : List.of(50_000, 5_000, 500)) {
+            while (host.traffic.send(20, padding)) {
+                // The next size takes the room that remains.
+            }
+        }
+        host.awaitLog("queue is full");
+        Thread.sleep(FULL_QUEUE);
+        host.gateway.setDown(false);
     }
 
     private static void change(Host host) {

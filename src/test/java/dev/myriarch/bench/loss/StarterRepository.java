@@ -38,16 +38,41 @@ record StarterRepository(Path gitops, String fleet) {
                 memory_limiter: {limit_mib: %d}
             """;
 
+    /** Its queue is full after a few large requests. */
+    private static final String SMALL_QUEUE =
+            """
+            extends: ports
+            config:
+              exporters:
+                otlp_grpc: {sending_queue: {queue_size: 8388608}}
+            """;
+
+    /** With fast retries, one minute of a full queue has as many of them as four hours. */
+    private static final String SAMPLED =
+            """
+            extends: small-queue
+            config:
+              receivers:
+                file_log/log-files: {retry_on_failure: {initial_interval: 100ms, max_interval: 125ms}}
+            """;
+
     /** The blueprints that a fleet can have. */
     enum Blueprint {
         GENERATED("ports"),
         SMALL_MEMORY_LIMIT("small-memory-limit"),
-        EXCEEDED_MEMORY_LIMIT("exceeded-memory-limit");
+        EXCEEDED_MEMORY_LIMIT("exceeded-memory-limit"),
+        SMALL_QUEUE("small-queue"),
+        SAMPLED("sampled");
 
         private final String name;
 
         Blueprint(String name) {
             this.name = name;
+        }
+
+        /** The share of the file's lines that it keeps. */
+        int percent() {
+            return this == SAMPLED ? 50 : 100;
         }
     }
 
@@ -78,6 +103,15 @@ record StarterRepository(Path gitops, String fleet) {
         blueprint(gitops, Blueprint.GENERATED, PORTS);
         blueprint(gitops, Blueprint.SMALL_MEMORY_LIMIT, LIMITED.formatted(100));
         blueprint(gitops, Blueprint.EXCEEDED_MEMORY_LIMIT, LIMITED.formatted(1));
+        blueprint(gitops, Blueprint.SMALL_QUEUE, SMALL_QUEUE);
+        blueprint(gitops, Blueprint.SAMPLED, SAMPLED);
+        myrctl(
+                directory,
+                "add",
+                "sample-logs",
+                "--blueprint=sampled",
+                "--param=source=log-files",
+                "--param=percent=" + Blueprint.SAMPLED.percent());
         Path file = gitops.resolve("fleets/linux-hosts.yaml");
         String fleet = Files.readString(file);
         Files.writeString(
@@ -110,6 +144,7 @@ record StarterRepository(Path gitops, String fleet) {
                         "gateway.example.com:4317",
                         "127.0.0.1:%d\n    memoryLimitPercent: %d"
                                 .formatted(settings.gatewayPort(), settings.memoryLimitPercent()));
+        text += "  temporaryChanges: {tap: true}\n";
         text +=
                 settings.version()
                         .map(
