@@ -350,6 +350,26 @@ public enum IssueCode {
                 - use: sample-traces@1
             """,
             "Run myrctl fix, and roll out gateways before their agents. Replace an edited fragment or your own sampler with myrctl add step sample-traces."),
+    TAIL_SAMPLING_ON_REPLICAS(
+            Weight.INFO,
+            "A tail_sampling processor follows a receiver that spreads its senders over replicas with max_connection_age. Each replica decides on a part of a trace, so a trace with an error loses its other spans. Replicas without that setting are not detected.",
+            """
+            pipelines:
+              traces:
+                receivers: [otlp]   # has keepalive.server_parameters.max_connection_age
+                processors: [tail_sampling]
+            """,
+            "Run one replica, or let the senders route by trace ID with the load_balancing exporter; then remove max_connection_age. Or use the step sample-traces, which works on any number of replicas."),
+    DELTA_TO_REMOTE_WRITE(
+            Weight.INFO,
+            "A prometheus_remote_write exporter gets delta metrics from count, cumulative_to_delta or span_metrics, and drops them. Deltas from applications, and those that pass a processor such as transform or filter, are not detected.",
+            """
+            pipelines:
+              metrics:
+                receivers: [count]
+                exporters: [prometheus_remote_write]
+            """,
+            "Add the processor deltatocumulative to the pipeline. The entry count-logs includes it."),
     SAMPLER_DROPS_LOGS(
             Weight.INFO,
             "A probabilistic_sampler gets log records without a trace ID, and drops all of them whatever its percentage.",

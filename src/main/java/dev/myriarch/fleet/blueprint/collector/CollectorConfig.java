@@ -69,6 +69,8 @@ public final class CollectorConfig {
         check.findings.addAll(LogSamplerCheck.check(tree));
         check.findings.addAll(RetryCheck.check(tree));
         check.findings.addAll(TraceSamplerCheck.check(tree));
+        check.findings.addAll(TailSamplingCheck.check(tree));
+        check.findings.addAll(DeltaMetricsCheck.check(tree));
         check.findings.addAll(SignalPathCheck.check(tree));
         check.findings.addAll(FileExcludeCheck.check(tree));
         check.checkReferences(tree);

@@ -99,6 +99,58 @@ final class DataLossRemarksTest {
         assertThat(remarks(config, IssueCode.SAMPLER_DROPS_SAMPLED_SPANS)).hasSize(count);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "count, batch, '', 1",
+        "count, '', deltatocumulative, 0",
+        "count, transform, '', 0",
+        "span_metrics, '', '', 0",
+        "span_metrics/delta, '', batch, 1",
+        "otlp, cumulative_to_delta, '', 1",
+        "otlp, 'cumulative_to_delta, delta_to_cumulative', '', 0",
+        "otlp, '', '', 0"
+    })
+    void remoteWriteIsReportedOnlyWhenDeltasReachIt(
+            String source, String first, String second, int count) {
+        String config =
+                """
+                processors: {cumulative_to_delta: {}}
+                connectors:
+                  count: {}
+                  span_metrics: {}
+                  span_metrics/delta: {aggregation_temporality: AGGREGATION_TEMPORALITY_DELTA}
+                exporters: {prometheusremotewrite: {}}
+                service:
+                  pipelines:
+                    metrics: {receivers: [%s], processors: [%s], exporters: [forward]}
+                    metrics/next: {receivers: [forward], processors: [%s], exporters: [prometheusremotewrite]}
+                    metrics/other: {receivers: [count], exporters: [debug]}
+                """
+                        .formatted(source, first, second);
+
+        assertThat(remarks(config, IssueCode.DELTA_TO_REMOTE_WRITE)).hasSize(count);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10s, otlp, 1", "0s, otlp, 0", "10s, otlp/routed, 0"})
+    void tailSamplingIsReportedOnlyBehindAReceiverThatSpreadsItsSenders(
+            String age, String receiver, int count) {
+        String config =
+                """
+                receivers:
+                  otlp: {protocols: {grpc: {keepalive: {server_parameters: {max_connection_age: %s}}}}}
+                  otlp/routed: {protocols: {grpc: {}}}
+                processors: {tail_sampling: {}}
+                service:
+                  pipelines:
+                    traces/in: {receivers: [otlp], exporters: [load_balancing]}
+                    traces: {receivers: [%s], processors: [tail_sampling], exporters: [debug]}
+                """
+                        .formatted(age, receiver);
+
+        assertThat(remarks(config, IssueCode.TAIL_SAMPLING_ON_REPLICAS)).hasSize(count);
+    }
+
     private static List<String> remarks(String config, IssueCode code) {
         Optional<String> version = Optional.of("0.164.0");
         List<Finding> found =

@@ -70,6 +70,8 @@ final class ObjectReferenceTest {
                     "collector_not_checked",
                     "collector_checked_nothing",
                     "sampler_drops_sampled_spans",
+                    "tail_sampling_on_replicas",
+                    "delta_to_remote_write",
                     "sampler_drops_logs",
                     "endpoint_has_signal_path",
                     "distribution_not_declared",
