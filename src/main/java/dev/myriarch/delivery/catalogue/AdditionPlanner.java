@@ -363,7 +363,7 @@ public final class AdditionPlanner {
         String named = masking.expand(request.name().expand(template));
         String config = step.map(each -> each.expand(named)).orElse(named);
         if (request.entry().name().equals(CountTemplate.ENTRY)) {
-            config = CountTemplate.expand(config, values);
+            config = CountTemplate.expand(config, values, hasQueueBatch());
         }
         List<Optional<String>> versions =
                 affectedSamples().stream().map(SampleAgent::collectorVersion).toList();
@@ -383,6 +383,20 @@ public final class AdditionPlanner {
             }
         }
         return config;
+    }
+
+    /**
+     * The choice is made when the entry is added, and not for each agent: a configuration that
+     * followed the collector's version would not start after the rollback of an upgrade.
+     */
+    private boolean hasQueueBatch() {
+        ComponentAliases.Alias queueBatch =
+                ComponentAliases.byOldName(ComponentKind.PROCESSOR, "queuebatch").orElseThrow();
+        List<SampleAgent> samples = affectedSamples();
+        return !samples.isEmpty()
+                && samples.stream()
+                        .allMatch(each ->
+                                queueBatch.isKnownTo(each.components(), each.collectorVersion()));
     }
 
     /**

@@ -23,7 +23,7 @@ public record IsolationRules(Set<String> allowed) {
     /** Without underscores, which upstream is adding to the names. */
     private static final Set<String> SELF_CONTAINED =
             Set.of(
-                    ("attributes batch cumulativetodelta deltatocumulative deltatorate filter groupbyattrs groupbytrace interval"
+                    ("attributes batch queuebatch cumulativetodelta deltatocumulative deltatorate filter groupbyattrs groupbytrace interval"
                                     + " logdedup memorylimiter metricsgeneration metricstarttime metricstransform probabilisticsampler"
                                     + " redaction resource span spanpruning tailsampling transform unroll"
                                     + " count exceptions failover forward metricsaslogs otlpjson roundrobin routing servicegraph"

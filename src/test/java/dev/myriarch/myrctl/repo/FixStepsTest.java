@@ -72,6 +72,28 @@ final class FixStepsTest {
         assertThat(folder.resolve("blueprint.yaml")).content().contains("sample-traces@1");
     }
 
+    @Test
+    void counterGetsTheSuccessorOfBatchOnlyWhenTheSampleAgentsHaveIt() throws IOException {
+        CommandRun.in(folder, "init");
+        CommandRun.in(folder, "add", "count-logs", "--blueprint=linux-host", "--param=metric=n");
+        assertThat(CommandRun.in(folder, "fix").out()).endsWith("nothing to change\n");
+        Path sample = folder.resolve("gitops/samples/agents/linux.yaml");
+        Files.writeString(
+                sample,
+                Files.readString(sample)
+                        .replaceFirst("collectorVersion: .*", "collectorVersion: 0.165.0"));
+        assertThat(CommandRun.in(folder, "render", "--sample=linux").out())
+                .contains(" batch/count-logs");
+
+        assertThat(CommandRun.in(folder, "fix").out()).contains("updated fragment count-logs");
+
+        assertThat(CommandRun.in(folder, "render", "--sample=linux").out())
+                .contains(" queue_batch/count-logs", "flush_timeout: 10s", "queue_size: 200000")
+                .doesNotContain(" batch/count-logs");
+        assertThat(CommandRun.in(folder, "validate", "--strict").exitCode()).isZero();
+        assertThat(CommandRun.in(folder, "fix").out()).doesNotContain("fragment");
+    }
+
     private void write(boolean selfTelemetry) throws IOException {
         CommandRun.object(folder, "blueprint.yaml", "Blueprint", "b", BLUEPRINT);
         CommandRun.object(

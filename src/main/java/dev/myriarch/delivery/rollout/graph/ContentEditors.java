@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /** Finds the components with which a change can alter what records contain. Pure. */
 final class ContentEditors {
-    private static final Set<String> NEUTRAL = Set.of("batch", "memory_limiter", "forward");
+    private static final Set<String> NEUTRAL =
+            Set.of("batch", "queue_batch", "memory_limiter", "forward");
 
     private ContentEditors() {}
 

@@ -14,12 +14,22 @@ import java.util.stream.Stream;
 public final class CountTemplate {
     public static final String ENTRY = "count-logs";
 
+    private static final String QUEUE_BATCH_TIMEOUT =
+            """
+            # Waiting records count against the queue. The default of 10 requests would block the logs.
+                sizer: items
+                queue_size: 200000
+                batch:
+                  flush_timeout\
+            """;
+
     private CountTemplate() {}
 
     /**
+     * @param hasQueueBatch whether all collectors have the successor of the batch processor
      * @throws MyriarchException if a field's name does not suit a label
      */
-    public static String expand(String config, Map<String, Value> values) {
+    public static String expand(String config, Map<String, Value> values, boolean hasQueueBatch) {
         List<String> labels =
                 values.getOrDefault("labels", Value.ofNull()).textsOrEmpty().stream()
                         .distinct()
@@ -31,6 +41,8 @@ public final class CountTemplate {
         return config.replace(
                         "<metric>", FlowYaml.flowElement(ParameterValues.text(values, "metric")))
                 .replace("<labels>", attributes)
+                .replace("<batch>", hasQueueBatch ? "queue_batch" : "batch")
+                .replace("<timeout>", hasQueueBatch ? QUEUE_BATCH_TIMEOUT : "timeout")
                 .lines()
                 .flatMap(line ->
                         line.contains("<label>")

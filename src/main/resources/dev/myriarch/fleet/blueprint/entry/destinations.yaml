@@ -414,7 +414,7 @@ config: |
         queue_size: "[[ mul .params.queueMiB 1048576 ]]"
         batch: {sizer: bytes, flush_timeout: "[[ .params.interval ]]", min_size: 3000000, max_size: 4000000}
 ---
-# CountTemplate replaces <metric> and <labels>, and repeats a line for each <label> and each location
+# CountTemplate replaces <metric>, <labels>, <batch> and <timeout>, and repeats a line for each <label> and each location
 # of its <field>. The logs pass the processors named *.logs.export, in this order, to the first connector.
 name: count-logs
 title: Count logs into a metric
@@ -451,8 +451,8 @@ config: |
             # Points get the time of counting. With the records' times, late ones would be dropped.
             - set(log.time_unix_nano, 0)
     # Also discards errors, so that a full queue for metrics does not stop or repeat the logs.
-    batch/<name>.logs.export:
-      timeout: "[[ .params.interval ]]"
+    <batch>/<name>.logs.export:
+      <timeout>: "[[ .params.interval ]]"
     # Merges equal resources, so that a series has one point for each batch.
     groupbyattrs/<name>.logs.export: {}
     # A conversion to deltas drops a first point that starts at its own time.
