@@ -73,6 +73,7 @@ final class ObjectReferenceTest {
                     "tail_sampling_on_replicas",
                     "delta_to_remote_write",
                     "sampler_drops_logs",
+                    "retry_repeats_processor",
                     "endpoint_has_signal_path",
                     "distribution_not_declared",
                     "unchecked_settings");
