@@ -158,21 +158,7 @@ final class PossibleFixes {
                         isRendered
                                 || !steps.get(fix).own().isOnlyForLaterAgents()
                                 || !steps.get(fix).isSharedWith(upstream))
-                .filter(fix -> !required(failed, fix).isEmpty() && !isPerHostEdit(failed, fix));
-    }
-
-    /**
-     * Whether the fix replaces a failed value in both fleets, upstream at a path that the fleet
-     * lacks. The path of a list item with a host's name is like that, and no commit can copy it.
-     */
-    private boolean isPerHostEdit(int failed, int fix) {
-        FleetChange failure = steps.get(failed).own();
-        FleetChange edit = steps.get(fix).own();
-        Set<Long> paths = new HashSet<>(change(failed).paths());
-        paths.retainAll(upstreamOnly(fix));
-        paths.removeAll(failure.paths());
-        paths.removeAll(edit.paths());
-        return !paths.isEmpty() && edit.replacesPartOf(failure);
+                .filter(fix -> !required(failed, fix).isEmpty());
     }
 
     /** The paths of a possible fix that the fleet needs. A failed path has its own hold. */

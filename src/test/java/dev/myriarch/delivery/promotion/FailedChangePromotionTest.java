@@ -276,7 +276,7 @@ final class FailedChangePromotionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"plain", "added", "perHost", "inList", "underKey"})
+    @CsvSource({"plain", "added", "perHost", "underKey"})
     void aSharedFixOfTheFailedSettingIsPromoted(String parameter) {
         var fleets = new RenderedPromotion(1, 2);
         fleets.shared.put("other", "second");
@@ -287,6 +287,24 @@ final class FailedChangePromotionTest {
         fleets.clear(Mark.How.PASSED);
 
         assertThat(fleets.minutes(LONG)).isEqualTo(fleets.head());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"inList,true", "inList,false", "underKey,true"})
+    void aSharedEditOfAFailedValueWithTheHostsNameNeedsAnOperator(
+            String parameter, boolean hasFixOfStaging) {
+        run.shared.put("plain", "second");
+        run.commit(run.shared, parameter, "bad");
+        run.fail();
+        if (hasFixOfStaging) {
+            run.staging.put("other", "fix");
+        }
+        run.commit(run.shared, parameter, "edited");
+        run.clear(Mark.How.PASSED);
+
+        assertThat(run.minutes(LONG)).isZero();
+        assertThat(run.stage(2).state()).isEqualTo(Stage.State.HELD);
+        assertThat(run.promoted("2").base().revision()).isEqualTo("2");
     }
 
     @ParameterizedTest
