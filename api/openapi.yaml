@@ -6511,6 +6511,11 @@ components:
           type: array
           description: At most one for each upstream fleet
           items: {$ref: "#/components/schemas/PromotionWait"}
+        awaitedMask:
+          type: string
+          description: >-
+            A later revision that adds or alters masking. This one contains an added or edited receiver, and is promoted only
+            together with it; `waits` are then those of the revision that has both
         expectedAt: {type: string, format: date-time, description: When it will be promoted if the upstream fleets stay clean}
         promotedAt: {type: string, format: date-time}
         skippedBy: {type: string, description: The operator who ended its wait}

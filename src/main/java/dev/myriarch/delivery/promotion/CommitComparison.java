@@ -92,9 +92,21 @@ public final class CommitComparison {
         return new CommitRules.Commit(
                 revision,
                 own.retaining(retained(own, next)).withPartial(partial(own, upstreams)),
+                masking(own, next),
                 stored,
                 separate,
                 sameAs);
+    }
+
+    private MaskOrder.Facts masking(FleetChange own, FleetSource next) {
+        if (!own.changesConfiguration() || own.isOnlyForLaterAgents()) {
+            return MaskOrder.Facts.NONE;
+        }
+        return source(promotion.steps().getLast())
+                .map(before ->
+                        MaskOrder.Facts.of(
+                                comparison.renderedChanges(promotion.fleet(), before, next)))
+                .orElse(MaskOrder.Facts.UNKNOWN);
     }
 
     /** Without the paths that are as partial upstream. */

@@ -33,6 +33,7 @@ public final class CommitRules {
     public record Commit(
             PromotedRevision source,
             FleetChange own,
+            MaskOrder.Facts masking,
             Map<String, FleetChange> upstreams,
             Set<String> separate,
             Optional<Long> sameAs) {}
@@ -46,6 +47,7 @@ public final class CommitRules {
                         source,
                         now,
                         FleetChange.NONE,
+                        MaskOrder.Facts.NONE,
                         Map.of(),
                         Set.of(),
                         PromotionStep.Progress.NEW);
@@ -85,6 +87,7 @@ public final class CommitRules {
                         source,
                         now,
                         FleetChange.UNKNOWN,
+                        MaskOrder.Facts.UNKNOWN,
                         Map.of(),
                         Set.of(),
                         PromotionStep.Progress.NEW);
@@ -230,6 +233,9 @@ public final class CommitRules {
                         commit.source(),
                         now,
                         commit.own(),
+                        // A revert replaces the steps since the reverted one, which therefore go
+                        // with it.
+                        mayWait ? commit.masking().addedTo(promotion) : MaskOrder.Facts.NONE,
                         soaks,
                         mayWait ? commit.upstreams().keySet() : Set.of(),
                         PromotionStep.Progress.NEW));

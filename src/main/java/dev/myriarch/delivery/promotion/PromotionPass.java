@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -16,6 +17,7 @@ public final class PromotionPass {
     private final OwnValues own;
     private final Map<String, Requirements> requirements = new TreeMap<>();
     private final List<Verdict> verdicts = new ArrayList<>();
+    private final List<Optional<MaskOrder.Hold>> maskHolds;
 
     /**
      * @param isReplaced it can only be promoted as a part of a later step
@@ -25,6 +27,7 @@ public final class PromotionPass {
     public PromotionPass(Promotion promotion) {
         this.promotion = promotion;
         own = new OwnValues(promotion.steps());
+        maskHolds = MaskOrder.holds(promotion);
         Map<String, UpstreamBlockers> blockers = new TreeMap<>();
         for (String upstream : promotion.after().fleets()) {
             requirements.put(upstream, new Requirements(promotion, upstream, own));
@@ -60,6 +63,16 @@ public final class PromotionPass {
 
     /** Whether nothing in this pending step waits. */
     boolean isReady(int index) {
+        return hasSoaked(index) && maskHold(index).isEmpty();
+    }
+
+    /** Present if the step can only be promoted together with a later mask. */
+    Optional<MaskOrder.Hold> maskHold(int index) {
+        return maskHolds.get(index);
+    }
+
+    /** Whether this pending step waits for nothing, or only for a later mask. */
+    boolean hasSoaked(int index) {
         return !verdict(index).isReplaced() && verdict(index).waits().isEmpty();
     }
 

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  *
  * @param number rises by commit; a revision can become active twice
  * @param own what it changes for the fleet
+ * @param masking what that change does to receivers and masks
  * @param soaks by upstream fleet that it changes
  * @param waitsFor the upstream fleets in which this change must soak; see {@link Requirements}
  */
@@ -22,6 +23,7 @@ public record PromotionStep(
         PromotedRevision source,
         Instant seenAt,
         FleetChange own,
+        MaskOrder.Facts masking,
         Map<String, Soak> soaks,
         Set<String> waitsFor,
         Progress progress) {
@@ -109,7 +111,8 @@ public record PromotionStep(
     }
 
     PromotionStep with(Map<String, Soak> nextSoaks, Set<String> nextWaits) {
-        return new PromotionStep(number, source, seenAt, own, nextSoaks, nextWaits, progress);
+        return new PromotionStep(
+                number, source, seenAt, own, masking, nextSoaks, nextWaits, progress);
     }
 
     PromotionStep withoutWaits() {
@@ -141,7 +144,7 @@ public record PromotionStep(
     }
 
     private PromotionStep with(Progress next) {
-        return new PromotionStep(number, source, seenAt, own, soaks, waitsFor, next);
+        return new PromotionStep(number, source, seenAt, own, masking, soaks, waitsFor, next);
     }
 
     /** What it changes for an upstream fleet. */

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.promotion;
 
 import dev.myriarch.delivery.promotion.Stage.Remark;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ final class Remarks {
         steps = pass.promotion().steps();
         steps.forEach(_ -> byStep.add(new ArrayList<>()));
         pass.promotion().after().fleets().forEach(this::addRestarts);
+        addMasks();
         addReverts();
         pass.promotion().after().fleets().forEach(this::addUnproven);
     }
@@ -68,6 +70,19 @@ final class Remarks {
                                         .formatted(count, upstream);
                 addAboutSoak(index, new Remark(upstream, text, ""));
             }
+        }
+    }
+
+    private void addMasks() {
+        for (int index = 0; index < steps.size(); index++) {
+            List<Remark> remarks = of(index);
+            pass.maskHold(index)
+                    .map(hold ->
+                            "revision %s adds or edits a receiver, so it is promoted only together with the masking of revision %s; promoting it earlier or reverting that masking may export unmasked data"
+                                    .formatted(
+                                            ShortRevision.of(steps.get(hold.source()).revision()),
+                                            ShortRevision.of(steps.get(hold.mask()).revision())))
+                    .ifPresent(text -> remarks.add(new Remark("", text, "")));
         }
     }
 

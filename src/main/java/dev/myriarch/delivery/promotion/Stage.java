@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  *
  * @param changesFleet whether its own commit changes the fleet
  * @param waits at most one for each upstream fleet
- * @param goesWith of a replaced revision whose own change still waits, the one that will bring it
+ * @param goesWith of a replaced revision whose own change still waits, the one that will bring it;
+ *     of a waiting one, the later revision whose masking it needs
  * @param remedies what ends the wait, the undo first
  */
 public record Stage(
@@ -227,6 +228,11 @@ public record Stage(
                 : waits.stream()
                         .map(each -> message(each, scope))
                         .collect(Collectors.joining("; "));
+    }
+
+    /** The later revision without whose masking this one is not promoted; see {@link MaskOrder}. */
+    public Optional<String> awaitedMask() {
+        return goesWith.filter(_ -> state != State.REPLACED);
     }
 
     /** When it will be promoted if the upstream fleets stay clean. */

@@ -61,7 +61,7 @@ final class StageBuilder {
         int last = pass.promotion().steps().size() - 1;
         int target =
                 IntStream.range(builder.floor, last)
-                        .filter(index -> !pass.verdict(index).isReplaced())
+                        .filter(builder::canGoAlone)
                         .findFirst()
                         .orElse(last);
         return builder.waiting(builder.floor, target);
@@ -77,7 +77,7 @@ final class StageBuilder {
         for (int index = steps.size() - 1; index >= 0; index--) {
             PromotionStep step = steps.get(index);
             if (step.isPending()
-                    ? index >= floor && !pass.verdict(index).isReplaced()
+                    ? index >= floor && canGoAlone(index)
                     : step.progress().status() == PromotionStep.Status.PROMOTED) {
                 target = index;
                 isShown = false;
@@ -107,6 +107,10 @@ final class StageBuilder {
             }
         }
         return stages.reversed();
+    }
+
+    private boolean canGoAlone(int index) {
+        return !pass.verdict(index).isReplaced() && pass.maskHold(index).isEmpty();
     }
 
     private Stage ended(
@@ -150,7 +154,7 @@ final class StageBuilder {
                 Optional.empty(),
                 step.progress().skip(),
                 waits.isEmpty() ? List.of() : remarks.of(index, waits),
-                Optional.empty(),
+                pass.maskHold(index).map(hold -> promotion.steps().get(hold.mask()).revision()),
                 remedies(index, target));
     }
 
@@ -190,6 +194,7 @@ final class StageBuilder {
         }
         if (!step.own().isEmpty()
                 && !blocker.revision().equals(step.revision())
+                && !(step.masking().editsReceiver() && pass.maskHold(index).isPresent())
                 && waitsOnlyForOthers(index)) {
             remedies.add(new Remedy(Remedy.Kind.HOTFIX, promotion.fleet(), step.revision()));
         }

@@ -25,6 +25,7 @@
  *   <li><i>Value</i>: what a rendered configuration has at one path, stored as a hash.
  *   <li>{@link Soak}: the state and the soak time of one step's change in staging.
  *   <li>{@link Requirement}: a soak that must end before a step is promoted.
+ *   <li>{@link MaskOrder}: a step with a new source waits for a later step with its mask.
  *   <li><i>Mark</i>: a failure that counts against a revision and all later ones, until evidence
  *       ends it or an operator accepts it. The manual says "open failure".
  *   <li><i>Good</i> revision: its rollout in a fleet has completed, or it needed none.

@@ -95,6 +95,25 @@ public final class FleetComparison {
                 common.lacking(change.partial(), () -> configurations(fleet, before, after)));
     }
 
+    /** The configurations of one or more agents before and after a change. */
+    public record RenderedChange(RenderResult.Rendered before, RenderResult.Rendered after) {}
+
+    /** The distinct changes of the agents that the fleet has now; the stream renders them. */
+    public Stream<RenderedChange> renderedChanges(
+            String fleet, FleetSource before, FleetSource after) {
+        Set<List<ConfigHash>> pairs = new HashSet<>();
+        return members.apply(fleet)
+                .filter(before::selects)
+                .flatMap(agent ->
+                        rendered(before, agent)
+                                .flatMap(from ->
+                                        rendered(after, agent)
+                                                .map(to -> new RenderedChange(from, to)))
+                                .stream())
+                .filter(each -> !each.before().hash().equals(each.after().hash()))
+                .filter(each -> pairs.add(List.of(each.before().hash(), each.after().hash())));
+    }
+
     /**
      * Whether a revision changes two fleets through separate edits: it gives them no parameter or
      * label with the same value, and changes neither the inventory nor a blueprint that both use.

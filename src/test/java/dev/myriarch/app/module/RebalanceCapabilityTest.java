@@ -3,6 +3,7 @@ package dev.myriarch.app.module;
 import static java.time.Instant.EPOCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.promotion.MaskOrder;
 import dev.myriarch.delivery.promotion.Promotion;
 import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.hotfix.Hotfixes;
@@ -60,7 +61,15 @@ final class RebalanceCapabilityTest {
                         status, Optional.empty(), false, false, Optional.empty());
         PromotedRevision source = PromotedRevision.none("production", "otelcol-contrib");
         var step =
-                new PromotionStep(1, source, NOW, FleetChange.NONE, Map.of(), Set.of(), progress);
+                new PromotionStep(
+                        1,
+                        source,
+                        NOW,
+                        FleetChange.NONE,
+                        MaskOrder.Facts.NONE,
+                        Map.of(),
+                        Set.of(),
+                        progress);
         return new Promotion(
                 "production",
                 new Fleet.After(List.of(upstream), Duration.ofHours(1)),

@@ -46,6 +46,7 @@ final class PromotionLab implements AutoCloseable {
     String policy = "";
     String inventory = "";
     String steps = "{}";
+    String pipeline = TestRepository.MINIMAL_CONFIG;
     List<String> olderReplicas = List.of();
 
     /** Further extensions, each after a comma. */
@@ -123,7 +124,7 @@ final class PromotionLab implements AutoCloseable {
                                 "b",
                                 "parameters: [{name: own, type: string, default: a}]\nsteps: %s\nconfig:\n"
                                                 .formatted(steps)
-                                        + (TestRepository.MINIMAL_CONFIG
+                                        + (pipeline
                                                         + "extensions: {pprof/1: {save_to_file: <%s>}, pprof/2: {save_to_file: <%s>}, pprof/3: {save_to_file: \"<[[ .params.own ]]>\"}%s}\n"
                                                                 .formatted(
                                                                         shared, other, extensions))

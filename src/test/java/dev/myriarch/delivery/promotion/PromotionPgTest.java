@@ -4,6 +4,7 @@ import static dev.myriarch.delivery.promotion.PromotionLab.AFTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.myriarch.delivery.promotion.api.PromotionBodies;
 import dev.myriarch.delivery.promotion.pg.PendingPromotionEvents;
 import dev.myriarch.delivery.recovery.FleetRestarts;
 import dev.myriarch.delivery.rollout.FleetInDatabase;
@@ -14,6 +15,7 @@ import dev.myriarch.fleet.gitops.model.FleetMatcher;
 import dev.myriarch.lib.base.UuidV7;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.cluster.pg.KeyValueStorePg;
+import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.testing.AgentReports;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +42,26 @@ final class PromotionPgTest {
     @AfterEach
     void close() {
         lab.close();
+    }
+
+    @Test
+    void aSourceWaitsForItsMaskUnderEveryNewLeader() {
+        lab.start();
+        lab.pipeline = RenderedPromotion.PIPELINE.formatted("{include: passwords}");
+        String source = lab.commit("b");
+        lab.runFor(2);
+        lab.steps = "{logs: [{use: mask@1}]}";
+        String mask = lab.commit();
+        lab.runFor(2);
+
+        assertThat(lab.offered(2)).isEqualTo("a a a");
+        Stage stage = Stages.of(lab.promotion("production"), source).orElseThrow();
+        assertThat(PromotionBodies.stage(stage, FleetScope.EVERYTHING).awaitedMask())
+                .contains(mask);
+
+        lab.runFor(2);
+        assertThat(lab.promotion("production").revision()).contains(mask);
+        assertThat(lab.stage(source)).isEqualTo("promoted");
     }
 
     @Test

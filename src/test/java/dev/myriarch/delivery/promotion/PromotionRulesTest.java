@@ -56,6 +56,7 @@ final class PromotionRulesTest {
                                     new CommitRules.Commit(
                                             source(++head),
                                             own,
+                                            MaskOrder.Facts.NONE,
                                             Map.of("staging", staging),
                                             Set.of(),
                                             Optional.empty()),
@@ -482,7 +483,12 @@ final class PromotionRulesTest {
                 CommitRules.alsoRunning(
                         run.promotion,
                         new CommitRules.Commit(
-                                upgraded, change("x", 0, 1), Map.of(), Set.of(), Optional.empty()),
+                                upgraded,
+                                change("x", 0, 1),
+                                MaskOrder.Facts.NONE,
+                                Map.of(),
+                                Set.of(),
+                                Optional.empty()),
                         run.now);
         run.shared("z", 0, 1);
         run.shared("x", 1, 0);

@@ -35,6 +35,13 @@ final class RenderedPromotion {
     static final List<String> PARAMETERS =
             List.of("plain", "other", "perHost", "inList", "underKey");
 
+    static final String PIPELINE =
+            """
+            receivers: {otlp: %s}
+            exporters: {debug: {}}
+            service: {pipelines: {logs: {receivers: [otlp], exporters: [debug]}}}
+            """;
+
     private static final String CONFIG =
             """
             extensions:
@@ -71,6 +78,15 @@ final class RenderedPromotion {
 
     /** Of the collector in both fleets; empty for none. */
     String version = "";
+
+    /** The settings of the only receiver. */
+    String receiver = "{}";
+
+    /** The steps of the logs pipeline. */
+    String steps = "";
+
+    /** A further item of the blueprint's fragments. */
+    String fragment = "";
 
     Promotion promotion;
 
@@ -111,13 +127,17 @@ final class RenderedPromotion {
                         .object(
                                 "Blueprint",
                                 "b",
-                                "parameters: [%s]\nconfig:\n%s"
+                                "parameters: [%s]\n%sconfig:\n%s"
                                         .formatted(
                                                 parameters,
-                                                (TestRepository.MINIMAL_CONFIG
+                                                steps.isEmpty()
+                                                        ? ""
+                                                        : "steps: {logs: [%s]}\n".formatted(steps),
+                                                (PIPELINE.formatted(receiver)
                                                                         + CONFIG.formatted(list))
                                                                 .indent(2)
-                                                        + ADDED_KEY))
+                                                        + ADDED_KEY
+                                                        + fragment))
                         .object("Fleet", "staging", fleet.formatted("staging", yaml(staging)))
                         .object(
                                 "Fleet",

@@ -46,6 +46,7 @@ public final class PromotionBodies {
                                         stage.message(each, scope),
                                         each.until()))
                         .toList(),
+                stage.awaitedMask(),
                 stage.expectedAt(),
                 stage.promotedAt(),
                 stage.skip().map(PromotionStep.Skip::by),

@@ -134,6 +134,7 @@ final class PromotionCodec {
                 source,
                 Instant.parse(stored.text("seenAt")),
                 details.withDetails(key, change(stored.object("own"))),
+                details.masking(key),
                 objects(
                         stored.object("trials"),
                         (upstream, each) -> soak(each, details.notes(key, upstream))),

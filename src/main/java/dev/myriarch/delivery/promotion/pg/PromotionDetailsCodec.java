@@ -1,5 +1,6 @@
 package dev.myriarch.delivery.promotion.pg;
 
+import dev.myriarch.delivery.promotion.MaskOrder;
 import dev.myriarch.delivery.promotion.Promotion;
 import dev.myriarch.delivery.promotion.PromotionStep;
 import dev.myriarch.delivery.promotion.Soak;
@@ -26,11 +27,15 @@ record PromotionDetailsCodec(JsonObject stored) {
     static String write(Promotion promotion) {
         Map<String, Value> retained = new TreeMap<>();
         Map<String, Value> partial = new TreeMap<>();
+        Map<String, Value> masking = new TreeMap<>();
         Map<String, Value> notes = new TreeMap<>();
         for (PromotionStep step : promotion.steps()) {
             String key = key(step.number(), step.revision());
             putHashes(retained, key, step.own().retained());
             putHashes(partial, key, step.own().partial());
+            if (!step.masking().equals(MaskOrder.Facts.NONE)) {
+                masking.put(key, value(step.masking()));
+            }
             step.soaks()
                     .forEach((upstream, soak) -> {
                         if (!soak.notes().equals(Soak.Notes.NONE)) {
@@ -63,6 +68,8 @@ record PromotionDetailsCodec(JsonObject stored) {
                                 new Value.Mapping(retained),
                                 "partial",
                                 new Value.Mapping(partial),
+                                "masking",
+                                new Value.Mapping(masking),
                                 "notes",
                                 new Value.Mapping(notes),
                                 "conditions",
@@ -110,6 +117,22 @@ record PromotionDetailsCodec(JsonObject stored) {
 
     FleetChange withDetails(String step, FleetChange own) {
         return own.retaining(hashes("retained", step)).withPartial(hashes("partial", step));
+    }
+
+    MaskOrder.Facts masking(String step) {
+        return find("masking", step)
+                .map(each ->
+                        new MaskOrder.Facts(
+                                each.flag("editsReceiver"),
+                                each.optionalText("masksAfter").map(Long::valueOf)))
+                .orElse(MaskOrder.Facts.NONE);
+    }
+
+    private static Value value(MaskOrder.Facts facts) {
+        Map<String, Value> entries = new TreeMap<>();
+        entries.put("editsReceiver", Value.of(facts.editsReceiver()));
+        facts.masksAfter().ifPresent(step -> entries.put("masksAfter", Value.of(step.toString())));
+        return new Value.Mapping(entries);
     }
 
     private Set<Long> hashes(String section, String step) {
