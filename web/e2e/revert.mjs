@@ -35,6 +35,7 @@ await bad.getByRole('link').first().click();
 await region('linux-hosts').getByText('In effect', { exact: true }).waitFor();
 await button('Undo…').click();
 await dialog.getByText('Loses 2 commits', { exact: true }).waitFor();
+await dialog.getByRole('heading', { name: /To keep them, use Git instead$/ }).waitFor();
 await dialog.getByRole('listitem').getByText('Use another port').waitFor();
 await dialog
   .getByText(/-\s+endpoint: .*env:GATEWAY/)

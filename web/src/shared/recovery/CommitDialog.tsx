@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { post } from '../api/client';
 import { type CommitVerb, commitPlanQuery } from '../api/queries/plans';
@@ -52,7 +52,7 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
       possible={query.data?.planId !== undefined}
       consent={query.data && consentOf(kind, query.data)}
       needsReason
-      fieldsFirst={kind === 'undo'}
+      placesFields={kind === 'undo'}
       selector={
         <SelectField label="Fleet" value={fleet} onChange={setFleet}>
           <option value="">
@@ -66,9 +66,9 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
       send={send}
       onClose={onClose}
     >
-      {(plan) => (
+      {(plan, fields) => (
         <>
-          <CommitPlan plan={plan} onRollback={setRollback} />
+          <CommitPlan plan={plan} fields={fields} onRollback={setRollback} />
           {(delayed || expedite) && <ExpediteField checked={expedite} onChange={setExpedite} />}
         </>
       )}
@@ -76,12 +76,10 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
   );
 }
 
-function consentOf(kind: CommitVerb, { needsConsent, fleets }: CommitActionPlan) {
+function consentOf(kind: CommitVerb, { fleets }: CommitActionPlan) {
   switch (kind) {
-    case 'undo': {
-      const lost = new Set(fleets.flatMap(({ plan }) => plan?.lostRequired ?? []));
-      return needsConsent ? unmaskedConsent([...lost]) : undefined;
-    }
+    case 'undo':
+      return unmaskedConsent(fleets.flatMap(({ plan }) => plan ?? []));
     case 'promote':
       return fleets.some(({ plan }) => plan?.warnings.length)
         ? 'Promote despite the warnings'
@@ -92,19 +90,33 @@ function consentOf(kind: CommitVerb, { needsConsent, fleets }: CommitActionPlan)
 }
 
 function CommitPlan({
-  plan: { summary, fleets, otherFleets, gitRevert },
+  plan: { commit, summary, fleets, otherFleets, gitRevert },
+  fields,
   onRollback,
 }: {
   plan: CommitActionPlan;
+  fields: ReactNode;
   onRollback: (rolloutId: string) => void;
 }) {
   // The summaries name the later fleets that an acceptance covers.
   const later = new Set(fleets.flatMap(({ laterFleets }) => laterFleets));
   for (const { fleet } of fleets) later.delete(fleet);
+  const takesOthers = fleets.some(({ plan }) => plan?.loses.some(({ sha }) => sha !== commit.sha));
   return (
     <>
       {fleets.length === 0 && <p>{sentence(summary)}</p>}
       <PlanView
+        decision={
+          <>
+            {gitRevert && takesOthers && (
+              <GitRevertAdvice
+                revert={gitRevert}
+                title="An undo also takes back other commits. To keep them, use Git instead"
+              />
+            )}
+            {fields}
+          </>
+        }
         fleets={fleets.map(({ failures, rollbackRolloutId, ...fleet }) => ({
           ...fleet,
           // The server's summary repeats the commits and delays, which PlanView lists.
@@ -130,7 +142,7 @@ function CommitPlan({
           The commit also changes {plural(otherFleets - later.size, 'other fleet')}.
         </p>
       )}
-      {gitRevert && <GitRevertAdvice revert={gitRevert} />}
+      {gitRevert && !takesOthers && <GitRevertAdvice revert={gitRevert} />}
     </>
   );
 }

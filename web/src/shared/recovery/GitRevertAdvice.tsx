@@ -5,10 +5,16 @@ import styles from '../ui/Revert.module.css';
 import { Warnings } from './PlanView';
 
 /** What a `git revert` undoes and which fleets it changes, before the command. */
-export function GitRevertAdvice({ revert: { text, warnings, command } }: { revert: GitRevert }) {
+export function GitRevertAdvice({
+  revert: { text, warnings, command },
+  title = 'In Git',
+}: {
+  revert: GitRevert;
+  title?: string;
+}) {
   return (
     <div className={styles.outcome}>
-      <h3>In Git</h3>
+      <h3>{title}</h3>
       <p>{sentence(text)}</p>
       <Warnings texts={warnings} />
       {command && <Command text={command} />}

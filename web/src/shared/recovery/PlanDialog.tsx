@@ -30,15 +30,15 @@ type Props<T> = {
   /** The label of a checkbox that the operator must select first. */
   consent?: string | undefined;
   needsReason?: boolean;
-  /** Puts the consent and the reason above the plan, which can be several screens long. */
-  fieldsFirst?: boolean;
+  /** `children` places the consent and the reason; otherwise they follow the plan. */
+  placesFields?: boolean;
   /** A field that selects another plan. */
   selector?: ReactNode;
   send: (plan: T, reason: string) => Promise<Result>;
   /** For an action that has to work even if its plan cannot be loaded. */
   sendWithoutPlan?: (reason: string) => Promise<Result>;
   onClose: () => void;
-  children: (plan: T) => ReactNode;
+  children: (plan: T, fields: ReactNode) => ReactNode;
 };
 
 /** Confirms an action once its plan is on screen. After a conflict, it shows the new plan. */
@@ -94,13 +94,12 @@ export function PlanDialog<T>(props: Props<T>) {
           incomplete={!ready}
         >
           {props.selector}
-          {props.fieldsFirst && fields}
           {query.isEnabled && (
             <QueryState query={query} what="the plan" skeleton={<Skeleton lines={8} />}>
-              {props.children}
+              {(plan) => props.children(plan, props.placesFields && fields)}
             </QueryState>
           )}
-          {!props.fieldsFirst && fields}
+          {!props.placesFields && fields}
         </DialogForm>
       )}
     </Dialog>

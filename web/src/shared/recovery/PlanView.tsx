@@ -5,6 +5,7 @@ import { groupChanges } from '../lib/changes';
 import { listText, plural } from '../lib/numbers';
 import { sentence } from '../lib/sentence';
 import { ConfigChange } from '../ui/ConfigChange';
+import { MaskingChanges, withoutMasking } from '../ui/MaskingChanges';
 import styles from '../ui/Revert.module.css';
 
 export type FleetPlan = {
@@ -15,8 +16,15 @@ export type FleetPlan = {
   more?: ReactNode;
 };
 
-/** What an action changes: each fleet's lost and gained commits, warnings and delays, then each diff once. */
-export function PlanView({ fleets }: { fleets: readonly FleetPlan[] }) {
+/** What an action changes: its masking, each fleet's commits, warnings and delays, then each diff once. */
+export function PlanView({
+  fleets,
+  decision,
+}: {
+  fleets: readonly FleetPlan[];
+  /** What the operator has to see right after the masking, because the rest can be several screens long. */
+  decision?: ReactNode;
+}) {
   const plans = fleets.flatMap(({ plan }) => (plan && !plan.refusal ? [plan] : []));
   const changes = groupChanges(
     plans.flatMap(({ fleet, changes }) => changes.map((change) => ({ ...change, fleet }))),
@@ -26,6 +34,8 @@ export function PlanView({ fleets }: { fleets: readonly FleetPlan[] }) {
     changes.reduce((sum, { agents }) => sum + agents, 0);
   return (
     <>
+      <MaskingChanges changes={plans.flatMap(({ masking = [] }) => masking)} />
+      {decision}
       {fleets.map(({ fleet, plan, summary = plan?.refusal ?? plan?.summary, more }) => (
         <section key={fleet} className={styles.outcome} aria-label={`Plan for ${fleet}`}>
           {fleets.length > 1 && <h3>{fleet}</h3>}
@@ -51,7 +61,8 @@ export function PlanView({ fleets }: { fleets: readonly FleetPlan[] }) {
   );
 }
 
-function Consequences({ plan: { loses, gains, warnings, delays } }: { plan: ActionPlan }) {
+function Consequences({ plan }: { plan: ActionPlan }) {
+  const { loses, gains, warnings, delays, masking } = plan;
   return (
     <>
       {Object.entries({ Loses: loses, Gains: gains }).map(
@@ -65,7 +76,7 @@ function Consequences({ plan: { loses, gains, warnings, delays } }: { plan: Acti
             </div>
           ),
       )}
-      <Warnings texts={warnings} />
+      <Warnings texts={withoutMasking(warnings, masking)} />
       {delays.map((delay) => (
         <p key={delay}>
           <strong>Can wait for:</strong> {delay}
@@ -83,18 +94,24 @@ export function Warnings({ texts }: { texts: readonly string[] }) {
   ));
 }
 
-/** The consent that a plan needs if it brings back an undone commit, or removes required masking. */
+/** The consent that a plan needs if it brings back an undone commit, or loses masking. */
 export function planConsent(plan: ActionPlan | undefined): string | undefined {
   if (!plan) return undefined;
   const undone = plan.gains.filter((commit) => commit.undone).map(({ sha }) => sha.slice(0, 7));
   return joinConsents(
     undone.length > 0 && `Bring back ${listText(undone)}, which the fleet had undone`,
-    plan.lostRequired.length > 0 && unmaskedConsent(plan.lostRequired),
+    unmaskedConsent([plan]),
   );
 }
 
-export function unmaskedConsent(processors: string[]): string {
-  return `Send data without the required ${listText(processors)}`;
+/** Undefined if the plans lose neither masking nor a required processor. */
+export function unmaskedConsent(plans: readonly ActionPlan[]): string | undefined {
+  const required = new Set(plans.flatMap(({ lostRequired }) => lostRequired));
+  const losesOther = plans.some(({ lostMasks }) => lostMasks.some((id) => !required.has(id)));
+  return joinConsents(
+    losesOther && 'Send data with less or altered masking',
+    required.size > 0 && `Send data without the required ${listText([...required])}`,
+  );
 }
 
 /** One checkbox names all that the operator agrees to. */

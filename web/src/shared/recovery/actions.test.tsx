@@ -151,6 +151,32 @@ it('asks for the reason of an undo above the diff, and lists the lost commits on
   expect(text.split(BAD.subject)).toHaveLength(2);
 });
 
+it('begins an undo with the lost masking and the git revert, and loses masking only with consent', async () => {
+  const plan = commitPlan('undo', [STAGING]);
+  const message = 'logs: mask no longer finds secrets';
+  const fleets = plan.fleets.map((fleet) => ({
+    ...fleet,
+    plan: {
+      ...fleet.plan,
+      loses: [BAD, URGENT].map((commit) => ({ ...commit, undone: false })),
+      masking: [{ kind: 'lost', signal: 'logs', processor: 'transform/mask', message }],
+      lostMasks: ['transform/mask'],
+      warnings: [`${message}, so data may be exported unmasked`],
+    },
+  }));
+  const api = await open({ kind: 'undo', ...COMMIT }, { [UNDO_PLAN]: { ...plan, fleets } });
+  await screen.findByText(message);
+  const text = screen.getByRole('dialog').textContent;
+  expect(text).toMatch(
+    /finds secrets.*use Git instead.*git revert.*Send data.*Reason.*Loses 2 commits/,
+  );
+  expect(text.split('finds secrets')).toHaveLength(2);
+  await consent(/less or altered masking/);
+  await submit();
+  await closed();
+  expect(api.bodies[0]).not.toHaveProperty('allowUnmasked');
+});
+
 it('removes a required mask only with consent', async () => {
   const plan = { ...commitPlan('undo', [STAGING]), needsConsent: true };
   plan.fleets[0]?.plan?.lostRequired.push('transform/cards');

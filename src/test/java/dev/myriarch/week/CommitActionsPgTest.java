@@ -13,6 +13,8 @@ import dev.myriarch.lib.json.Json;
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.testing.ApiClient;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +73,10 @@ final class CommitActionsPgTest {
                         "pay-production gets " + kept,
                         "it loses " + bad,
                         "also takes back " + later,
-                        "to keep that, correct the fault in Git")
+                        "to keep that, revert or correct only the bad commit in Git")
+                .startsWith(
+                        "this takes back other commits too; to keep them, use Git instead:\n  git revert --no-edit "
+                                + bad)
                 .containsPattern("git revert --no-edit " + bad + "\\w+\\s+[^0-9a-f]")
                 .containsOnlyOnce("--- now")
                 .doesNotContain(foreign);
@@ -85,11 +90,102 @@ final class CommitActionsPgTest {
         run("wait 3; expect pay.queue=v0; expect pay.batch=v0; expect pay.retry=v1");
         assertThat(myrctl(1, "commit undo %s --reason test", bad))
                 .contains("does not run the commit");
+
         run("git-revert v2");
-        assertThat(myrctl(0, "fleet unpin pay-staging"))
-                .contains("it gains " + later, "also took back: " + later, "no setting of " + bad)
-                .doesNotContain("UNDONE", "gains  " + bad);
-        run("until pay-staging.batch=v4; expect pay.queue=v0");
+        assertThat(myrctl(1, "fleet unpin pay-staging")).contains("is not pinned");
+        run("until pay-staging.batch=v4; expect pay-production.batch=v0");
+        run("until pay-production.batch=v4; expect pay.queue=v0");
+    }
+
+    @Test
+    void pinOfAnUndoInProductionEndsWhenTheFixIsPromoted() {
+        FleetId production = FleetId.of("pay-production");
+        run("push pay.queue=v1; wait 8; push pay-production.batch=v2; wait 3");
+        run("undo v1 pay-production; wait 3; push pay.queue=v3; leader; wait 1");
+        assertThat(world.pinned(production)).isNotEmpty();
+        run("expect pay-production.queue=v0; expect pay-production.batch=v0");
+
+        run("until pay-production.batch=v2; expect pay.queue=v3");
+
+        assertThat(world.pinned(production)).isEmpty();
+        assertThat(ResponseFields.list(world.leader().get("/audit?action=fleet.unpin"), "items"))
+                .extracting(each -> ResponseFields.text(each, "actorType"))
+                .containsExactly("gitops");
+    }
+
+    @Test
+    void failureAfterThePinOfAnUndoHasEndedDoesNotRestoreIt() {
+        run("push pay-staging.queue=v1; wait 3; push pay.batch=v2; wait 3; undo v1; wait 3");
+        run("commit pay.retry=v3-rejected; git-revert v1; wait 2");
+
+        run("push pay.retry=v4");
+
+        assertThat(world.pinned(FleetId.of("pay-staging"))).isEmpty();
+        run("until pay-staging.retry=v4; expect pay-staging.batch=v2");
+    }
+
+    @Test
+    void pinOfAnUndoEndsOnlyWhileTheUndoneSettingIsGoneAndThePlanSaysSo() throws IOException {
+        run("push pay-staging.queue=v1; wait 3; push pay.batch=v2; wait 3");
+        run("undo v1; wait 3");
+        FleetId staging = FleetId.of("pay-staging");
+        String stays = plan("pay-staging", "retry", "v3");
+        String ends = plan("pay-staging", "queue", "v4");
+        assertThat(ends).contains("waves of the policy");
+        assertThat(stays).doesNotContain("waves of the policy");
+
+        run("push pay-staging.retry=v3");
+        assertThat(world.pinned(staging)).isNotEmpty();
+        run("freeze pay-staging 60; push pay-staging.queue=v4; push pay-staging.retry=v5");
+        assertThat(world.pinned(staging)).isEmpty();
+
+        run("push pay-staging.queue=v1");
+        assertThat(world.pinned(staging)).isNotEmpty();
+    }
+
+    /** An unpin would ask for confirmation in each of these. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "push pay-staging.queue=v1; wait 3; push pay.batch=v2-rejected; wait 2; undo v1",
+                "push pay.batch=v2; push pay-staging.queue=v1; undo v1",
+                "push pay-staging.queue=v1; wait 3; push pay.batch=v2; wait 3; undo v2; wait 2; undo v1"
+            })
+    void pinOfAnUndoStaysIfAnotherCommitThatItTookBackMayBeBad(String steps) {
+        run(steps + "; wait 2; git-revert v1; wait 1");
+
+        assertThat(myrctl(0, "fleet unpin pay-staging --dry-run"))
+                .contains("brings back what was undone");
+    }
+
+    @Test
+    void pinOfAnUndoStaysIfItsEndWouldLoseAMask() {
+        String unmasked = "'redact.v1'}";
+        String masked = unmasked + ", {key: user, action: hash}";
+        run("push pay.redact=v1; wait 2");
+        push(files -> files.replaceAll((_, text) -> text.replace(unmasked, masked)));
+        run(
+                "wait 1; push pay-staging.queue=v2; wait 3; push pay.batch=v3; wait 3; undo v2; wait 2");
+        push(files -> files.replaceAll((_, text) -> text.replace(masked, unmasked)));
+
+        run("git-revert v2; wait 1");
+
+        assertThat(myrctl(0, "fleet unpin pay-staging --dry-run")).contains("attributes/redact");
+    }
+
+    @Test
+    void undoBeginsWithTheLostMaskingAndItsQuestionNamesIt() {
+        run("push pay.redact=v1; wait 2");
+        String bad = run("push pay-staging.queue=v2; wait 3");
+        push(files ->
+                files.replaceAll((_, text) ->
+                        text.replace("'redact.v1'}", "'redact.v1'}, {key: user, action: hash}")));
+
+        assertThat(myrctl(0, "commit undo %s --reason test", bad))
+                .startsWith("! data may be exported unmasked: ")
+                .containsSubsequence("to keep them", "git revert --no-edit " + bad, "--- now")
+                .containsPattern(
+                        "although data may be exported unmasked \\(.*attributes/redact.*\\)\\? \\[y/N]");
     }
 
     @Test
@@ -647,9 +743,9 @@ final class CommitActionsPgTest {
                                         "'redact.v1'}, {key: user, action: hash}")));
         String undo = "commit undo %s --fleet pay-production".formatted(mask);
         assertThat(myrctl(0, "fleet revert pay-production --dry-run"))
-                .contains("the masking of attributes/redact");
+                .containsPattern("! .*attributes/redact.*unmasked");
         assertThat(myrctl(0, "%s --dry-run", undo))
-                .contains("the masking of attributes/redact")
+                .containsPattern("! .*attributes/redact.*unmasked")
                 .doesNotContain("--allow-unmasked");
 
         requireRedaction();
@@ -705,6 +801,15 @@ final class CommitActionsPgTest {
         world.tick();
         world.tick();
         return world.git.head().shortSha();
+    }
+
+    /** Of the pushed files with one edit. */
+    private String plan(String file, String key, String value) throws IOException {
+        Path files = Files.createTempDirectory(directory, "plan");
+        for (var each : world.git.head().tree().with(file, key, value).files().entrySet()) {
+            Files.writeString(files.resolve(each.getKey() + ".yaml"), each.getValue());
+        }
+        return world.leader().myrctl(List.of("plan", files.toString(), "--stat")).transcript();
     }
 
     /** Of pay-production, as JSON. */

@@ -45,7 +45,8 @@ public final class PreviewCapability implements Capability {
                                 assignments,
                                 core.repository().revisions(),
                                 core.stores().repository().rendered(),
-                                core.versions().targets()::version),
+                                core.versions().targets()::version,
+                                rollouts.repairedUndos()::include),
                         rollouts.promotionForecast(),
                         new Previewer.Rollouts(
                                 new RolloutViewsPg(core.database()),

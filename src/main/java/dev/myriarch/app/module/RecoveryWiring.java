@@ -19,7 +19,9 @@ import dev.myriarch.delivery.recovery.commit.CommitPromotion;
 import dev.myriarch.delivery.recovery.commit.CommitUndo;
 import dev.myriarch.delivery.recovery.pg.RevertStorePg;
 import dev.myriarch.delivery.recovery.plan.ActionPlanner;
+import dev.myriarch.delivery.recovery.plan.PinPlanner;
 import dev.myriarch.delivery.recovery.plan.PromotionPlanner;
+import dev.myriarch.delivery.recovery.plan.RepairedUndos;
 import dev.myriarch.delivery.recovery.plan.RollbackPlanner;
 import dev.myriarch.delivery.rollout.ActionPrecondition;
 import dev.myriarch.delivery.rollout.Rollout;
@@ -57,6 +59,7 @@ import java.util.function.Function;
 final class RecoveryWiring {
     private final RevisionCache revisions;
     private final RevisionReconciler reconciler;
+    private final RepairedUndos repairs;
     private final RevertBodies bodies;
     private final Map<Operation, ApiHandler> handlers = new EnumMap<>(Operation.class);
 
@@ -90,11 +93,6 @@ final class RecoveryWiring {
                         core.stores().replicas()::withoutPins,
                         core.bus(),
                         core.clock());
-        this.reconciler =
-                new RevisionReconciler(
-                        context,
-                        new WithdrawnPromotions(PromotionWiring.store(core))::include,
-                        core.repository().assignment()::reassign);
         RenderedConfigs rendered = core.stores().repository().rendered();
         var planner =
                 new ActionPlanner(
@@ -103,6 +101,13 @@ final class RecoveryWiring {
                         HistoryWiring.labels(core),
                         rendered,
                         readOnly::isOn);
+        this.repairs = new RepairedUndos(new PinPlanner(planner));
+        this.reconciler =
+                new RevisionReconciler(
+                        context,
+                        new WithdrawnPromotions(PromotionWiring.store(core))::include,
+                        repairs::include,
+                        core.repository().assignment()::reassign);
         var plans = new ActionPlanBodies(rendered, redactor, () -> hasMixedVersions(core));
         this.bodies =
                 new RevertBodies(
@@ -173,6 +178,10 @@ final class RecoveryWiring {
                         .distinct()
                         .count()
                 > 1;
+    }
+
+    RepairedUndos repairs() {
+        return repairs;
     }
 
     RevisionReconciler reconciler() {

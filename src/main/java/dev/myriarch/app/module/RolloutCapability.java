@@ -18,6 +18,7 @@ import dev.myriarch.delivery.promotion.controller.PromotionForecast;
 import dev.myriarch.delivery.promotion.controller.WithdrawnPromotions;
 import dev.myriarch.delivery.promotion.upstream.AnalysisSoakWatches;
 import dev.myriarch.delivery.recovery.api.CommitHandlers;
+import dev.myriarch.delivery.recovery.plan.RepairedUndos;
 import dev.myriarch.delivery.rollout.AuthorAliases;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -540,6 +541,10 @@ public final class RolloutCapability implements Capability {
 
     Map<String, String> heldPromotions(FleetScope scope) {
         return promotions.held(scope);
+    }
+
+    RepairedUndos repairedUndos() {
+        return recovery.repairs();
     }
 
     PromotionForecast promotionForecast() {

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.recovery;
 
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.controller.RequestedRollouts;
+import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetRenderer.Verdict;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.Pin;
@@ -42,6 +43,7 @@ public final class RevisionReconciler {
     private final FleetContext context;
     private final Consumer<List<AgentId>> reassign;
     private final BiPredicate<String, String> isWithdrawn;
+    private final BiPredicate<Pin, Snapshot> isRepaired;
 
     /** By suspended pin, the rolled back fix that did not restore it; it only saves work. */
     private final Map<UUID, FleetRevisions.Entry> judged = new ConcurrentHashMap<>();
@@ -56,14 +58,17 @@ public final class RevisionReconciler {
 
     /**
      * @param isWithdrawn whether a fleet's promotion of a revision is withdrawn
+     * @param isRepaired see {@link FleetRenderer#judge}
      * @param reassign evaluates agents with the current pins
      */
     public RevisionReconciler(
             FleetContext context,
             BiPredicate<String, String> isWithdrawn,
+            BiPredicate<Pin, Snapshot> isRepaired,
             Consumer<List<AgentId>> reassign) {
         this.context = context;
         this.isWithdrawn = isWithdrawn;
+        this.isRepaired = isRepaired;
         this.reassign = reassign;
     }
 
@@ -159,7 +164,8 @@ public final class RevisionReconciler {
                                                 each.pin().orElseThrow(),
                                                 active,
                                                 each.fleet(),
-                                                isWithdrawn)
+                                                isWithdrawn,
+                                                isRepaired)
                                 instanceof Verdict.Stays;
         FleetRevisions next =
                 heirs.stream()
@@ -391,7 +397,7 @@ public final class RevisionReconciler {
     }
 
     private Verdict judge(Snapshot active, Pin pin) {
-        return context.renderer().judge(pin, active, pin.fleet(), isWithdrawn);
+        return context.renderer().judge(pin, active, pin.fleet(), isWithdrawn, isRepaired);
     }
 
     private static Pin released(Snapshot active, Pin pin) {

@@ -31,6 +31,7 @@ public final class AssignmentDryRun {
     private final StoppedChanges stopped;
     private final MovedAgents moved;
     private final Function<Fleet, Optional<SemanticVersion>> versions;
+    private final BiPredicate<Pin, Snapshot> isRepaired;
 
     /** Receives the decision for each agent, on the calling thread. */
     @FunctionalInterface
@@ -40,13 +41,15 @@ public final class AssignmentDryRun {
 
     /**
      * @param versions the target version of a fleet, which Git alone does not know
+     * @param isRepaired see {@link FleetRenderer#judge}
      */
     public AssignmentDryRun(
             AgentStore agents,
             AssignmentStore assignments,
             RevisionCache revisions,
             RenderedConfigs configs,
-            Function<Fleet, Optional<SemanticVersion>> versions) {
+            Function<Fleet, Optional<SemanticVersion>> versions,
+            BiPredicate<Pin, Snapshot> isRepaired) {
         this.agents = new AgentScan(agents, assignments);
         this.components = new ComponentSets(agents);
         this.revisions = revisions;
@@ -54,6 +57,7 @@ public final class AssignmentDryRun {
         this.stopped = new StoppedChanges(agents, revisions);
         this.moved = new MovedAgents(agents, revisions, configs);
         this.versions = versions;
+        this.isRepaired = isRepaired;
     }
 
     /**
@@ -119,7 +123,7 @@ public final class AssignmentDryRun {
             }
             for (Pin each : next) {
                 FleetRenderer.Verdict verdict =
-                        renderer.judge(each, candidate, pin.fleet(), isWithdrawn);
+                        renderer.judge(each, candidate, pin.fleet(), isWithdrawn, isRepaired);
                 boolean stays = verdict instanceof FleetRenderer.Verdict.Stays;
                 PinOutcome merged = pins.get(each.fleet());
                 if (!stays

@@ -113,7 +113,7 @@ public record AssignmentHistory(
      * What the fleet is assigned without a pin: the evaluated revision, or the promoted one. A host
      * gets inventory values that are not promoted only if it would otherwise have no configuration.
      */
-    Optional<FleetSource> followed(Fleet fleet) {
+    public Optional<FleetSource> followed(Fleet fleet) {
         Optional<PromotedRevision> promoted =
                 evaluated
                         .promoted(fleet.name())

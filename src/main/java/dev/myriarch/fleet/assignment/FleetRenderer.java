@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -241,9 +242,15 @@ public final class FleetRenderer {
      * @param membersOf the fleet that the pin's agents are stored in, which in the preview of a
      *     rename is not the pin's
      * @param isWithdrawn whether a fleet's promotion of a revision is withdrawn
+     * @param isRepaired whether the settings that remain are only those of commits that an undo
+     *     took back together with a bad one
      */
     public Verdict judge(
-            Pin pin, Snapshot commit, String membersOf, BiPredicate<String, String> isWithdrawn) {
+            Pin pin,
+            Snapshot commit,
+            String membersOf,
+            BiPredicate<String, String> isWithdrawn,
+            BiPredicate<Pin, Snapshot> isRepaired) {
         AssignmentHistory history = revisions.before(commit);
         Optional<Fleet> declared = commit.fleet(pin.fleet());
         if (declared.isEmpty()) {
@@ -274,6 +281,8 @@ public final class FleetRenderer {
                     .filter(source -> isReverted || isUnchanged.test(source))
                     .ifPresent(withheld::add);
         }
+        BooleanSupplier awaitsPromotion =
+                () -> pin.holds() && isWithdrawn.test(pin.fleet(), pin.reverted().revision());
         // A template can put the fleet's name into a bad value, and a rename does not fix that.
         return withheld.stream()
                 .flatMap(change ->
@@ -288,8 +297,9 @@ public final class FleetRenderer {
                                                 members(membersOf))))
                 .filter(Verdict.Stays.class::isInstance)
                 .findFirst()
+                .filter(_ -> awaitsPromotion.getAsBoolean() || !isRepaired.test(pin, commit))
                 .orElseGet(() ->
-                        pin.holds() && isWithdrawn.test(pin.fleet(), pin.reverted().revision())
+                        awaitsPromotion.getAsBoolean()
                                 ? compareAll(good.get(), next.get(), membersOf)
                                 : new Verdict.Ends());
     }

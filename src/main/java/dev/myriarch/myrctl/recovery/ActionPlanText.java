@@ -58,6 +58,45 @@ public final class ActionPlanText {
         return out + gitRevert(plan);
     }
 
+    /** What an operator reads before an undo: the masking that it loses, and how to lose less. */
+    static String beforeUndo(Value plan) {
+        String sha = plain(plan, "commit.sha");
+        boolean takesOthers =
+                fleetPlans(plan).stream()
+                        .flatMap(each -> ResponseFields.list(each, "loses").stream())
+                        .anyMatch(each -> !plain(each, "sha").equals(sha));
+        List<String> git = CommitLines.revert(plan.at("gitRevert"));
+        return lostMasking(fleetPlans(plan)).stream()
+                        .map(each -> "! data may be exported unmasked: " + each + "\n")
+                        .collect(Collectors.joining())
+                + (takesOthers && !git.isEmpty()
+                        ? "this takes back other commits too; to keep them, use Git instead:\n"
+                                + String.join("\n", git).indent(2)
+                        : "");
+    }
+
+    static List<Value> fleetPlans(Value plan) {
+        return ResponseFields.list(plan, "fleets").stream().map(each -> each.at("plan")).toList();
+    }
+
+    /** Continues a question, so that its answer is the consent; empty if no masking is lost. */
+    public static String despiteLostMasking(List<Value> plans) {
+        List<String> lost = lostMasking(plans);
+        return lost.isEmpty()
+                ? ""
+                : ", although data may be exported unmasked (%s)"
+                        .formatted(String.join("; ", lost));
+    }
+
+    private static List<String> lostMasking(List<Value> plans) {
+        return plans.stream()
+                .flatMap(each -> ResponseFields.list(each, "masking").stream())
+                .filter(each -> !plain(each, "kind").equals("gained"))
+                .map(each -> plain(each, "message"))
+                .distinct()
+                .toList();
+    }
+
     private static String details(Value fleet) {
         String rollout = plain(fleet, "rollbackRolloutId");
         String commits = commits(fleet.at("plan"));

@@ -88,21 +88,22 @@ public final class CommitActionOptions {
         }
         boolean lacksConsent =
                 plan.at("needsConsent").equals(Value.of(true)) && !action.has("allowUnmasked");
+        boolean isUndo = action.operation() == Operation.UNDO_COMMIT;
+        String text =
+                (isUndo ? ActionPlanText.beforeUndo(plan) : "") + ActionPlanText.ofCommit(plan);
         if (isDryRun) {
             return new Outcome(
                     plan,
-                    ActionPlanText.ofCommit(plan)
-                            + (lacksConsent ? "! " + CONSENT + "\n" : "")
-                            + "would "
-                            + summary,
+                    text + (lacksConsent ? "! " + CONSENT + "\n" : "") + "would " + summary,
                     isPossibleEverywhere(plan));
         }
-        cli.err().print(ActionPlanText.ofCommit(plan));
+        cli.err().print(text);
         cli.err().flush();
         if (lacksConsent) {
             throw CommandException.negative(CONSENT);
         }
-        confirmation.ask(cli, summary);
+        confirmation.ask(
+                cli, summary + ActionPlanText.despiteLostMasking(ActionPlanText.fleetPlans(plan)));
         body.putAll(PlanRequests.id(plan));
         return outcome(
                 server.post(action.operation(), Map.of("sha", sha), new Value.Mapping(body)));

@@ -86,7 +86,11 @@ public final class FleetCommand {
                 // With the prompt, so that the output is only the result.
                 cli.err().print(RevertFormatter.plan(fleet, plan, expedite));
                 cli.err().flush();
-                confirmation.ask(cli, "Revert fleet " + fleet);
+                confirmation.ask(
+                        cli,
+                        "Revert fleet "
+                                + fleet
+                                + ActionPlanText.despiteLostMasking(List.of(plan.at("plan"))));
                 body.put("to", plan.at("to"));
                 if (!confirmation.isSkipped()) {
                     body.putAll(PlanRequests.id(plan.at("plan")));

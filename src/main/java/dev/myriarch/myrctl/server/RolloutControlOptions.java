@@ -92,7 +92,11 @@ final class RolloutControlOptions {
                 options.print(cli, plan, ActionPlanText::of);
             } else {
                 Value plan = PlanRequests.show(cli, request);
-                confirmation.ask(cli, "rollback " + RolloutWatch.line(before));
+                confirmation.ask(
+                        cli,
+                        "rollback "
+                                + RolloutWatch.line(before)
+                                + ActionPlanText.despiteLostMasking(List.of(plan)));
                 options.print(
                         cli,
                         send(server, "rollback", Operation.ROLLBACK_ROLLOUT, before, Map.of()),

@@ -171,7 +171,10 @@ final class HotfixPgTest {
         List<AgentId> evaluated = new ArrayList<>();
         var leader =
                 new RevisionReconciler(
-                        lab.database.fleetContext(), (_, _) -> false, evaluated::addAll);
+                        lab.database.fleetContext(),
+                        (_, _) -> false,
+                        (_, _) -> false,
+                        evaluated::addAll);
         assertThat(leader.record(lab.active())).isTrue();
 
         new FleetReverts(lab.database.fleetContext()).unpin("production", "user:1", "");

@@ -275,7 +275,7 @@ class RevertedChangePgTest {
         Snapshot judged = lab.active();
         fleet.activate("r5", lab.repository("fixed", ""));
 
-        new RevisionReconciler(fleet.fleetContext(), (_, _) -> false, _ -> {})
+        new RevisionReconciler(fleet.fleetContext(), (_, _) -> false, (_, _) -> false, _ -> {})
                 .reconcilePins(judged);
 
         assertThat(lab.pin()).isEmpty();
@@ -287,7 +287,11 @@ class RevertedChangePgTest {
         lab.revert("", false);
         fleet.activate("r3", lab.repository("third", ""));
         assertThat(
-                        new RevisionReconciler(fleet.fleetContext(), (_, _) -> false, _ -> {})
+                        new RevisionReconciler(
+                                        fleet.fleetContext(),
+                                        (_, _) -> false,
+                                        (_, _) -> false,
+                                        _ -> {})
                                 .record(lab.active()))
                 .isTrue();
         fleet.activate("r4", lab.repository("fourth", ""));
@@ -492,7 +496,8 @@ class RevertedChangePgTest {
         List<BusEvent> events = new ArrayList<>();
         var _ = context.bus().subscribe("test", events::add);
 
-        new RevisionReconciler(context, (_, _) -> false, _ -> {}).reconcilePins(lab.active());
+        new RevisionReconciler(context, (_, _) -> false, (_, _) -> false, _ -> {})
+                .reconcilePins(lab.active());
 
         assertThat(events).isEmpty();
     }

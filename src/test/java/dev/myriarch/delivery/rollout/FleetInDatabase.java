@@ -305,7 +305,8 @@ public final class FleetInDatabase implements AutoCloseable {
                         assignments,
                         revisions,
                         new RenderedConfigStorePg(database()),
-                        targets::version),
+                        targets::version,
+                        (_, _) -> false),
                 promotions().forecast(new CommitHistoryPg(database())),
                 new Previewer.Rollouts(
                         new RolloutViewsPg(database()),
@@ -433,6 +434,7 @@ public final class FleetInDatabase implements AutoCloseable {
                             new RevisionReconciler(
                                     fleetContext(),
                                     new WithdrawnPromotions(promotionStore())::include,
+                                    (_, _) -> false,
                                     assignment::reassign);
                     reconciler.reconcilePins(
                             promotions()

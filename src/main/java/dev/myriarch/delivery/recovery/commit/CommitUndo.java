@@ -99,7 +99,7 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
         }
         if (!others.isEmpty()) {
             notes.addFirst(
-                    "this also takes back %s; to keep that, correct the fault in Git instead, or do so later and unpin once that fix is promoted"
+                    "this also takes back %s; to keep that, revert or correct only the bad commit in Git instead"
                             .formatted(CommitDelta.titles(others)));
         }
         if (parts.size() > 1) {

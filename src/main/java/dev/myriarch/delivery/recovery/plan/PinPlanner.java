@@ -151,9 +151,10 @@ public record PinPlanner(ActionPlanner planner) {
 
     /**
      * Whether the restored commits were only taken back because they follow the one that the
-     * operator undid. A second revert, or a failure since the pinned revision, may be about them.
+     * operator undid. A second revert, or a failure between the pinned revision and the undo, may
+     * be about them.
      */
-    private static boolean areOnlyLaterCommits(
+    static boolean areOnlyLaterCommits(
             List<FleetCommit> restored, Pin pin, List<FleetCommit> all, FleetRevisions own) {
         List<FleetCommit> later =
                 UndoReason.commitIn(pin.request().reason()).stream()
@@ -163,7 +164,11 @@ public record PinPlanner(ActionPlanner planner) {
                                         .skip(1))
                         .toList();
         boolean hasFailure =
-                own.entries().stream()
+                own.entries().reversed().stream()
+                        .dropWhile(each -> pin.isSuspended() && !each.byRevert())
+                        .toList()
+                        .reversed()
+                        .stream()
                         .dropWhile(each -> !each.revision().equals(pin.revision()))
                         .anyMatch(each ->
                                 each.state() == FleetRevisions.State.FAILING
@@ -179,7 +184,7 @@ public record PinPlanner(ActionPlanner planner) {
      * Whether no agent would get a setting of the rollout that brought the commit. The commit log
      * recognizes neither a correction, nor a {@code git revert} behind another edit of the file.
      */
-    private boolean isFixed(
+    boolean isFixed(
             FleetCommit commit,
             FleetCommits commits,
             AssignmentHistory history,

@@ -48,6 +48,7 @@ class PlanCostPgTest {
                     new RevisionReconciler(
                             server.fleetContext(TestRevisions.cache(database, server.clock())),
                             (_, _) -> false,
+                            (_, _) -> false,
                             _ -> {});
             assertThat(revisions.record(server.snapshot().current().orElseThrow())).isTrue();
             server.replica(database).plan();

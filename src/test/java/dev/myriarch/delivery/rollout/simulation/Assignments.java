@@ -45,6 +45,7 @@ final class Assignments {
                 new RevisionReconciler(
                         world.services().context(),
                         (_, _) -> false,
+                        (_, _) -> false,
                         ids -> ids.forEach(this::evaluate));
         Optional<Snapshot> active =
                 pending > 0
