@@ -14,6 +14,7 @@ import dev.myriarch.fleet.blueprint.entry.Condition;
 import dev.myriarch.fleet.blueprint.entry.SharedConfig;
 import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.base.names.RetryCopy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,6 +103,18 @@ final class BlueprintOutline {
         }
         keys.values().removeIf(Condition.NEVER::equals);
         return keys;
+    }
+
+    /**
+     * Without the pipeline of {@link RetryCopy}, which an imported blueprint can have. A
+     * destination in it would get the lines twice, and once without any mask.
+     */
+    Map<String, Condition> pipelines() {
+        Map<String, Condition> pipelines = keys("service", "pipelines");
+        if (possibleMembers(RetryCopy.PIPELINE, "exporters").equals(List.of(RetryCopy.EXPORTER))) {
+            pipelines.remove(RetryCopy.PIPELINE);
+        }
+        return pipelines;
     }
 
     /** The condition under which a layer writes a matching value at {@code path}. */
@@ -283,7 +296,7 @@ final class BlueprintOutline {
             List<String> connectors =
                     new ArrayList<>(possibleMembers(reached.get(index), "exporters"));
             connectors.retainAll(keys("connectors").keySet());
-            for (String other : keys("service", "pipelines").keySet()) {
+            for (String other : pipelines().keySet()) {
                 if (type(other).equals(type(pipeline))
                         && !reached.contains(other)
                         && possibleMembers(other, "receivers").stream()

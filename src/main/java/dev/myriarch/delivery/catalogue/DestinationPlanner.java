@@ -221,7 +221,7 @@ final class DestinationPlanner {
      * processors.
      */
     private void deliverCounts(Condition hasLogs) {
-        Map<String, Condition> all = outline.keys("service", "pipelines");
+        Map<String, Condition> all = outline.pipelines();
         List<String> possible =
                 all.keySet().stream()
                         .filter(id -> BlueprintOutline.type(id).equals("metrics"))

@@ -11,7 +11,6 @@ import dev.myriarch.lib.base.ErrorCode;
 import dev.myriarch.lib.base.MyriarchException;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.base.names.ExportNames;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,8 +30,7 @@ final class PipelineChoice {
         CatalogueEntry entry = request.entry();
         List<String> chosen = request.pipelines();
         List<String> signals = MaskTemplate.signals(entry, values);
-        Map<String, Condition> pipelines =
-                new LinkedHashMap<>(outline.keys("service", "pipelines"));
+        Map<String, Condition> pipelines = outline.pipelines();
         pipelines.keySet().removeIf(id -> !signals.contains(BlueprintOutline.type(id)));
         pipelines.keySet().removeIf(PipelineChoice::isGenerated);
         if (entry.category() == Category.DESTINATION) {

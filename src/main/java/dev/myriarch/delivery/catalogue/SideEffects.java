@@ -31,9 +31,7 @@ final class SideEffects {
     static List<String> of(
             CatalogueEntry entry, BlueprintOutline outline, Collection<String> joined) {
         return new SideEffects(
-                        entry,
-                        outline,
-                        joined.isEmpty() ? outline.keys("service", "pipelines").keySet() : joined)
+                        entry, outline, joined.isEmpty() ? outline.pipelines().keySet() : joined)
                 .notes();
     }
 

@@ -79,7 +79,7 @@ record SourceRoute(
         while (!open.isEmpty()) {
             String id = open.remove();
             if (seen.add(id) && isForward(id)) {
-                outline.keys("service", "pipelines").keySet().stream()
+                outline.pipelines().keySet().stream()
                         .filter(each -> BlueprintOutline.type(each).equals(signal))
                         .filter(each -> outline.possibleMembers(each, "exporters").contains(id))
                         .forEach(each -> open.addAll(outline.receivers(each).keySet()));

@@ -96,12 +96,44 @@ final class RetryCopyTest {
     }
 
     @Test
+    void noEntryJoinsThePipelineOfAnImportedConfiguration() throws IOException {
+        edit(text -> text + OWN_COMPONENTS + importedPipeline("nop/copy-for-retry"));
+
+        run("add", "step", "mask", "--blueprint=linux-host");
+        run("add", "otlp-http", "--blueprint=linux-host", "--param=endpoint=https://b.example.com");
+
+        assertThat(rendered().at("service").at("pipelines").at(RetryCopy.PIPELINE))
+                .isEqualTo(RetryCopy.pipeline(List.of("file_log/own")));
+    }
+
+    @Test
+    void maskJoinsAPipelineOfTheSameNameThatHasADestination() throws IOException {
+        edit(text -> text + OWN_COMPONENTS + importedPipeline("nop/copy-for-retry, otlp_grpc"));
+
+        run("add", "step", "mask", "--blueprint=linux-host");
+
+        Value pipeline = rendered().at("service").at("pipelines").at(RetryCopy.PIPELINE);
+        assertThat(pipeline.at("processors").textsOrEmpty()).anyMatch(id -> id.contains("mask"));
+    }
+
+    @Test
     void pipelineOfTheSameNameIsShownIfItHasADestination() {
         String config =
                 "service: {pipelines: {logs/copy-for-retry: {receivers: [otlp], exporters: [nop/copy-for-retry, otlp]}}}";
 
         assertThat(new Topology(parse(config)).pipelines()).hasSize(1);
         assertThat(PipelineReader.read(parse(config)).pipelines()).hasSize(1);
+    }
+
+    private static String importedPipeline(String exporters) {
+        return """
+            - name: imported
+              config:
+                service:
+                  pipelines:
+                    logs/copy-for-retry: {receivers: [file_log/own], exporters: [%s]}
+        """
+                .formatted(exporters);
     }
 
     private void asOlderRepository() throws IOException {

@@ -35,7 +35,7 @@ final class RetryCheck {
     private static final int MAX_RECEIVERS = 100;
 
     /** They take the records out of the batch and report success, so no later error returns. */
-    private static final Set<String> BUFFERING = Set.of("batch", "logdedup");
+    private static final Set<String> BUFFERING = Set.of("batch", "queuebatch", "logdedup");
 
     private static final Set<String> FILTERS = Set.of("filter", "probabilisticsampler");
 

@@ -52,6 +52,7 @@ final class RetryCheckTest {
                     file_log > memory_limiter, resource, filter/fixed, transform/constant > otlp | ''
                     file_log > memory_limiter, transform/parse, batch > otlp | ''
                     file_log > batch, filter/random > otlp | ''
+                    file_log > queue_batch, filter/random > otlp | ''
                     file_log > filter/random > debug, otlp/blocks | ''
                     file_log/once, file_log/host > filter/random > otlp | ''
                     file_log > filter/random > otlp; "${env:MORE}" >> nop | ''
