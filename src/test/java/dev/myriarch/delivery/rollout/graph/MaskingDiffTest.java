@@ -256,9 +256,9 @@ final class MaskingDiffTest {
                   exporters: {debug: {}}
                   service: {pipelines: {logs: {exporters: [debug]}}}
                 steps: {logs: [%s]}
-                """;
-        return StepBlueprints.render(
-                StepBlueprints.of("", team.formatted(steps)).snapshot(), Map.of());
+                """
+                        .formatted(steps);
+        return StepBlueprints.render(StepBlueprints.of("", team).snapshot(), Map.of());
     }
 
     private static Topology config(String processors, String pipelines) {
