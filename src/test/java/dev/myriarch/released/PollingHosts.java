@@ -64,9 +64,13 @@ record PollingHosts(
         server.await(
                 what,
                 () -> {
-                    names().forEach(this::poll);
+                    pollAll();
                     return condition.getAsBoolean();
                 });
+    }
+
+    void pollAll() {
+        names().forEach(this::poll);
     }
 
     void awaitFirstConfigs() {

@@ -27,6 +27,10 @@ record Release(String commit) {
         return all().stream().filter(Release::hasFleetHistory).toList();
     }
 
+    static List<Release> withStepsAndCommitActions() {
+        return all().stream().filter(Release::hasStepsAndCommitActions).toList();
+    }
+
     Path directory() {
         return RECORDINGS.resolve(toString());
     }
@@ -68,6 +72,13 @@ record Release(String commit) {
     /** Histories, failures, hotfixes, declarations and decommissioning came in one release. */
     boolean hasFleetHistory() {
         return hasInterface("api GET /fleet-history");
+    }
+
+    /**
+     * Steps, the actions on commits, the restore hold and the Linux packages came in one release.
+     */
+    boolean hasStepsAndCommitActions() {
+        return hasInterface("api GET /commits/{sha}/undo-plan");
     }
 
     private boolean hasInterface(String name) {

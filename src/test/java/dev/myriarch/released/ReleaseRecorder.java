@@ -61,7 +61,7 @@ record ReleaseRecorder(Release release, Build build, Path work) {
         Files.createDirectories(directory);
     }
 
-    private void recordStoredData(Path jar) throws IOException {
+    private void recordStoredData(Path jar) throws IOException, SQLException {
         try (FileSystem content = FileSystems.newFileSystem(jar)) {
             Files.write(release.migrationChecksums(), MigrationChecksums.of(content.getPath("/")));
         }
@@ -76,6 +76,12 @@ record ReleaseRecorder(Release release, Build build, Path work) {
         if (release.hasFleetHistory()) {
             new HistoryRecorder(release, build, work.resolve("history")).record();
         }
+        if (release.hasStepsAndCommitActions()) {
+            new StepRecorder(release, build).record();
+            new GitRecorder(release, build, work.resolve("git")).recordStoredData();
+            new RestoreStateRecorder(release, build, work.resolve("restore")).record();
+            new InstallationRecorder(release, build, work.resolve("installation")).record();
+        }
     }
 
     /** Replays twice, because a result that the release itself does not repeat is of no use. */
@@ -87,6 +93,9 @@ record ReleaseRecorder(Release release, Build build, Path work) {
         assertThat(replay.differences(results))
                 .as("results that vary; change %s or VaryingValues", ReplayInputs.FILE)
                 .isEmpty();
+        if (release.hasStepsAndCommitActions()) {
+            new GitRecorder(release, build, work.resolve("git")).recordResults();
+        }
     }
 
     private void recordSnapshot() throws IOException {

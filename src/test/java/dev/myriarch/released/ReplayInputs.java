@@ -11,6 +11,10 @@ final class ReplayInputs {
     private ReplayInputs() {}
 
     static List<String> of(Release release) {
+        return of(release, FILE);
+    }
+
+    static List<String> of(Release release, Path file) {
         List<String> earlier =
                 Release.all().stream()
                         .takeWhile(each -> !each.equals(release))
@@ -18,7 +22,7 @@ final class ReplayInputs {
                         .toList();
         List<String> inputs = new ArrayList<>();
         boolean applies = true;
-        for (String line : Release.read(FILE).lines().toList()) {
+        for (String line : Release.read(file).lines().toList()) {
             if (line.startsWith("after ")) {
                 applies = earlier.contains(line.substring("after ".length()));
             } else if (line.startsWith("only ")) {

@@ -15,6 +15,15 @@ import java.util.Optional;
 record ResultComparison(VaryingValues varying) {
     private static final String ITEMS = "items";
 
+    /** Compares the results of the same inputs. */
+    List<String> differences(List<ReplayResult> recorded, List<ReplayResult> current) {
+        List<String> differences = new ArrayList<>();
+        for (int i = 0; i < recorded.size(); i++) {
+            differences.addAll(differences(recorded.get(i), current.get(i)));
+        }
+        return differences;
+    }
+
     /** One line for each difference. Rows and elements that differ alike share a line. */
     List<String> differences(ReplayResult recorded, ReplayResult current) {
         List<String> differences =

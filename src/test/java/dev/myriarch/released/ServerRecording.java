@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files that {@link ServerRecorder}, {@link PromotionRecorder} or {@link HistoryRecorder}
- * writes for a release.
+ * The files that {@link ServerRecorder}, {@link PromotionRecorder}, {@link HistoryRecorder} or
+ * {@link GitRecorder} writes for a release.
  */
 record ServerRecording(Path directory) {
     /** The fleet whose rollout has finished, in a release that has rollouts. */
@@ -60,6 +60,10 @@ record ServerRecording(Path directory) {
         return new ServerRecording(release.directory().resolve("history"));
     }
 
+    static ServerRecording ofGit(Release release) {
+        return new ServerRecording(release.directory().resolve("git"));
+    }
+
     static List<ServerRecording> all(Release release) {
         List<ServerRecording> all = new ArrayList<>(List.of(of(release)));
         if (release.hasPromotionAndHostPackages()) {
@@ -67,6 +71,9 @@ record ServerRecording(Path directory) {
         }
         if (release.hasFleetHistory()) {
             all.add(ofHistory(release));
+        }
+        if (release.hasStepsAndCommitActions()) {
+            all.add(ofGit(release));
         }
         return all;
     }
@@ -76,9 +83,14 @@ record ServerRecording(Path directory) {
         return directory.resolve("revocations.txt");
     }
 
-    /** What the API returned just before the dump. */
+    /** What the API returned just before the dump; in the Git recording, after a start on it. */
     Path responses() {
         return directory.resolve("responses.txt");
+    }
+
+    /** The output of {@code git fast-export}. */
+    Path repository() {
+        return directory.resolve("repository.export");
     }
 
     Path dump() {
@@ -167,7 +179,11 @@ record ServerRecording(Path directory) {
     }
 
     void writeFinalConfigs(PollingHosts hosts) throws IOException {
-        for (String host : hosts.names()) {
+        writeFinalConfigs(hosts, hosts.names());
+    }
+
+    void writeFinalConfigs(PollingHosts hosts, List<String> names) throws IOException {
+        for (String host : names) {
             write(finalConfig(host), hosts.agent(host).config());
         }
     }

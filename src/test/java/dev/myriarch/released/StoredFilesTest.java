@@ -19,7 +19,9 @@ import dev.myriarch.updater.OfferingServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -147,7 +149,7 @@ class StoredFilesTest {
         String rendered =
                 Files.readString(
                         ServerRecording.ofPromotion(release).finalConfig(SampleRecorder.HOST));
-        Value config = YamlReader.read(rendered, YamlLimits.defaults()).getFirst().toValue();
+        Value config = yaml(rendered);
         Value replayed = new SampleReplay(sample, config, config, Set.of()).withoutApplied(config);
         assertThat(ApiClient.at(replayed, "service.pipelines.logs.processors"))
                 .contains(Value.ofTexts(List.of("batch")));
@@ -182,6 +184,40 @@ class StoredFilesTest {
                         "updater/bin/myriarch-updater")) {
             assertThat(directory.resolve(file)).content(UTF_8).contains("1.1.0");
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.myriarch.released.Release#withStepsAndCommitActions")
+    void settingsThatInitWroteStayValidAndKeepTheirValues(Release release) throws IOException {
+        Path settings = InstallationRecorder.settings(release).toAbsolutePath();
+        List<String> _ =
+                Build.CURRENT.run(
+                        directory,
+                        ServerProcess.MAIN,
+                        "config",
+                        "validate",
+                        "--skip-files",
+                        "--config",
+                        settings.toString());
+        Value written = yaml(Files.readString(settings));
+        Value recorded = yaml(Files.readString(InstallationRecorder.printedSettings(release)));
+
+        List<String> printed = new InstallationRecorder(release, Build.CURRENT, directory).print();
+
+        assertContains(yaml(String.join("\n", printed)), withKeysOf(written, recorded));
+    }
+
+    private static Value withKeysOf(Value keys, Value values) {
+        if (!(keys instanceof Value.Mapping mapping)) {
+            return values;
+        }
+        Map<String, Value> kept = new HashMap<>();
+        mapping.entries().forEach((key, inner) -> kept.put(key, withKeysOf(inner, values.at(key))));
+        return new Value.Mapping(kept);
+    }
+
+    private static Value yaml(String text) {
+        return YamlReader.read(text, YamlLimits.defaults()).getFirst().toValue();
     }
 
     private static AgentToServer firstMessage(Path recording) throws IOException {

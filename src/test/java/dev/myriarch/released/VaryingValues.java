@@ -42,6 +42,10 @@ record VaryingValues(String storedData, Instant start) {
     /** {@code myrctl} computes these from today's date. */
     private static final Pattern AGE = Pattern.compile("(in )?(\\d+[smhdy] ?)+(ago)?");
 
+    /** The longest duration in a plan depends on how often the agents have polled. */
+    private static final Pattern LONGEST_DURATION =
+            Pattern.compile("(?<= to )[\\dsmhd ]+(?= \\(if every step)");
+
     /** Whether only the type of this recorded field is compared. */
     boolean isVaryingField(String name, Value value) {
         return name.equals("requestId")
@@ -63,9 +67,10 @@ record VaryingValues(String storedData, Instant start) {
         return AGE.matcher(cell).matches();
     }
 
-    /** Replaces the times, full or short IDs and tokens that arose in the replay. */
+    /** Replaces the times, estimates, full or short IDs and tokens that arose in the replay. */
     String mask(String text) {
         String masked = TIME.matcher(text).replaceAll(time -> maskTime(time.group()));
+        masked = LONGEST_DURATION.matcher(masked).replaceAll("<duration>");
         return ID.matcher(masked).replaceAll(id -> storedData.contains(id.group()) ? "$0" : "<id>");
     }
 
