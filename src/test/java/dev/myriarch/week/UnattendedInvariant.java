@@ -187,8 +187,12 @@ final class UnattendedInvariant implements Invariant {
                 && after.settings(staging).keysThatDifferFrom(before.settings(staging)).stream()
                         .filter(changedSince::contains)
                         .filter(key ->
-                                hadBefore(
-                                        sync.get(), staging, key, tree.settings(staging).get(key)))
+                                tree.values(staging.toString()).containsKey(key)
+                                        || hadBefore(
+                                                sync.get(),
+                                                staging,
+                                                key,
+                                                tree.settings(staging).get(key)))
                         .anyMatch(key -> after.settings(production).get(key).equals(value));
     }
 
@@ -221,7 +225,7 @@ final class UnattendedInvariant implements Invariant {
         return after.tree().settings(fleet).keysThatDifferFrom(before.tree().settings(fleet));
     }
 
-    /** A new value is a fix forward, which takes nothing back. */
+    /** A new shared value is a fix forward, which takes nothing back. */
     private boolean hadBefore(GitBranch.Entry sync, FleetId fleet, String key, String value) {
         return value.isEmpty()
                 || world.git.commits().stream()
