@@ -89,6 +89,13 @@ enum PlantedMistake {
             "wait without a freeze",
             "freeze pay-production 3; push pay-production.queue=v1; freeze pay-production 0; wait 1",
             inFiles("T08:00", "T08:03")),
+    OVERLOOKS_A_WAITING_MASK(
+            12,
+            "source runs ahead of its mask",
+            "push-undeclared pay.source=v1-cards; wait 2; push pay.mask=v-cards; until pay-production.source=v1-cards",
+            inFiles(
+                    "(?s)receivers: \\{file_log/app: \\{include: \\[(.*?)]}}(.*)receivers: \\[otlp, file_log/app]",
+                    "extensions: {file_storage: {directory: $1}}$2")),
     OVERLOOKS_A_NARROWED_MASK(
             12,
             "mask is lost",
