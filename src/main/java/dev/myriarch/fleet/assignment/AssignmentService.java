@@ -16,6 +16,7 @@ import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.platform.cluster.BusEvent;
 import dev.myriarch.platform.cluster.EventBus;
 import dev.myriarch.platform.domain.AgentId;
+import dev.myriarch.platform.domain.ConfigHash;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -41,6 +43,9 @@ public final class AssignmentService implements AgentAssigner {
     private static final int ATTEMPTS = 3;
     private static final int CHUNK = 100;
 
+    /** Beyond it, configurations with masking steps are stored more than once. */
+    private static final int MAX_STORED_MASKS = 50_000;
+
     /** Each keeps a core busy, here or in the database, and agents and pages need theirs too. */
     private static final int WORKERS =
             Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
@@ -49,6 +54,7 @@ public final class AssignmentService implements AgentAssigner {
     private final Stores stores;
     private final ComponentSets components;
     private final RecentHashes recent = new RecentHashes();
+    private final Set<ConfigHash> storedMasks = ConcurrentHashMap.newKeySet();
     private final Function<Fleet, Optional<SemanticVersion>> versions;
     private final EventBus bus;
     private final InstantSource clock;
@@ -295,6 +301,10 @@ public final class AssignmentService implements AgentAssigner {
                         agent, components.of(agent), versions, stores.revisions().before(current));
         evaluated.accept(decision.result(), Duration.between(begin, clock.instant()));
         if (!decision.change().differsFrom(agent)) {
+            // Release 0.6.0 stored no masking steps, and a narrower mask only pauses with them.
+            decision.renderings().stream()
+                    .filter(each -> each.hasMasks() && !storedMasks.contains(each.hash()))
+                    .forEach(each -> put(each, now));
             return Optional.empty();
         }
         decision.renderings().forEach(rendering -> put(rendering, now));
@@ -311,6 +321,12 @@ public final class AssignmentService implements AgentAssigner {
         if (!recent.contains(rendering.hash(), now)) {
             stores.configs().put(rendering, now);
             recent.add(rendering.hash(), now);
+            if (rendering.hasMasks()) {
+                if (storedMasks.size() >= MAX_STORED_MASKS) {
+                    storedMasks.clear();
+                }
+                storedMasks.add(rendering.hash());
+            }
         }
     }
 

@@ -40,6 +40,10 @@ public interface RenderedConfigStore extends RenderedConfigs {
             this(hash, body, fleet, blueprint, revision, layers, MaskSteps.NONE);
         }
 
+        boolean hasMasks() {
+            return !masks.byProcessor().isEmpty();
+        }
+
         static RenderedConfig of(RenderResult.Rendered rendered, Fleet fleet, String revision) {
             return new RenderedConfig(
                     rendered.hash(),

@@ -135,18 +135,7 @@ public final class FleetInDatabase implements AutoCloseable {
         snapshot = new ActiveSnapshot(gitops, "https://myriarch.test");
         targets = new VersionTargets(new VersionSelectionStorePg(test.database()));
         revisions = TestRevisions.cache(test.database(), clock);
-        assignment =
-                new AssignmentService(
-                        snapshot,
-                        new AssignmentService.Stores(
-                                agents,
-                                new AssignmentStorePg(test.database()),
-                                new RenderedConfigStorePg(test.database()),
-                                revisions),
-                        targets::version,
-                        bus,
-                        clock,
-                        (_, _) -> {});
+        assignment = newAssignment();
         runner = replica();
         watch = analysis(test.database(), clock, snapshot::current, this::availability);
         var _ = revisions.follow(bus);
@@ -160,6 +149,25 @@ public final class FleetInDatabase implements AutoCloseable {
     /** On a database that no test has used, for tests of query plans and for benchmarks. */
     public static FleetInDatabase onNewDatabase(String policy) {
         return new FleetInDatabase(policy, ReusedDatabase.acquireNew());
+    }
+
+    private AssignmentService newAssignment() {
+        return new AssignmentService(
+                snapshot,
+                new AssignmentService.Stores(
+                        agents,
+                        new AssignmentStorePg(test.database()),
+                        new RenderedConfigStorePg(test.database()),
+                        revisions),
+                targets::version,
+                bus,
+                clock,
+                (_, _) -> {});
+    }
+
+    /** A new process evaluates every agent, as the leader does after an upgrade. */
+    public void evaluateAfterUpgrade() {
+        newAssignment().reassignAffected(new AffectedAgents.All());
     }
 
     /** Another replica of the same cluster. */

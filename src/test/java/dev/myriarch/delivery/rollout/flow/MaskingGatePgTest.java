@@ -41,6 +41,17 @@ final class MaskingGatePgTest {
     }
 
     @Test
+    void firstNarrowerMaskAfterAnUpgradePauses() {
+        try (ReportingFleet fleet = masked("pause")) {
+            fleet.database.database().update("UPDATE rendered_configs SET masks = '{}'", _ -> {});
+            fleet.database.evaluateAfterUpgrade();
+
+            assertThat(find(fleet, "cards").state().status()).isEqualTo(RolloutStatus.PAUSED);
+            assertThat(fleet.started()).isEmpty();
+        }
+    }
+
+    @Test
     void laterDeclarationEndsThePause() {
         try (ReportingFleet fleet = masked("pause")) {
             assertThat(find(fleet, "cards").state().status()).isEqualTo(RolloutStatus.PAUSED);
