@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.history;
 
 import dev.myriarch.delivery.rollout.DataFlowNotes;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFlag;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
@@ -75,7 +76,9 @@ public record Circumstances(
         /** Everything that awaits a confirmation or an approval is a change of this fleet. */
         OWN_HELD_CHANGE,
         /** The held revision awaits the approval of an operator of this fleet. */
-        AWAITS_MOVE_APPROVAL
+        AWAITS_MOVE_APPROVAL,
+        /** The rollout is paused because it has a change that an operator paused or rolled back. */
+        CARRIED_PAUSE
     }
 
     static Circumstances of(Fact... facts) {
@@ -87,6 +90,7 @@ public record Circumstances(
         boolean hasFailed = counts.of(TargetStatus.FAILED) > 0;
         return of(subject(rollout))
                 .plus(Fact.MOVED_HOSTS, RolloutFlag.MOVED_AGENTS.isOn(rollout))
+                .plus(Fact.CARRIED_PAUSE, OperatorPause.holdsCarried(rollout))
                 .plus(Fact.FAILED_HOSTS, hasFailed)
                 .plus(
                         Fact.ONLY_FAILED_HOSTS,

@@ -48,8 +48,7 @@ public final class MissingMasking {
         boolean isTakenBack =
                 view.of(fleet).entries().stream()
                         .map(HistoryEntry::status)
-                        .anyMatch(each ->
-                                each.state().isOpen() && TAKEN_BACK.contains(each.reason().code()));
+                        .anyMatch(each -> each.state().isOpen() && isTakenBack(each.reason()));
         if (!isTakenBack || view.fleet(fleet).isEmpty()) {
             return List.of();
         }
@@ -69,6 +68,11 @@ public final class MissingMasking {
                 .sorted()
                 .limit(MAX_LISTED)
                 .toList();
+    }
+
+    /** After a rollback, the next commit starts a paused rollout, which replaces the reason. */
+    private static boolean isTakenBack(HistoryReason reason) {
+        return TAKEN_BACK.contains(reason.code()) || reason.has(Circumstances.Fact.CARRIED_PAUSE);
     }
 
     private MaskingDiff diff(FleetSource inGit, Agent agent, ConfigHash offered) {

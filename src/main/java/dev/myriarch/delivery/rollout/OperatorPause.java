@@ -50,6 +50,11 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
                 && (isCarried || REASON.matcher(reason).lookingAt());
     }
 
+    /** Whether it holds a rollout that took over an earlier pause or rollback. */
+    public static boolean holdsCarried(Rollout rollout) {
+        return holds(rollout) && rollout.annotations().entries().containsKey(CARRIED_FROM);
+    }
+
     /** Whether {@code rollout} has not started because it has the change of {@code origin}. */
     public static boolean holdsFor(Rollout rollout, Rollout origin) {
         return holds(rollout)
