@@ -57,7 +57,8 @@ public record ChangedHost(
      */
     public static Map<String, ExporterWait> waits(List<ChangedHost> hosts, Duration interval) {
         Map<String, ExporterWait> waits = new HashMap<>();
-        for (String id : hosts.stream().flatMap(each -> each.exporters.stream()).toList()) {
+        for (String id :
+                hosts.stream().flatMap(each -> each.exporters.stream()).distinct().toList()) {
             List<ChangedHost> changed =
                     hosts.stream().filter(each -> each.exporters.contains(id)).toList();
             changed.stream()

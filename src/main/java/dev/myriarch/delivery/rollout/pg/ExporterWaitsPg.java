@@ -30,6 +30,9 @@ final class ExporterWaitsPg {
     /** Pairs of configurations whose edited exporters are kept. */
     private static final int MAX_COMPARISONS = 10_000;
 
+    /** With more distinct pending changes, reading the changed hosts is cheaper than comparing. */
+    private static final int MAX_PRECHECKED = 200;
+
     /**
      * The online hosts that this rollout has changed, or an unfinished one before it: otherwise
      * each further commit would take a wrong exporter to one more host. Of many hosts, the first,
@@ -72,7 +75,7 @@ final class ExporterWaitsPg {
 
     /** The same targets, each with the exporter that may delay it. */
     List<TargetView> addTo(Rollout rollout, List<TargetView> targets) {
-        if (targets.stream().allMatch(each -> BacklogRules.guardedEdit(rollout, each).isEmpty())) {
+        if (!mayEditExporter(rollout, targets)) {
             return targets;
         }
         Map<String, ExporterWait> waits =
@@ -87,6 +90,17 @@ final class ExporterWaitsPg {
                                 BacklogRules.guardedEdit(rollout, each)
                                         .flatMap(restart -> longest(restart, waits))))
                 .toList();
+    }
+
+    private boolean mayEditExporter(Rollout rollout, List<TargetView> targets) {
+        List<Restart> changes =
+                targets.stream()
+                        .flatMap(each -> BacklogRules.guardedEdit(rollout, each).stream())
+                        .distinct()
+                        .limit(MAX_PRECHECKED + 1)
+                        .toList();
+        return changes.size() > MAX_PRECHECKED
+                || changes.stream().anyMatch(each -> !edited(each.from(), each.to()).isEmpty());
     }
 
     private Optional<ExporterWait> longest(Restart restart, Map<String, ExporterWait> waits) {

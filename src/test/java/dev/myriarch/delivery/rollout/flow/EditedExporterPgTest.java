@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.OperatorAction;
 import dev.myriarch.delivery.rollout.RolloutStatus;
+import dev.myriarch.delivery.rollout.decision.RolloutView;
 import dev.myriarch.delivery.rollout.flow.FakeCollector.Rates;
+import dev.myriarch.delivery.rollout.pg.RolloutViewsPg;
+import dev.myriarch.testing.WatchedDatabase;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An exporter that a change adds or edits must deliver before further hosts get it. */
@@ -37,6 +41,30 @@ final class EditedExporterPgTest {
             fleet.rates = each -> each.equals("wrong") ? Rates.UNAUTHORIZED : Rates.HEALTHY;
             fleet.runFor(MINUTE.multipliedBy(3));
             assertThat(running(fleet)).containsExactlyInAnyOrder("wrong", "good", "good");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"good, false", "next, true"})
+    void readsTheChangedHostsOnlyIfAnExporterIsEdited(String backend, boolean isRead) {
+        try (var fleet = new ReportingFleet(2, UNCHECKED, ReportingFleet.ON, Rates.HEALTHY)) {
+            fleet.edit = config -> config.replace("http: {}", "http: {}, grpc: {}");
+            fleet.commit(backend, ReportingFleet.ON);
+            fleet.step(ReportingFleet.STEP);
+            var watched = new WatchedDatabase(fleet.database.database());
+
+            assertThat(
+                            new RolloutViewsPg(watched)
+                                    .shown(
+                                            fleet.rollout().id(),
+                                            RolloutView.Surroundings.calm(Duration.ZERO)))
+                    .isPresent();
+
+            assertThat(fleet.started()).hasSize(1);
+            assertThat(
+                            watched.takeStatements().stream()
+                                    .anyMatch(sql -> sql.contains("WITH changed AS")))
+                    .isEqualTo(isRead);
         }
     }
 
