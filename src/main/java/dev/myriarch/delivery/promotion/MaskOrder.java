@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * and arrived while it was waiting for an upstream fleet. Numbers are indexes of steps. Pure.
  */
 public final class MaskOrder {
+    /** Distinct changes of one step that are compared. Each one parses two configurations. */
+    static final int MAX_COMPARISONS = 200;
+
     private MaskOrder() {}
 
     /**
@@ -33,10 +36,15 @@ public final class MaskOrder {
         /** Of a change that could not be compared, or that creates the fleet. */
         static final Facts UNKNOWN = new Facts(true, Optional.empty());
 
+        /** With too many changes to compare, it assumes both facts. */
         static Facts of(Stream<RenderedChange> changes) {
             boolean editsReceiver = false;
             boolean masks = false;
-            for (Iterator<RenderedChange> all = changes.iterator(); all.hasNext(); ) {
+            Iterator<RenderedChange> all = changes.iterator();
+            for (int compared = 0; !(editsReceiver && masks) && all.hasNext(); compared++) {
+                if (compared == MAX_COMPARISONS) {
+                    return new Facts(true, Optional.of(-1L));
+                }
                 RenderedChange each = all.next();
                 Topology before = Topology.of(each.before());
                 Topology after = Topology.of(each.after());

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A source does not reach production before the mask that was committed during its soak. */
 final class MaskOrderTest {
@@ -123,6 +125,28 @@ final class MaskOrderTest {
         run.commit(run.shared, "plain", "second");
         run.minutes(SOAK - 1);
         mask(run);
+
+        assertThat(run.minutes(1)).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 0"})
+    void beyondTheLimitOfComparisonsEachCommitCountsAsSourceAndMask(int overLimit, int promoted) {
+        var large = new RenderedPromotion(1, MaskOrder.MAX_COMPARISONS + overLimit);
+        large.commit(large.shared, "plain", "second");
+        large.minutes(SOAK - 1);
+        large.commit(large.shared, "other", "second");
+
+        assertThat(large.minutes(1)).isEqualTo(promoted);
+        assertThat(large.minutes(SOAK)).isEqualTo(2);
+    }
+
+    @Test
+    void aSourceDoesNotWaitForADeletedField() {
+        source(run);
+        run.minutes(SOAK - 1);
+        run.steps = "{use: delete-field@1, with: {field: password}}";
+        run.commit();
 
         assertThat(run.minutes(1)).isOne();
     }
