@@ -2,6 +2,7 @@ package dev.myriarch.delivery.recovery.plan;
 
 import dev.myriarch.delivery.history.UndoReason;
 import dev.myriarch.delivery.recovery.FleetContext;
+import dev.myriarch.delivery.rollout.graph.MaskingChange;
 import dev.myriarch.fleet.assignment.AssignmentHistory;
 import dev.myriarch.fleet.assignment.FleetRevisions;
 import dev.myriarch.fleet.assignment.FleetSource;
@@ -19,7 +20,8 @@ import java.util.Optional;
  */
 public record RepairedUndos(PinPlanner pins) {
     /**
-     * Whether no setting of the undone commit is left, and an unpin would need no confirmation. A
+     * Whether no setting of the undone commit is left, and an unpin would neither bring back an
+     * undone commit nor lose masking. Altered masking may be a correction, so it keeps no pin. A
      * suspended pin skips that last test: restoring it would take the later commits back again.
      *
      * @param commit the active revision, or one that is only previewed
@@ -30,7 +32,7 @@ public record RepairedUndos(PinPlanner pins) {
         return undone.isPresent()
                 && fleet.isPresent()
                 && isFixed(undone.get(), pin, commit, fleet.get())
-                && (pin.isSuspended() || needsNoConfirmation(pin, commit, fleet.get()));
+                && (pin.isSuspended() || isSafeToUnpin(pin, commit, fleet.get()));
     }
 
     private boolean isFixed(String prefix, Pin pin, Snapshot commit, Fleet fleet) {
@@ -58,13 +60,14 @@ public record RepairedUndos(PinPlanner pins) {
                 && !pins.isFixed(undone.get(), commits, history, before.get(), () -> false);
     }
 
-    private boolean needsNoConfirmation(Pin pin, Snapshot commit, Fleet fleet) {
+    private boolean isSafeToUnpin(Pin pin, Snapshot commit, Fleet fleet) {
         ActionPlan unpin = pins.unpin(commit, fleet, pin, () -> false);
         CommitDelta delta = unpin.target().commits();
         // The commits of a previewed revision are never known.
         String active = pins.planner().context().revisions().store().read().revision();
         return (delta.isKnown() || !commit.revision().equals(active))
                 && delta.restored().isEmpty()
-                && unpin.lostMasks().isEmpty();
+                && unpin.masking().stream()
+                        .noneMatch(each -> each.kind() == MaskingChange.Kind.LOST);
     }
 }
