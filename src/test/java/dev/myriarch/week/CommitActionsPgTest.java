@@ -174,6 +174,48 @@ final class CommitActionsPgTest {
     }
 
     @Test
+    void pinOfAnUndoEndsIfThatOnlyAltersAMask() {
+        run("push pay.redact=v1; wait 2");
+        replace("'redact.v1'}", "'redact.v1'}, {key: usr, action: hash}");
+        run("wait 1; push pay-staging.queue=v2; wait 3");
+        replace("{key: usr,", "{key: user,");
+        run("wait 3; undo v2; wait 2");
+        assertThat(myrctl(0, "fleet unpin pay-staging --dry-run"))
+                .contains("attributes/redact has other settings");
+
+        run("git-revert v2; wait 1");
+
+        assertThat(world.pinned(FleetId.of("pay-staging"))).isEmpty();
+    }
+
+    @Test
+    void undoWarnsThatTheGitRevertMayRemoveMaskingOnlyIfItsPlanLosesSome() {
+        String warning = "if the change added masking";
+        String plain = run("push pay-staging.queue=v1; wait 3");
+        assertThat(myrctl(0, "commit undo %s --dry-run", plain))
+                .contains("git revert --no-edit")
+                .doesNotContain(warning);
+
+        String mask = run("push pay.mask=v-secrets; wait 3");
+        assertThat(myrctl(0, "commit undo %s --dry-run", mask)).contains(warning);
+    }
+
+    @Test
+    void statusNamesARolledBackMaskAfterAnotherCommit() {
+        String lacks = "masking lost: logs: mask no longer finds secrets";
+        run("push web.mask=v-secrets; promote web-production; rollback web-production; wait 1");
+        assertThat(myrctl(0, "status web-production")).contains(lacks);
+
+        run("push web-production.retry=v2; wait 1");
+
+        assertThat(myrctl(0, "status web-production")).contains("paused", lacks);
+    }
+
+    private void replace(String text, String replacement) {
+        push(files -> files.replaceAll((_, file) -> file.replace(text, replacement)));
+    }
+
+    @Test
     void undoBeginsWithTheLostMaskingAndItsQuestionNamesIt() {
         run("push pay.redact=v1; wait 2");
         String bad = run("push pay-staging.queue=v2; wait 3");

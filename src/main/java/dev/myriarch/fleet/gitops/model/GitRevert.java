@@ -25,6 +25,9 @@ public record GitRevert(
         List<String> fleets,
         List<FleetCommit> conflicts,
         List<String> sideEffects) {
+    static final String MAY_REMOVE_MASKING =
+            "if the change added masking, the revert removes it from every affected fleet";
+
     private static final int MAX_NAMED_CONFLICTS = 5;
 
     public GitRevert {
@@ -42,6 +45,13 @@ public record GitRevert(
         List<String> all = new ArrayList<>(sideEffects);
         all.add(sentence);
         return new GitRevert(command, summary, commits, fleets, conflicts, all);
+    }
+
+    /** For a caller that has found no masking in the change. */
+    public GitRevert withoutMaskingWarning() {
+        List<String> others = new ArrayList<>(sideEffects);
+        others.remove(MAY_REMOVE_MASKING);
+        return new GitRevert(command, summary, commits, fleets, conflicts, others);
     }
 
     /** One sentence, with every fleet that the command can change. */

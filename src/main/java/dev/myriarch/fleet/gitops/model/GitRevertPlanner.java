@@ -84,10 +84,7 @@ final class GitRevertPlanner {
                 own.stream()
                         .flatMap(each -> each.effects().parts().values().stream())
                         .anyMatch(each -> each.contains(Part.CONFIG));
-        return changesConfiguration
-                ? revert.withSideEffect(
-                        "if the change added masking, the revert removes it from every affected fleet")
-                : revert;
+        return changesConfiguration ? revert.withSideEffect(GitRevert.MAY_REMOVE_MASKING) : revert;
     }
 
     private static boolean mayRequireMasking(CommitChange commit, Snapshot active) {
