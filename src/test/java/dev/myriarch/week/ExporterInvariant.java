@@ -1,17 +1,21 @@
 package dev.myriarch.week;
 
-import java.util.EnumSet;
-import java.util.List;
+import static dev.myriarch.myrctl.remote.ResponseFields.text;
+
+import java.util.HashSet;
 import java.util.Set;
 
 /**
  * Invariant 14: an exporter that has never delivered reaches no more hosts than started together
  * with the first. The exemptions are those of the backlog rules: a fleet without self-telemetry, a
- * first configuration, an override, and whatever takes a change back.
+ * first configuration, the exporter that an operator has reverted to or overridden the wait for, a
+ * rollback, and a commit that takes back an unfinished rollout.
  */
 final class ExporterInvariant implements Invariant {
     private final World world;
-    private final Set<FleetId> overridden = EnumSet.noneOf(FleetId.class);
+    private final Set<Choice> chosen = new HashSet<>();
+
+    private record Choice(FleetId fleet, Settings exporter) {}
 
     ExporterInvariant(World world) {
         this.world = world;
@@ -24,28 +28,33 @@ final class ExporterInvariant implements Invariant {
 
     @Override
     public void requested(Request request) {
-        if (request.takesBack() || request.kind() == Request.Kind.OVERRIDE_BACKLOG) {
-            overridden.add(request.fleet());
+        FleetId fleet = request.fleet();
+        if (request.takesBack()) {
+            request.target(world.git)
+                    .ifPresent(target -> chosen.add(new Choice(fleet, target.exporter())));
+        } else if (request.kind() == Request.Kind.OVERRIDE_BACKLOG) {
+            chosen.add(new Choice(fleet, world.followedSettings(fleet).exporter()));
         }
     }
 
     /** An operator's exemption ends when the fleet follows Git again. */
     @Override
     public void check(Views views) {
-        overridden.removeIf(fleet ->
-                Views.is(views.revisionStatus(fleet), "upToDate") && world.pinned(fleet).isEmpty());
+        chosen.removeIf(each ->
+                Views.is(views.revisionStatus(each.fleet()), "upToDate")
+                        && world.pinned(each.fleet()).isEmpty());
     }
 
     @Override
     public void check(World.Delivery delivery) {
         Host host = delivery.host();
         Settings exporter = delivery.offered().exporter();
-        List<Host> fleet = world.hosts().stream().filter(each -> each.fleet == host.fleet).toList();
         if (delivery.before().equals(Settings.NONE)
                 || delivery.before().exporter().equals(exporter)
-                || overridden.contains(host.fleet)
-                || world.isReturn(delivery)
-                || fleet.stream().anyMatch(each -> each.hasDeliveredWith(exporter))) {
+                || chosen.contains(new Choice(host.fleet, exporter))
+                || world.hosts(host.fleet).stream()
+                        .anyMatch(each -> each.hasDeliveredWith(exporter))
+                || leavesUnfinishedRollout(delivery)) {
             return;
         }
         for (Host first : world.online(host.fleet)) {
@@ -60,6 +69,23 @@ final class ExporterInvariant implements Invariant {
                                 .formatted(host.name(), exporter, first.name()));
             }
         }
+    }
+
+    /**
+     * A rollback returns to an exporter that the fleet is not meant to get, and the revert of an
+     * unfinished rollout to the revision that the fleet completed last.
+     */
+    private boolean leavesUnfinishedRollout(World.Delivery delivery) {
+        Host host = delivery.host();
+        if (!world.isReturn(delivery)) {
+            return false;
+        }
+        String completed =
+                text(Views.read(world.leader()).revisionStatus(host.fleet), "running.revision");
+        return !delivery.offered().exporter().equals(world.followedSettings(host.fleet).exporter())
+                || (!completed.isEmpty()
+                        && delivery.offered()
+                                .equals(world.git.tree(completed).settings(host.fleet).on(host)));
     }
 
     /** A host that joined with the exporter is no part of its rollout. */

@@ -2,11 +2,9 @@ package dev.myriarch.week;
 
 import static dev.myriarch.myrctl.remote.ResponseFields.list;
 
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -20,7 +18,9 @@ final class MaskInvariant implements Invariant {
     /** Sources that production may run without their mask. */
     private final Set<FleetValue> releasedSources = new HashSet<>();
 
-    private final Map<FleetId, Set<Mask>> agreedLosses = new EnumMap<>(FleetId.class);
+    private final Set<Loss> agreedLosses = new HashSet<>();
+
+    private record Loss(Host host, Mask kind) {}
 
     MaskInvariant(World world) {
         this.world = world;
@@ -38,7 +38,7 @@ final class MaskInvariant implements Invariant {
             return;
         }
         for (FleetId fleet : List.of(FleetId.WEB_PRODUCTION, FleetId.PAY_PRODUCTION)) {
-            Settings followed = followed(fleet);
+            Settings followed = world.followedSettings(fleet);
             Settings declared = world.declared(fleet);
             if (!declared.masks().containsAll(followed.leaks())) {
                 releasedSources.add(new FleetValue(fleet, followed.get("source")));
@@ -62,28 +62,32 @@ final class MaskInvariant implements Invariant {
         return Stream.of("web", "pay").anyMatch(team -> tree.values(team).containsKey("source"));
     }
 
-    private Settings followed(FleetId fleet) {
-        return world.git.tree(world.followed(fleet)).settings(fleet);
-    }
-
     @Override
     public void requested(Request request) {
         FleetId fleet = request.fleet();
         if (request.accepts()) {
-            // One acceptance covers the later stages.
-            Set<Mask> kept = followed(fleet).masks();
-            agreeToLoseAllBut(kept, fleet);
-            agreeToLoseAllBut(kept, fleet.production());
+            // One acceptance covers the same loss in the later stages.
+            Set<Mask> lost = lostBy(fleet, world.followedSettings(fleet));
+            agreeToLose(lost, fleet);
+            agreeToLose(lost, fleet.production());
         }
         request.target(world.git).ifPresent(target -> planned(request, target));
     }
 
-    private void agreeToLoseAllBut(Set<Mask> kept, FleetId fleet) {
-        Stream.of(Mask.values()).filter(each -> !kept.contains(each)).forEach(agreed(fleet)::add);
+    /** The kinds that a host of the fleet masks now, and the target does not. */
+    private Set<Mask> lostBy(FleetId fleet, Settings target) {
+        Set<Mask> lost = EnumSet.noneOf(Mask.class);
+        world.hosts(fleet).forEach(host -> lost.addAll(host.runs().masks()));
+        lost.removeAll(target.masks());
+        return lost;
     }
 
-    private Set<Mask> agreed(FleetId fleet) {
-        return agreedLosses.computeIfAbsent(fleet, _ -> EnumSet.noneOf(Mask.class));
+    private void agreeToLose(Set<Mask> kinds, FleetId fleet) {
+        for (Host host : world.hosts(fleet)) {
+            host.runs().masks().stream()
+                    .filter(kinds::contains)
+                    .forEach(kind -> agreedLosses.add(new Loss(host, kind)));
+        }
     }
 
     private void planned(Request request, Settings target) {
@@ -93,7 +97,7 @@ final class MaskInvariant implements Invariant {
         }
         boolean isTold = !list(request.plan(), "lostMasks").isEmpty();
         if (isTold) {
-            agreeToLoseAllBut(target.masks(), fleet);
+            agreeToLose(lostBy(fleet, target), fleet);
         }
         for (Host host : world.online(fleet)) {
             if (!isTold && !target.masks().containsAll(host.runs().masks())) {
@@ -114,8 +118,7 @@ final class MaskInvariant implements Invariant {
 
     /** A plan starts from what hosts run or were offered, which for an offline one is unknown. */
     private Stream<Settings> mayHave(FleetId fleet) {
-        return world.hosts().stream()
-                .filter(host -> host.fleet == fleet)
+        return world.hosts(fleet).stream()
                 .flatMap(host ->
                         host.isOnline() && !host.hasRejected()
                                 ? Stream.of(host.runs())
@@ -127,6 +130,38 @@ final class MaskInvariant implements Invariant {
     public void check(World.Delivery delivery) {
         checkSource(delivery);
         checkLoss(delivery);
+        updateAgreedLosses(delivery);
+    }
+
+    /**
+     * An agreement covers one loss on each host, and a host that joins before that loss. If a
+     * rollback restores the mask, the same loss is still due.
+     */
+    private void updateAgreedLosses(World.Delivery delivery) {
+        Host host = delivery.host();
+        Set<Mask> gained = delivery.offered().masks();
+        gained.removeAll(delivery.before().masks());
+        for (Mask kind : gained) {
+            if (delivery.before().equals(Settings.NONE)) {
+                if (world.hosts(host.fleet).stream()
+                        .filter(each -> each.runs().masks().contains(kind))
+                        .anyMatch(each -> agreedLosses.contains(new Loss(each, kind)))) {
+                    agreedLosses.add(new Loss(host, kind));
+                }
+            } else if (world.followedSettings(host.fleet).masks().contains(kind)) {
+                agreedLosses.remove(new Loss(host, kind));
+            }
+        }
+    }
+
+    /** An agreement also ends if Git takes the loss back before the host has it. */
+    @Override
+    public void check(Views views) {
+        agreedLosses.removeIf(each ->
+                each.host().isOnline()
+                        && world.declared(each.host().fleet).masks().contains(each.kind())
+                        && Views.is(views.revisionStatus(each.host().fleet), "upToDate")
+                        && world.pinned(each.host().fleet).isEmpty());
     }
 
     private void checkSource(World.Delivery delivery) {
@@ -153,11 +188,14 @@ final class MaskInvariant implements Invariant {
         FleetId fleet = delivery.host().fleet;
         Set<Mask> lost = delivery.before().masks();
         lost.removeAll(delivery.offered().masks());
-        if (!agreed(fleet).containsAll(lost)
+        if (!lost.stream().allMatch(kind -> agreedLosses.contains(new Loss(delivery.host(), kind)))
                 && fleet.hasSelfTelemetry()
                 && world.git.active().tree().hasPolicy(fleet, "strict")
                 && !isDeclared(delivery)
-                && !isUndo(delivery)) {
+                && !(world.mayBePolicyRollback(delivery)
+                        && world.followedSettings(fleet).masks().containsAll(lost))
+                && !Undos.isExact(world, delivery)
+                && !Undos.isWithdrawal(world, delivery)) {
             throw new Violation(
                     12,
                     "mask is lost",
@@ -178,18 +216,5 @@ final class MaskInvariant implements Invariant {
         return world.git.commits().stream()
                 .skip(since + 1L)
                 .anyMatch(each -> Declarations.hasLostMask(world.git, each, host.fleet));
-    }
-
-    /**
-     * An automatic rollback, a withdrawn promotion and an exact undo only warn. Each returns to an
-     * earlier mask, and so loses only what the fleet has gained since.
-     */
-    private boolean isUndo(World.Delivery delivery) {
-        List<String> masks =
-                world.git.applied().stream()
-                        .map(each -> each.tree().settings(delivery.host().fleet).get("mask"))
-                        .toList();
-        int earlier = masks.indexOf(delivery.offered().get("mask"));
-        return earlier >= 0 && earlier < masks.lastIndexOf(delivery.before().get("mask"));
     }
 }

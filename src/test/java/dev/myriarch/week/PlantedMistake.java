@@ -101,6 +101,11 @@ enum PlantedMistake {
             "mask is lost",
             "start init pay.mask=v-emails-cards; push-undeclared pay.mask=v-emails",
             inFiles("onUndeclaredEffect: pause", "")),
+    OVERLOOKS_A_REMOVED_MASK_AFTER_A_RESUME(
+            12,
+            "mask is lost",
+            "start init; push pay-staging.queue=v1; pause pay-staging; resume pay-staging; push pay.mask=v-emails; wait 4; push pay.mask=v-emails-cards; wait 4; push-undeclared pay.mask=",
+            inFiles("onUndeclaredEffect: pause", "")),
     HIDES_A_LOST_MASK(
             12,
             "plan hides a lost mask",
@@ -115,7 +120,12 @@ enum PlantedMistake {
             14,
             "unproven exporter spreads",
             "start init all.storedQueue=on; log-outages; outage; wait 2; push web.retry=v1; wait 6",
-            inFiles("(?s)retry: '(retry\\.v1)'(.*key: team, action: upsert, value: )\\w+", "$2$1"));
+            withRetryInAProcessor()),
+    SPREADS_AN_UNPROVEN_EXPORTER_AFTER_A_ROLLBACK(
+            14,
+            "unproven exporter spreads",
+            "start init all.storedQueue=on; log-outages; push web.retry=v2; rollback web-staging; wait 1; outage; wait 2; push web.retry=v1; wait 6",
+            withRetryInAProcessor());
 
     final int invariant;
     final String rule;
@@ -127,6 +137,11 @@ enum PlantedMistake {
         this.rule = Violation.rule(invariant, check);
         this.steps = List.of(steps.split("; ", -1));
         this.tampering = tampering;
+    }
+
+    private static Tampering withRetryInAProcessor() {
+        return inFiles(
+                "(?s)retry: '(retry\\.v1)'(.*key: team, action: upsert, value: )\\w+", "$2$1");
     }
 
     private static Tampering withStoredQueue() {

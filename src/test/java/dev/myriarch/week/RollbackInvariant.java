@@ -8,7 +8,8 @@ import java.util.Set;
 
 /**
  * Invariant 13: a change that a person rolled back or undid reaches no host without a person. As
- * after a pause, a commit that edits a part of a rolled-back change releases the rest.
+ * after a pause, a commit that edits a part of a rolled-back change releases the rest. The rollback
+ * of a pinned revision is no rollback of a commit, and holds nothing.
  */
 final class RollbackInvariant implements Invariant {
     private final World world;
@@ -67,7 +68,7 @@ final class RollbackInvariant implements Invariant {
     public void check(World.Delivery delivery) {
         Host host = delivery.host();
         StoppedChange change = rolledBack.get(host.fleet);
-        if (change != null && change.arrivesWith(delivery) && world.pinned(host.fleet).isEmpty()) {
+        if (change != null && change.arrivesWith(delivery) && !change.isPinned(world, host.fleet)) {
             throw new Violation(
                     13,
                     "rolled-back change returns",

@@ -46,8 +46,12 @@ record StoppedChange(Settings settings, List<String> keys) {
 
     /** A pin takes the change away for a time, and edits nothing. */
     boolean isEdited(World world, FleetId fleet) {
-        return world.pinned(fleet).isEmpty()
-                && !matches(settings, world.git.tree(world.followed(fleet)).settings(fleet));
+        return world.pinned(fleet).isEmpty() && !matches(settings, world.followedSettings(fleet));
+    }
+
+    /** Whether an operator has pinned the fleet to a revision that has the change. */
+    boolean isPinned(World world, FleetId fleet) {
+        return !world.pinned(fleet).isEmpty() && matches(settings, world.followedSettings(fleet));
     }
 
     boolean arrivesWith(World.Delivery delivery) {

@@ -116,12 +116,20 @@ final class World implements AutoCloseable {
                 .orElse(git.active().sha());
     }
 
+    Settings followedSettings(FleetId fleet) {
+        return git.tree(followed(fleet)).settings(fleet);
+    }
+
     Value history(FleetId fleet) {
         return leader.get("/fleets/" + name(fleet) + "/history");
     }
 
     List<Host> hosts() {
         return List.copyOf(hosts);
+    }
+
+    List<Host> hosts(FleetId fleet) {
+        return hosts.stream().filter(host -> host.fleet == fleet).toList();
     }
 
     List<Host> online(FleetId fleet) {
