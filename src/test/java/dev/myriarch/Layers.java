@@ -37,7 +37,7 @@ final class Layers {
                             "alias serverconfig observe settings restore module hold server setup cli dev ."),
                     parts(
                             "myrctl",
-                            "report remote adopt inventory mcp cli view collector distribution syslog pipeline fix declare repo recovery server edit verify ."),
+                            "report remote adopt inventory mcp cli helm view collector distribution syslog pipeline fix declare repo recovery server edit verify ."),
                     parts("sim", "agent connection torture ."));
 
     private Layers() {}

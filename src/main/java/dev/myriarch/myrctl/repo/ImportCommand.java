@@ -15,6 +15,7 @@ import dev.myriarch.myrctl.adopt.Source;
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.MyrctlVersion;
+import dev.myriarch.myrctl.helm.HelmOptions;
 import dev.myriarch.myrctl.report.Report;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.myrctl.cli.CliContext;
+import dev.myriarch.myrctl.helm.HelmProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

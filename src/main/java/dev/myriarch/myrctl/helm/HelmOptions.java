@@ -1,4 +1,4 @@
-package dev.myriarch.myrctl.repo;
+package dev.myriarch.myrctl.helm;
 
 import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.cli.CommandException;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code myrctl import} renders Helm values. */
-final class HelmOptions {
+public final class HelmOptions {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The URL of an archive, or an OCI reference with a tag or a digest. */
@@ -45,7 +45,7 @@ final class HelmOptions {
     /**
      * @throws CommandException when the options are incomplete, or helm is not installed
      */
-    Optional<HelmChart> chart(CliContext cli) {
+    public Optional<HelmChart> chart(CliContext cli) {
         if (chart == null) {
             if (version != null || release != null || namespace != null) {
                 throw CommandException.trouble(

@@ -1,4 +1,4 @@
-package dev.myriarch.myrctl.repo;
+package dev.myriarch.myrctl.helm;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.yaml.Position;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the configurations that a chart makes of Helm values. */
-record HelmChart(
+public record HelmChart(
         HelmProcess helm,
         String chart,
         Optional<String> version,
@@ -21,7 +21,7 @@ record HelmChart(
     /**
      * @throws YamlException when the chart renders no configuration, or one that cannot be read
      */
-    List<Source> sources(String file, byte[] values, KeptValues kept) {
+    public List<Source> sources(String file, byte[] values, KeptValues kept) {
         List<Source> sources = render(file, values, kept, "release-name", "default");
         if (sources.isEmpty()) {
             throw new YamlException(

@@ -1,4 +1,4 @@
-package dev.myriarch.myrctl.repo;
+package dev.myriarch.myrctl.helm;
 
 import dev.myriarch.lib.base.GoDuration;
 import dev.myriarch.lib.redaction.SecretRedactor;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * repositories and credentials. Values and manifests pass through pipes, because they may hold
  * secrets.
  */
-record HelmProcess(CliContext cli, Path executable, Duration timeout) {
+public record HelmProcess(CliContext cli, Path executable, Duration timeout) {
     private static final int MAX_OUTPUT_BYTES = YamlLimits.defaults().maximumBytes();
     private static final int MAX_ERROR_BYTES = 4096;
     private static final int MAX_ERROR_LINES = 10;
@@ -59,7 +59,7 @@ record HelmProcess(CliContext cli, Path executable, Duration timeout) {
      * @return the standard output
      * @throws CommandException when helm fails or exceeds a limit
      */
-    byte[] run(List<String> arguments, String input, String file) {
+    public byte[] run(List<String> arguments, String input, String file) {
         List<String> command = new ArrayList<>(List.of(executable.toString()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).directory(cli.folder().toFile());
