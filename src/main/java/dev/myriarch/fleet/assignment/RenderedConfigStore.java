@@ -29,17 +29,6 @@ public interface RenderedConfigStore extends RenderedConfigs {
             layers = List.copyOf(layers);
         }
 
-        /** A configuration without masking steps. */
-        public RenderedConfig(
-                ConfigHash hash,
-                byte[] body,
-                String fleet,
-                String blueprint,
-                String revision,
-                List<String> layers) {
-            this(hash, body, fleet, blueprint, revision, layers, MaskSteps.NONE);
-        }
-
         boolean hasMasks() {
             return !masks.byProcessor().isEmpty();
         }

@@ -94,13 +94,6 @@ public record MaskingDiff(List<MaskingChange> changes, boolean isComplete) {
                 .toList();
     }
 
-    /** The changes of both. */
-    public MaskingDiff and(MaskingDiff other) {
-        return new MaskingDiff(
-                Stream.concat(changes.stream(), other.changes.stream()).toList(),
-                isComplete && other.isComplete);
-    }
-
     public List<MaskingChange> of(Kind kind) {
         return changes.stream().filter(each -> each.kind() == kind).toList();
     }

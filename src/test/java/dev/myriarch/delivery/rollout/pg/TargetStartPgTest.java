@@ -22,6 +22,7 @@ import dev.myriarch.fleet.assignment.AssignmentStore;
 import dev.myriarch.fleet.assignment.RenderedConfigStore;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.lib.base.Transactions;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
@@ -88,7 +89,13 @@ class TargetStartPgTest {
         new RenderedConfigStorePg(TEST.database())
                 .put(
                         new RenderedConfigStore.RenderedConfig(
-                                NEXT, new byte[] {1}, "linux", "b", "r1", List.of("b")),
+                                NEXT,
+                                new byte[] {1},
+                                "linux",
+                                "b",
+                                "r1",
+                                List.of("b"),
+                                MaskSteps.NONE),
                         NOW);
         assertThat(
                         AgentReports.describe(

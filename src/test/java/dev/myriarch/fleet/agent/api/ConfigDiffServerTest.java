@@ -7,6 +7,7 @@ import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.drift.EffectiveConfigComparator;
 import dev.myriarch.fleet.agent.drift.OfferedConfig;
 import dev.myriarch.fleet.assignment.RenderedConfigStore.RenderedConfig;
+import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -140,7 +141,13 @@ final class ConfigDiffServerTest {
         ConfigHash offerHash = ConfigHash.of(offer.getBytes(UTF_8));
         STORED.configs.put(
                 new RenderedConfig(
-                        offerHash, offer.getBytes(UTF_8), "edge", "b", "r1", List.of("b")),
+                        offerHash,
+                        offer.getBytes(UTF_8),
+                        "edge",
+                        "b",
+                        "r1",
+                        List.of("b"),
+                        MaskSteps.NONE),
                 SampleAgents.NOW);
         STORED.assign(
                 SampleAgents.ID,
