@@ -19,9 +19,6 @@ import java.util.stream.Stream;
  * and arrived while it was waiting for an upstream fleet. Numbers are indexes of steps. Pure.
  */
 public final class MaskOrder {
-    /** Distinct changes of one step that are compared. Each one parses two configurations. */
-    static final int MAX_COMPARISONS = 200;
-
     private MaskOrder() {}
 
     /**
@@ -36,15 +33,12 @@ public final class MaskOrder {
         /** Of a change that could not be compared, or that creates the fleet. */
         static final Facts UNKNOWN = new Facts(true, Optional.empty());
 
-        /** With too many changes to compare, it assumes both facts. */
+        /** Parses each distinct pair of configurations, until both facts are known. */
         static Facts of(Stream<RenderedChange> changes) {
             boolean editsReceiver = false;
             boolean masks = false;
             Iterator<RenderedChange> all = changes.iterator();
-            for (int compared = 0; !(editsReceiver && masks) && all.hasNext(); compared++) {
-                if (compared == MAX_COMPARISONS) {
-                    return new Facts(true, Optional.of(-1L));
-                }
+            while (!(editsReceiver && masks) && all.hasNext()) {
                 RenderedChange each = all.next();
                 Topology before = Topology.of(each.before());
                 Topology after = Topology.of(each.after());

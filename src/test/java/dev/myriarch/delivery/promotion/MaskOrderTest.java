@@ -11,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A source does not reach production before the mask that was committed during its soak. */
 final class MaskOrderTest {
@@ -129,15 +127,14 @@ final class MaskOrderTest {
         assertThat(run.minutes(1)).isOne();
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, 1", "1, 0"})
-    void beyondTheLimitOfComparisonsEachCommitCountsAsSourceAndMask(int overLimit, int promoted) {
-        var large = new RenderedPromotion(1, MaskOrder.MAX_COMPARISONS + overLimit);
+    @Test
+    void harmlessCommitsDoNotWaitForEachOtherInALargeFleet() {
+        var large = new RenderedPromotion(1, 250);
         large.commit(large.shared, "plain", "second");
         large.minutes(SOAK - 1);
         large.commit(large.shared, "other", "second");
 
-        assertThat(large.minutes(1)).isEqualTo(promoted);
+        assertThat(large.minutes(1)).isOne();
         assertThat(large.minutes(SOAK)).isEqualTo(2);
     }
 
