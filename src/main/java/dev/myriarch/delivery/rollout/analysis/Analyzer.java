@@ -2,6 +2,7 @@ package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.delivery.rollout.check.RoundResult;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.analysis.Analyzer;
 import dev.myriarch.delivery.rollout.analysis.RoundInput;
-import dev.myriarch.delivery.rollout.analysis.RoundResult;
+import dev.myriarch.delivery.rollout.check.RoundResult;
 import dev.myriarch.platform.domain.AgentId;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
