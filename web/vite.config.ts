@@ -16,7 +16,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'index', tags: ['$initial'] },
-            { name: 'shared', test: /[\\/]src[\\/]shared[\\/](api|lib|ui)[\\/]/, minShareCount: 4 },
+            { name: 'shared', test: /[\\/]src[\\/]shared[\\/](api|lib|ui)[\\/]/, minShareCount: 3 },
           ],
         },
       },
