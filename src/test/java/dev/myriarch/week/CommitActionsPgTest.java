@@ -246,6 +246,8 @@ final class CommitActionsPgTest {
 
     @Test
     void productionWaitsForTheUpstreamRevertAndThenExplainsNoSoak() {
+        // One rollout brings both commits, so the pin outlasts the git revert.
+        run("commit pay.retry=v3");
         String bad = run("push pay.queue=v1; wait 2");
         String later = run("push pay.batch=v2; wait 2");
         String viewer = token("--role viewer");

@@ -194,7 +194,8 @@ final class PrintedCommitsPgTest {
 
     @Test
     void afterTheGitRevertOfAnUndoneCommitNoAnswerBlamesAnother() {
-        run("push pay-staging.queue=v1; wait 4");
+        // One rollout brings both commits, so the pin outlasts the git revert.
+        run("commit pay-staging.retry=v3; push pay-staging.queue=v1; wait 4");
         String innocent = run("push pay.batch=v2; wait 4");
         run("undo v1; wait 3; git-revert v1; wait 1");
 
