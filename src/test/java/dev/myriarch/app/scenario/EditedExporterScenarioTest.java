@@ -76,7 +76,11 @@ class EditedExporterScenarioTest {
                     .containsExactlyInAnyOrder("succeeded", "pending");
             assertThat(myrctl(server, "rollout show web").out())
                     .contains("adds or edits the exporter otlp_http/gateway");
-            assertThat(myrctl(server, "status web").transcript()).contains("override-backlog");
+            // The leader records a fleet's status in a job of its own.
+            Await.until(
+                    "the fleet's status offers the override",
+                    SOON,
+                    () -> myrctl(server, "status web").out().contains("override-backlog"));
 
             isDown.set(false);
 
