@@ -9195,6 +9195,35 @@ components:
           description: |
             Earlier changes in this response used up the diff budget; request this one alone with offset and
             limit 1
+        steps:
+          type: array
+          description: The steps that change; absent if none does, or if a configuration was stored without its steps
+          items: {$ref: "#/components/schemas/StepChange"}
+        foldedDiff:
+          type: string
+          description: "Present with steps: the diff without the processors that those steps generate; empty if nothing else changes"
+    StepChange:
+      type: object
+      description: A step that a change adds, removes or edits
+      required: [kind, pipeline, name, use, arguments]
+      properties:
+        kind: {type: string, enum: [added, removed, changed]}
+        pipeline: {type: string, description: ID of the pipeline}
+        name: {type: string, description: Unique in the pipeline}
+        use: {type: string, description: "Catalogue entry and version, such as mask@2"}
+        previousUse: {type: string, description: Present if the step had another entry or version}
+        arguments:
+          type: array
+          description: Those that the blueprint sets; of a changed step only those that differ
+          items: {$ref: "#/components/schemas/StepArgumentChange"}
+    StepArgumentChange:
+      type: object
+      description: An argument of a step, with its values as redacted YAML on one line
+      required: [name]
+      properties:
+        name: {type: string}
+        from: {type: string, description: Absent if the step or the argument is new}
+        to: {type: string, description: Absent if the step or the argument is removed}
     PipelineGraph:
       type: object
       description: The pipelines of one or more configurations; names only, no values of settings

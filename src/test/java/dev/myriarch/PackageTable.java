@@ -180,7 +180,7 @@ final class PackageTable {
                 adapter(
                         "assignment.pg",
                         "assignment",
-                        "blueprint.render: stores the masking steps of a configuration",
+                        "blueprint.render: stores the steps of a configuration",
                         "audit: a pin is recorded in the transaction that stores it",
                         "blueprint.collector: what a configuration needs on its host",
                         "agent: hashes and assignments are columns of the agent",
@@ -247,6 +247,7 @@ final class PackageTable {
                         "assignment: the revision that a fleet follows, and what a rollout shows about it",
                         "audit: what operators do is recorded with the change",
                         "blueprint: a policy says where it begins",
+                        "blueprint.entry: writes the arguments of a changed step",
                         "blueprint.render: a fleet's self-telemetry has the interval of the data flow check",
                         "dataflow: each wave is checked against it",
                         "blueprint.collector: recognizes masking, and a renamed component continues the series of its old name",
@@ -284,6 +285,7 @@ final class PackageTable {
                         "gitops.api: commits as a caller may see them",
                         "redaction: no secrets in comparisons of configurations",
                         "blueprint: where an executor is declared",
+                        "blueprint.render: the steps of the configurations that it compares",
                         "release: versions that can be chosen",
                         "version, version.api: choosing a version starts a rollout"),
                 // Each of promotion, history and recovery uses rollout and those before it.

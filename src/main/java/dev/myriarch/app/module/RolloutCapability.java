@@ -272,7 +272,7 @@ public final class RolloutCapability implements Capability {
                         views,
                         this::seen,
                         core.clock(),
-                        new RolloutChanges(core.stores().repository().rendered()::find, redactor),
+                        new RolloutChanges(core.stores().repository().rendered(), redactor),
                         lookup,
                         runner::act,
                         HistoryWiring.adviser(core),

@@ -14,7 +14,7 @@ import dev.myriarch.fleet.assignment.AssignmentDryRun;
 import dev.myriarch.fleet.assignment.RenderedConfigStore;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.fleet.gitops.sync.FleetLosses;
 import dev.myriarch.platform.domain.AgentId;
@@ -45,7 +45,7 @@ final class DryRunResults implements AssignmentDryRun.Listener {
     private final Map<String, Members> fleets = new TreeMap<>();
     private final Map<LossKey, LossCount> losses = new LinkedHashMap<>();
     private final Map<ConfigHash, byte[]> texts = new HashMap<>();
-    private final Map<ConfigHash, MaskSteps> masks = new HashMap<>();
+    private final Map<ConfigHash, ConfigSteps> steps = new HashMap<>();
     private final Map<String, Set<String>> references = new HashMap<>();
     private final Map<Set<String>, Set<String>> distinctReferences = new HashMap<>();
     private final FleetLosses.Counter moves;
@@ -214,7 +214,7 @@ final class DryRunResults implements AssignmentDryRun.Listener {
     }
 
     PipelineChanges pipelineChanges(List<RolloutStore.RefChange> changes, RenderedConfigs stored) {
-        return PipelineChanges.of(changes, new PlannedConfigs(texts, masks, stored));
+        return PipelineChanges.of(changes, new PlannedConfigs(texts, steps, stored));
     }
 
     RestartCosts restartCosts(
@@ -250,7 +250,7 @@ final class DryRunResults implements AssignmentDryRun.Listener {
         references.computeIfAbsent(hash.hex(), _ -> references(text));
         if (bytes + text.length <= MAX_BYTES && texts.putIfAbsent(hash, text) == null) {
             bytes += text.length;
-            masks.put(hash, rendering.masks());
+            steps.put(hash, rendering.steps());
         }
     }
 
@@ -308,8 +308,8 @@ final class DryRunResults implements AssignmentDryRun.Listener {
         return texts;
     }
 
-    Map<ConfigHash, MaskSteps> masks() {
-        return masks;
+    Map<ConfigHash, ConfigSteps> steps() {
+        return steps;
     }
 
     /** The most agents first. */

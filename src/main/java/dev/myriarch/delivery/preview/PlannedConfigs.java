@@ -1,14 +1,15 @@
 package dev.myriarch.delivery.preview;
 
 import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Map;
 import java.util.Optional;
 
 /** The configurations that a preview has rendered, and then the stored ones. */
-record PlannedConfigs(
-        Map<ConfigHash, byte[]> texts, Map<ConfigHash, MaskSteps> steps, RenderedConfigs stored)
+public record PlannedConfigs(
+        Map<ConfigHash, byte[]> texts, Map<ConfigHash, ConfigSteps> steps, RenderedConfigs stored)
         implements RenderedConfigs {
     @Override
     public Optional<byte[]> find(ConfigHash hash) {
@@ -17,6 +18,13 @@ record PlannedConfigs(
 
     @Override
     public MaskSteps masks(ConfigHash hash) {
-        return Optional.ofNullable(steps.get(hash)).orElseGet(() -> stored.masks(hash));
+        return Optional.ofNullable(steps.get(hash))
+                .map(ConfigSteps::masks)
+                .orElseGet(() -> stored.masks(hash));
+    }
+
+    @Override
+    public Optional<ConfigSteps> steps(ConfigHash hash) {
+        return Optional.ofNullable(steps.get(hash)).or(() -> stored.steps(hash));
     }
 }

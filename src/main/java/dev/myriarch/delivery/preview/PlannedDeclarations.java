@@ -74,7 +74,7 @@ public record PlannedDeclarations(
                                 refs.from(),
                                 refs.to(),
                                 new PlannedConfigs(
-                                        preview.texts(), preview.masks(), sources.rendered()));
+                                        preview.texts(), preview.steps(), sources.rendered()));
                 if (change.isReadable()) {
                     planner.add(
                             fleet,

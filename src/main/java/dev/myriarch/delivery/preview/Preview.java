@@ -6,7 +6,7 @@ import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
 import dev.myriarch.delivery.rollout.controller.PauseGuard;
 import dev.myriarch.delivery.rollout.decision.Estimate;
 import dev.myriarch.fleet.assignment.AssignmentDryRun;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.gitops.model.InventoryCoverage;
 import dev.myriarch.fleet.gitops.model.Issue;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param agents how many were looked at, without updaters
  * @param fleets those in which something changes, by name
  * @param texts new configurations, as many as were kept
- * @param masks the masking steps of {@code texts}
+ * @param steps the steps of {@code texts}
  * @param components those that a fleet uses and its build lacks
  */
 public record Preview(
@@ -36,7 +36,7 @@ public record Preview(
         AgentMoves moves,
         List<FleetChange> fleets,
         Map<ConfigHash, byte[]> texts,
-        Map<ConfigHash, MaskSteps> masks,
+        Map<ConfigHash, ConfigSteps> steps,
         List<PromotionOrder.Step> stages,
         List<AssignmentDryRun.PinOutcome> pins,
         InventoryCoverage inventory,
@@ -51,7 +51,7 @@ public record Preview(
         losses = List.copyOf(losses);
         fleets = List.copyOf(fleets);
         texts = Map.copyOf(texts);
-        masks = Map.copyOf(masks);
+        steps = Map.copyOf(steps);
         stages = List.copyOf(stages);
         pins = List.copyOf(pins);
     }

@@ -171,7 +171,7 @@ public final class Previewer {
                 AgentMoves.of(active.get(), candidate, results.moves().departures()),
                 fleets,
                 results.texts(),
-                results.masks(),
+                results.steps(),
                 stages(candidate, fleets, results.fleets().keySet(), waits),
                 pins,
                 inventory.result(),

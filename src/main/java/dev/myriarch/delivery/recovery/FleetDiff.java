@@ -4,6 +4,7 @@ import dev.myriarch.delivery.rollout.RolloutStore;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.fleet.agent.Agent;
 import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -49,7 +50,7 @@ public record FleetDiff(
     /** Where each host has its own configuration, the first ones stand for the others. */
     public static final int MAX_GROUPS = 200;
 
-    public record Config(byte[] body, MaskSteps masks) {}
+    public record Config(byte[] body, ConfigSteps steps) {}
 
     /**
      * @param isLeftOut such an agent counts as unchanged
@@ -112,16 +113,30 @@ public record FleetDiff(
                 configs);
     }
 
-    /** The text of a configuration in {@link #changes}, which may not be stored yet. */
-    public Optional<byte[]> text(ConfigHash hash, RenderedConfigs stored) {
-        return Optional.ofNullable(configs.get(hash)).map(Config::body).or(() -> stored.find(hash));
+    /** The configurations of {@link #changes}, which may not be stored yet. */
+    public RenderedConfigs configs(RenderedConfigs stored) {
+        return new RenderedConfigs() {
+            @Override
+            public Optional<byte[]> find(ConfigHash hash) {
+                return own(hash).map(Config::body).or(() -> stored.find(hash));
+            }
+
+            @Override
+            public MaskSteps masks(ConfigHash hash) {
+                return own(hash)
+                        .map(each -> each.steps().masks())
+                        .orElseGet(() -> stored.masks(hash));
+            }
+
+            @Override
+            public Optional<ConfigSteps> steps(ConfigHash hash) {
+                return own(hash).map(Config::steps).or(() -> stored.steps(hash));
+            }
+        };
     }
 
-    /** The masking steps of such a configuration. */
-    public MaskSteps masks(ConfigHash hash, RenderedConfigs stored) {
-        return Optional.ofNullable(configs.get(hash))
-                .map(Config::masks)
-                .orElseGet(() -> stored.masks(hash));
+    private Optional<Config> own(ConfigHash hash) {
+        return Optional.ofNullable(configs.get(hash));
     }
 
     private static void group(
@@ -134,7 +149,7 @@ public record FleetDiff(
                         agent.assignment().desired().map(ConfigHash::hex).orElse(""),
                         next.hash().hex());
         if (groups.size() < MAX_GROUPS || groups.containsKey(refs)) {
-            configs.putIfAbsent(next.hash(), new Config(next.body(), MaskSteps.of(next.steps())));
+            configs.putIfAbsent(next.hash(), new Config(next.body(), ConfigSteps.of(next.steps())));
             groups.merge(
                     refs,
                     new RolloutStore.RefChange(refs, 1, agent.id()),

@@ -44,7 +44,7 @@ public final class AssignmentService implements AgentAssigner {
     private static final int CHUNK = 100;
 
     /** Beyond it, configurations with masking steps are stored more than once. */
-    private static final int MAX_STORED_MASKS = 50_000;
+    private static final int MAX_STORED_STEPS = 50_000;
 
     /** Each keeps a core busy, here or in the database, and agents and pages need theirs too. */
     private static final int WORKERS =
@@ -54,7 +54,7 @@ public final class AssignmentService implements AgentAssigner {
     private final Stores stores;
     private final ComponentSets components;
     private final RecentHashes recent = new RecentHashes();
-    private final Set<ConfigHash> storedMasks = ConcurrentHashMap.newKeySet();
+    private final Set<ConfigHash> storedSteps = ConcurrentHashMap.newKeySet();
     private final Function<Fleet, Optional<SemanticVersion>> versions;
     private final EventBus bus;
     private final InstantSource clock;
@@ -301,9 +301,9 @@ public final class AssignmentService implements AgentAssigner {
                         agent, components.of(agent), versions, stores.revisions().before(current));
         evaluated.accept(decision.result(), Duration.between(begin, clock.instant()));
         if (!decision.change().differsFrom(agent)) {
-            // Release 0.6.0 stored no masking steps, and a narrower mask only pauses with them.
+            // Release 0.6.0 stored no steps, and a narrower mask only pauses with them.
             decision.renderings().stream()
-                    .filter(each -> each.hasMasks() && !storedMasks.contains(each.hash()))
+                    .filter(each -> each.hasSteps() && !storedSteps.contains(each.hash()))
                     .forEach(each -> put(each, now));
             return Optional.empty();
         }
@@ -321,11 +321,11 @@ public final class AssignmentService implements AgentAssigner {
         if (!recent.contains(rendering.hash(), now)) {
             stores.configs().put(rendering, now);
             recent.add(rendering.hash(), now);
-            if (rendering.hasMasks()) {
-                if (storedMasks.size() >= MAX_STORED_MASKS) {
-                    storedMasks.clear();
+            if (rendering.hasSteps()) {
+                if (storedSteps.size() >= MAX_STORED_STEPS) {
+                    storedSteps.clear();
                 }
-                storedMasks.add(rendering.hash());
+                storedSteps.add(rendering.hash());
             }
         }
     }

@@ -1,6 +1,6 @@
 package dev.myriarch.fleet.assignment;
 
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -24,13 +24,13 @@ public interface RenderedConfigStore extends RenderedConfigs {
             String blueprint,
             String revision,
             List<String> layers,
-            MaskSteps masks) {
+            ConfigSteps steps) {
         public RenderedConfig {
             layers = List.copyOf(layers);
         }
 
-        boolean hasMasks() {
-            return !masks.byProcessor().isEmpty();
+        boolean hasSteps() {
+            return !steps.entries().isEmpty();
         }
 
         static RenderedConfig of(RenderResult.Rendered rendered, Fleet fleet, String revision) {
@@ -41,7 +41,7 @@ public interface RenderedConfigStore extends RenderedConfigs {
                     fleet.blueprint(),
                     revision,
                     rendered.layers(),
-                    MaskSteps.of(rendered.steps()));
+                    ConfigSteps.of(rendered.steps()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.myriarch.fleet.assignment;
 
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.platform.domain.ConfigHash;
 import java.util.Optional;
@@ -12,5 +13,10 @@ public interface RenderedConfigs {
     /** The masking steps of a configuration; none if it was stored without them. */
     default MaskSteps masks(ConfigHash hash) {
         return MaskSteps.NONE;
+    }
+
+    /** All steps of a configuration; empty if it was stored without them. */
+    default Optional<ConfigSteps> steps(ConfigHash hash) {
+        return Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.preview.api;
 
 import dev.myriarch.delivery.preview.HostVersionChange;
 import dev.myriarch.delivery.preview.PipelineChanges;
+import dev.myriarch.delivery.preview.PlannedConfigs;
 import dev.myriarch.delivery.preview.PlannedDeclarations;
 import dev.myriarch.delivery.preview.Preview;
 import dev.myriarch.delivery.preview.Preview.FleetChange;
@@ -238,9 +239,7 @@ public record PlanBodies(
                         .toList();
         List<RolloutChangeDto> compared =
                 new RolloutChanges(
-                                hash ->
-                                        Optional.ofNullable(preview.texts().get(hash))
-                                                .or(() -> rendered.find(hash)),
+                                new PlannedConfigs(preview.texts(), preview.steps(), rendered),
                                 redactor)
                         .compare(RolloutKind.CONFIG, shown);
         List<GitOpsPlanFleetDto> bodies = new ArrayList<>();

@@ -49,7 +49,7 @@ public record ActionPlanBodies(
                 commits.isKnown(),
                 diff.agents(),
                 diff.changed(),
-                new RolloutChanges(hash -> diff.text(hash, rendered), redactor)
+                new RolloutChanges(diff.configs(rendered), redactor)
                         .compare(
                                 RolloutKind.CONFIG,
                                 diff.changes().stream().limit(MAX_CHANGES).toList()),

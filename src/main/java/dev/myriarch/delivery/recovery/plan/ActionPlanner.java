@@ -144,13 +144,15 @@ public record ActionPlanner(
             } else if (room > 0) {
                 var from = new ConfigHash(refs.from());
                 var to = new ConfigHash(refs.to());
-                Optional<byte[]> before = diff.text(from, rendered);
-                Optional<byte[]> after = diff.text(to, rendered);
+                Optional<byte[]> before = diff.configs(rendered).find(from);
+                Optional<byte[]> after = diff.configs(rendered).find(to);
                 if (before.isPresent() && after.isPresent()) {
                     MaskingDiff masking =
                             MaskingDiff.of(
-                                    Topology.of(before.get()).withMasks(diff.masks(from, rendered)),
-                                    Topology.of(after.get()).withMasks(diff.masks(to, rendered)));
+                                    Topology.of(before.get())
+                                            .withMasks(diff.configs(rendered).masks(from)),
+                                    Topology.of(after.get())
+                                            .withMasks(diff.configs(rendered).masks(to)));
                     found.addAll(masking.changes());
                     room -= before.get().length + after.get().length;
                     searched += masking.isComplete() ? change.agents() : 0;

@@ -162,7 +162,7 @@ public record RollbackPlanner(ActionPlanner planner, RolloutCommits links) {
         Map<ConfigHash, FleetDiff.Config> configs = new HashMap<>();
         joined.previous()
                 .forEach((hash, config) ->
-                        configs.put(hash, new FleetDiff.Config(config.body(), config.masks())));
+                        configs.put(hash, new FleetDiff.Config(config.body(), config.steps())));
         return new FleetDiff(
                 rollout.counts().total() + joined.targets().size(),
                 true,

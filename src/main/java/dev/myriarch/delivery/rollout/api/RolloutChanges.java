@@ -4,6 +4,9 @@ import static dev.myriarch.delivery.rollout.api.RolloutBodies.present;
 
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStore.RefChange;
+import dev.myriarch.delivery.rollout.graph.StepDiff;
+import dev.myriarch.fleet.assignment.RenderedConfigs;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.lib.base.LineDiff;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -12,16 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Says what a rollout changes in the configurations of its agents. Thread-safe.
  *
- * @param rendered the text of a configuration that the server rendered
+ * @param rendered the configurations that the server rendered
  * @param redactor takes secrets out; equal ones look equal, so a new secret is a difference
  */
-public record RolloutChanges(
-        Function<ConfigHash, Optional<byte[]>> rendered, SecretRedactor redactor) {
+public record RolloutChanges(RenderedConfigs rendered, SecretRedactor redactor) {
     /** Bytes of configurations that one answer compares; a common one has 30 KB. */
     static final int MOST_BYTES = 4 << 20;
 
@@ -31,39 +32,63 @@ public record RolloutChanges(
         long room = MOST_BYTES;
         for (RefChange change : changes) {
             Optional<String> diff = Optional.empty();
+            Optional<StepDiff> steps = Optional.empty();
             boolean leftOut = room <= 0;
             if (kind == RolloutKind.CONFIG && !leftOut) {
                 Optional<byte[]> before = bytes(change.refs().from());
                 Optional<byte[]> after = bytes(change.refs().to());
                 room -= before.map(body -> body.length).orElse(0);
                 room -= after.map(body -> body.length).orElse(0);
-                diff = before.flatMap(old -> after.map(now -> diff(old, now)));
+                if (before.isPresent() && after.isPresent()) {
+                    Text old = text(before.get());
+                    Text now = text(after.get());
+                    diff = Optional.of(LineDiff.hunks(old.redacted(), now.redacted()));
+                    steps = steps(change, old, now);
+                }
             }
-            bodies.add(body(change, diff, kind == RolloutKind.CONFIG && leftOut));
+            bodies.add(body(change, diff, steps, kind == RolloutKind.CONFIG && leftOut));
         }
         return bodies;
     }
 
-    private static RolloutChangeDto body(RefChange change, Optional<String> diff, boolean leftOut) {
+    private static RolloutChangeDto body(
+            RefChange change, Optional<String> diff, Optional<StepDiff> steps, boolean leftOut) {
         return new RolloutChangeDto(
                 present(change.refs().from()),
                 change.refs().to(),
                 change.agents(),
                 change.example().uuid(),
                 diff,
-                leftOut);
+                leftOut,
+                steps.map(StepBodies::changes),
+                steps.map(StepDiff::foldedDiff));
     }
 
     /** No text for no configuration; empty when the text is not stored any more. */
     private Optional<byte[]> bytes(String hash) {
-        return hash.isEmpty() ? Optional.of(new byte[0]) : rendered.apply(new ConfigHash(hash));
+        return hash.isEmpty() ? Optional.of(new byte[0]) : rendered.find(new ConfigHash(hash));
     }
 
-    private String diff(byte[] before, byte[] after) {
-        return LineDiff.hunks(redacted(before), redacted(after));
+    private record Text(String plain, String redacted) {}
+
+    private Text text(byte[] body) {
+        String plain = new String(body, StandardCharsets.UTF_8);
+        return new Text(plain, redactor.redactForReview(plain));
     }
 
-    private String redacted(byte[] body) {
-        return redactor.redactForReview(new String(body, StandardCharsets.UTF_8));
+    private Optional<StepDiff> steps(RefChange change, Text before, Text after) {
+        return side(change.refs().from(), before)
+                .flatMap(old ->
+                        side(change.refs().to(), after)
+                                .flatMap(now -> StepDiff.of(old, now, redactor::removeKnown)));
+    }
+
+    /** Empty for a configuration that was stored without its steps. */
+    private Optional<StepDiff.Side> side(String hash, Text text) {
+        Optional<ConfigSteps> steps =
+                hash.isEmpty()
+                        ? Optional.of(ConfigSteps.NONE)
+                        : rendered.steps(new ConfigHash(hash));
+        return steps.map(each -> new StepDiff.Side(each, text.plain(), text.redacted()));
     }
 }

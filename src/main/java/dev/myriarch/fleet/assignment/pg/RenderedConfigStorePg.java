@@ -3,6 +3,7 @@ package dev.myriarch.fleet.assignment.pg;
 import dev.myriarch.fleet.assignment.RenderedConfigStore;
 import dev.myriarch.fleet.blueprint.collector.ConfiguredComponents;
 import dev.myriarch.fleet.blueprint.collector.HostReferences;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.blueprint.render.MaskSteps;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
@@ -16,16 +17,18 @@ import java.util.Optional;
 public final class RenderedConfigStorePg implements RenderedConfigStore {
     private static final String FIND = "SELECT body FROM rendered_configs WHERE hash = ?";
     private static final String MASKS = "SELECT masks FROM rendered_configs WHERE hash = ?";
+    private static final String STEPS =
+            "SELECT steps FROM rendered_configs WHERE hash = ? AND steps IS NOT NULL";
     private static final String LAYERS =
             "SELECT layers FROM rendered_configs WHERE hash = ? AND fleet = ?";
     private static final String PUT =
             """
             INSERT INTO rendered_configs
-              (hash, body, components, fleet, blueprint, revision, layers, created_at, used_at, host_references, masks)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+              (hash, body, components, fleet, blueprint, revision, layers, created_at, used_at, host_references, masks, steps)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             ON CONFLICT (hash) DO UPDATE SET
               used_at = excluded.used_at, components = excluded.components, host_references = excluded.host_references,
-              masks = rendered_configs.masks || excluded.masks
+              masks = rendered_configs.masks || excluded.masks, steps = excluded.steps
             """;
 
     private final Database database;
@@ -47,6 +50,15 @@ public final class RenderedConfigStorePg implements RenderedConfigStore {
                         parameters -> parameters.text(hash.hex()),
                         row -> MaskSteps.fromValue(Json.read(row.text("masks"))))
                 .orElse(MaskSteps.NONE);
+    }
+
+    @Override
+    public Optional<ConfigSteps> steps(ConfigHash hash) {
+        return database.one(
+                        STEPS,
+                        parameters -> parameters.text(hash.hex()),
+                        row -> Json.read(row.text("steps")))
+                .flatMap(ConfigSteps::fromValue);
     }
 
     /**
@@ -78,7 +90,8 @@ public final class RenderedConfigStorePg implements RenderedConfigStore {
                                         .instant(now)
                                         .instant(now)
                                         .texts(HostReferences.of(config.body()))
-                                        .json(Json.write(config.masks().toValue())));
+                                        .json(Json.write(config.steps().masks().toValue()))
+                                        .json(Json.write(config.steps().toValue())));
         if (hits != 1) {
             throw new IllegalStateException("configuration " + config.hash() + " was not stored");
         }

@@ -32,15 +32,7 @@ public record MaskSteps(Map<String, Mask> byProcessor) {
     }
 
     public static MaskSteps of(List<RenderedStep> steps) {
-        Map<String, Mask> masks = new TreeMap<>();
-        for (RenderedStep each : steps) {
-            each.step()
-                    .use()
-                    .filter(use -> ENTRIES.contains(use.entry()))
-                    .map(use -> new Mask(each.step().name(), use, each.values()))
-                    .ifPresent(mask -> each.processors().forEach(id -> masks.put(id, mask)));
-        }
-        return new MaskSteps(masks);
+        return ConfigSteps.of(steps).masks();
     }
 
     public Optional<Mask> find(String processor) {

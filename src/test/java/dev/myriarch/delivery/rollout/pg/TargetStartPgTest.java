@@ -22,7 +22,7 @@ import dev.myriarch.fleet.assignment.AssignmentStore;
 import dev.myriarch.fleet.assignment.RenderedConfigStore;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.lib.base.Transactions;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
@@ -95,7 +95,7 @@ class TargetStartPgTest {
                                 "b",
                                 "r1",
                                 List.of("b"),
-                                MaskSteps.NONE),
+                                ConfigSteps.NONE),
                         NOW);
         assertThat(
                         AgentReports.describe(

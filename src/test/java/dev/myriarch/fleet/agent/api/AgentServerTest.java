@@ -13,7 +13,7 @@ import dev.myriarch.fleet.assignment.AgentExplanation;
 import dev.myriarch.fleet.assignment.RenderedConfigStore.RenderedConfig;
 import dev.myriarch.fleet.assignment.TestRevisions;
 import dev.myriarch.fleet.assignment.api.ExplanationHandlers;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.SemanticVersion;
 import dev.myriarch.lib.base.Value;
@@ -646,7 +646,7 @@ final class AgentServerTest {
                         .getBytes(StandardCharsets.UTF_8);
         ConfigHash hash = ConfigHash.of(body);
         stored.configs.put(
-                new RenderedConfig(hash, body, "edge", "b", "r1", List.of("b"), MaskSteps.NONE),
+                new RenderedConfig(hash, body, "edge", "b", "r1", List.of("b"), ConfigSteps.NONE),
                 SampleAgents.NOW);
         stored.assign(
                 SampleAgents.ID, Optional.of("edge"), Optional.of(hash), Optional.of(hash), "");

@@ -7,7 +7,7 @@ import dev.myriarch.fleet.agent.ConfigProof;
 import dev.myriarch.fleet.agent.drift.EffectiveConfigComparator;
 import dev.myriarch.fleet.agent.drift.OfferedConfig;
 import dev.myriarch.fleet.assignment.RenderedConfigStore.RenderedConfig;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.lib.json.Json;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.platform.domain.ConfigHash;
@@ -147,7 +147,7 @@ final class ConfigDiffServerTest {
                         "b",
                         "r1",
                         List.of("b"),
-                        MaskSteps.NONE),
+                        ConfigSteps.NONE),
                 SampleAgents.NOW);
         STORED.assign(
                 SampleAgents.ID,

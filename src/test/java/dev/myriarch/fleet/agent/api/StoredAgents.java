@@ -12,7 +12,7 @@ import dev.myriarch.fleet.assignment.AssignmentStore;
 import dev.myriarch.fleet.assignment.RenderedConfigStore;
 import dev.myriarch.fleet.assignment.pg.AssignmentStorePg;
 import dev.myriarch.fleet.assignment.pg.RenderedConfigStorePg;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.db.Database;
 import dev.myriarch.platform.audit.pg.AuditLogPg;
@@ -61,7 +61,7 @@ final class StoredAgents {
                         "b",
                         "r1",
                         List.of("b"),
-                        MaskSteps.NONE),
+                        ConfigSteps.NONE),
                 SampleAgents.NOW);
         register(SampleAgents.ID, SampleAgents.description(SampleAgents.CAPABILITIES));
         online(SampleAgents.ID, SampleAgents.NOW);

@@ -6,7 +6,7 @@ import dev.myriarch.fleet.agent.Assignment;
 import dev.myriarch.fleet.assignment.AssignmentChange;
 import dev.myriarch.fleet.assignment.AssignmentStore;
 import dev.myriarch.fleet.assignment.RenderedConfigStore;
-import dev.myriarch.fleet.blueprint.render.MaskSteps;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
 import dev.myriarch.testing.InventoryAgents;
@@ -157,7 +157,7 @@ final class AssignmentStorePgTest {
     private static RenderedConfigStore.RenderedConfig config(
             ConfigHash hash, byte[] body, String fleet, String revision) {
         return new RenderedConfigStore.RenderedConfig(
-                hash, body, fleet, "b", revision, List.of("b", "b#x"), MaskSteps.NONE);
+                hash, body, fleet, "b", revision, List.of("b", "b#x"), ConfigSteps.NONE);
     }
 
     private void insert(AgentId id) {

@@ -1,0 +1,37 @@
+package dev.myriarch.delivery.rollout.graph;
+
+import dev.myriarch.fleet.blueprint.Step;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A step that a change adds, removes or edits.
+ *
+ * @param previousUse present if the step had another entry or version
+ * @param arguments those that the blueprint sets; of an edited step only those that differ
+ */
+public record StepChange(
+        Kind kind,
+        String pipeline,
+        String name,
+        Step.Use use,
+        Optional<Step.Use> previousUse,
+        List<Argument> arguments) {
+    public StepChange {
+        arguments = List.copyOf(arguments);
+    }
+
+    public enum Kind {
+        ADDED,
+        REMOVED,
+        CHANGED;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Each value is redacted YAML on one line, and empty if that side has no such argument. */
+    public record Argument(String name, Optional<String> from, Optional<String> to) {}
+}

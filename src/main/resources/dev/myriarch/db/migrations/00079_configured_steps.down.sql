@@ -1,0 +1,1 @@
+ALTER TABLE rendered_configs DROP COLUMN steps;
