@@ -110,6 +110,10 @@ final class UnattendedInvariant implements Invariant {
                         fleet.isProduction() && editsWaitingMask(commit, fleet),
                         fleet,
                         "a second edit of a mask before the promotion of the first");
+                exemptFleetIf(
+                        fleet.isProduction() && editsIdleSource(commit, fleet.staging()),
+                        fleet,
+                        "an edit of a source without traffic");
             }
         }
         seenCommits = commits.size();
@@ -282,6 +286,13 @@ final class UnattendedInvariant implements Invariant {
                         == 3;
     }
 
+    /** The hosts report no counters of the source, so a soak confirms nothing of such an edit. */
+    private boolean editsIdleSource(GitBranch.Entry commit, FleetId staging) {
+        return world.git.changes(commit, staging, "source")
+                && sets(commit, staging, "source")
+                && sets(world.git.parent(commit), staging, "source");
+    }
+
     private static List<String> changedKeys(
             GitBranch.Entry before, GitBranch.Entry after, FleetId fleet) {
         return after.tree().settings(fleet).keysThatDifferFrom(before.tree().settings(fleet));
@@ -367,7 +378,11 @@ final class UnattendedInvariant implements Invariant {
                 world.online(fleet).forEach(host -> completed.put(fleet, host.runs()));
             }
             NextStep next = views.next(fleet);
-            boolean blamesCommit = next.offers("undo") && outageTicks >= TICKS_TO_RECOGNIZE;
+            // The wait for an edited exporter offers an undo too: no outage shows the edit right.
+            boolean blamesCommit =
+                    next.offers("undo")
+                            && !next.offers("override_backlog")
+                            && outageTicks >= TICKS_TO_RECOGNIZE;
             if (appliesTo(fleet)
                     && !world.git.isBlocked()
                     && (blamesCommit || !next.allowsWaiting())) {
