@@ -2,6 +2,8 @@ package dev.myriarch.week;
 
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
+import dev.myriarch.lib.base.Value;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -9,8 +11,8 @@ import java.util.Set;
  * Invariant 14: an exporter that has never delivered reaches no more hosts than started together
  * with the first. The exemptions are those of the backlog rules: a fleet without self-telemetry, a
  * first configuration, the exporter that an operator has reverted to or overridden the wait for, a
- * rollback, and a commit that takes back an unfinished rollout. The wait ends with its rollout, so
- * a host that a completed one has skipped is exempt too.
+ * rollback, and a commit that takes back an unfinished rollout. A host that was skipped when the
+ * first one started counts as started together with it.
  */
 final class ExporterInvariant implements Invariant {
     private final World world;
@@ -61,7 +63,7 @@ final class ExporterInvariant implements Invariant {
         for (Host first : world.online(host.fleet)) {
             if (!first.equals(host)
                     && first.runs().exporter().equals(exporter)
-                    && first.hasFailedWith(exporter)
+                    && first.hasExporterFailed()
                     && wasChangedTo(exporter, first)
                     && !catchesUp(host, exporter)) {
                 throw new Violation(
@@ -99,8 +101,20 @@ final class ExporterInvariant implements Invariant {
                                 .settings(host.fleet)
                                 .exporter()
                                 .equals(exporter))
-                .flatMap(each -> world.target(each, host).stream())
-                .anyMatch(target -> text(target, "status").equals("skipped"));
+                .anyMatch(each ->
+                        world.target(each, host)
+                                .filter(target -> text(target, "status").equals("skipped"))
+                                .filter(target -> endedBeforeFirstReport(each, target, host.fleet))
+                                .isPresent());
+    }
+
+    private boolean endedBeforeFirstReport(Value rollout, Value target, FleetId fleet) {
+        Instant ended = Instant.parse(text(target, "finishedAt"));
+        return world.hosts(fleet).stream()
+                .flatMap(each -> world.target(rollout, each).stream())
+                .map(each -> text(each, "startedAt"))
+                .filter(each -> !each.isEmpty())
+                .allMatch(each -> ended.isBefore(Instant.parse(each).plusSeconds(1)));
     }
 
     /** A host that joined with the exporter is no part of its rollout. */

@@ -45,7 +45,7 @@ final class Host {
     private final AgentToServer.Builder state = AgentToServer.newBuilder();
     private final Map<String, Settings> offersByHash = new HashMap<>();
     private final Set<Settings> deliveredWith = new HashSet<>();
-    private final Set<Settings> failedWith = new HashSet<>();
+    private boolean hasExporterFailed;
     private Settings runs = Settings.NONE;
     private boolean isOnline;
     private long sequence;
@@ -103,9 +103,9 @@ final class Host {
         return deliveredWith.contains(exporterSettings);
     }
 
-    /** The same for records that were lost or stayed in the queue. */
-    boolean hasFailedWith(Settings exporterSettings) {
-        return failedWith.contains(exporterSettings);
+    /** Whether records were lost or stayed in the queue since the host got its exporter. */
+    boolean hasExporterFailed() {
+        return hasExporterFailed;
     }
 
     /** A fault of the host, whatever it runs. It shows at the next offer or start. */
@@ -178,10 +178,10 @@ final class Host {
                         / (suffers(Fault.FILTERS) ? 10 : 1);
         if (world.hasOutage(this)) {
             exporter.retryLater(exported);
-            failedWith.add(runs.exporter());
+            hasExporterFailed = true;
         } else if (suffers(Fault.DROPS)) {
             exporter.fail(exported);
-            failedWith.add(runs.exporter());
+            hasExporterFailed = true;
         } else {
             exporter.send(exported);
             deliveredWith.add(runs.exporter());
@@ -248,6 +248,7 @@ final class Host {
                                 : RemoteConfigStatuses.RemoteConfigStatuses_APPLIED)
                 .setErrorMessage(isRejected ? "invalid configuration" : "");
         if (!isRejected) {
+            hasExporterFailed &= offered.exporter().equals(runs.exporter());
             runs = offered;
         }
         startCollector();

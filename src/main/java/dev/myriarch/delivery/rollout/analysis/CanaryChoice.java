@@ -43,6 +43,13 @@ public record CanaryChoice(Map<AgentId, Integer> ranks, boolean losesTelemetry) 
         return ranks.getOrDefault(agent, ORDINARY);
     }
 
+    /** The same with these agents before all others, in the order that they had. */
+    public CanaryChoice withFirst(List<AgentId> agents) {
+        Map<AgentId, Integer> next = new HashMap<>(ranks);
+        agents.forEach(agent -> next.put(agent, Integer.MIN_VALUE + rank(agent)));
+        return new CanaryChoice(next, losesTelemetry);
+    }
+
     /**
      * @param agents connected ones; of two that can show as much, the earlier is chosen
      * @param keepsConfiguration the change is a version or a restart

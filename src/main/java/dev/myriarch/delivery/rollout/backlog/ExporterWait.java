@@ -61,6 +61,10 @@ public record ExporterWait(
                                 .thenComparing(ExporterWait::exporter));
     }
 
+    public boolean isOnChangedHost() {
+        return state != State.BEHIND_BEFORE_EDIT;
+    }
+
     public boolean isCurrent(Instant now) {
         return until.map(now::isBefore).orElse(true);
     }

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.controller;
 
 import dev.myriarch.delivery.rollout.Configs;
+import dev.myriarch.delivery.rollout.Observations.Before;
 import dev.myriarch.delivery.rollout.RolloutTarget;
 import dev.myriarch.delivery.rollout.analysis.CanaryChoice;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
@@ -17,6 +18,7 @@ import dev.myriarch.delivery.rollout.decision.TargetRefMatcher;
 import dev.myriarch.fleet.dataflow.FlowStore;
 import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.ConfigHash;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,7 +109,30 @@ public record Canaries(
         CanaryChoice choice = choice(view, create);
         Map<AgentId, Integer> ranks = new HashMap<>(choice.ranks());
         held.forEach(agent -> ranks.put(agent, Integer.MAX_VALUE));
-        return new CanaryChoice(ranks, choice.losesTelemetry());
+        var ranked = new CanaryChoice(ranks, choice.losesTelemetry());
+        return changedFirst(ranked, create, restarts.values());
+    }
+
+    /**
+     * An edited exporter goes first to the hosts that an unfinished rollout has changed. Otherwise
+     * each commit that edits a wrong exporter without correcting it would take it to a new canary.
+     */
+    private CanaryChoice changedFirst(
+            CanaryChoice choice, Change.Create create, Collection<Planned> restarts) {
+        List<AgentId> changed =
+                create.targets().stream()
+                        .filter(each -> each.observations().before() == Before.HARMED)
+                        .map(RolloutTarget::agent)
+                        .toList();
+        boolean editsExporter =
+                !changed.isEmpty()
+                        && restarts.stream()
+                                .map(Planned::restart)
+                                .filter(each -> !each.from().equals(each.to()))
+                                .distinct()
+                                .anyMatch(
+                                        each -> !each.change(rendered).editedExporters().isEmpty());
+        return editsExporter ? choice.withFirst(changed) : choice;
     }
 
     private static Map<AgentId, AgentView> agents(FleetView view) {

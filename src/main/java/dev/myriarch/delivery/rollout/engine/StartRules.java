@@ -57,9 +57,15 @@ final class StartRules {
         }
         // A target that holds up the other rollout never waits for it, so there is no deadlock.
         boolean givesWay = view.isBusyElsewhere(context.now()) && !target.hasSlot();
+        Optional<ExporterWait> exporter =
+                BacklogRules.exporterWait(context.rollout(), view, context.now());
         // The restart for an update is no reason to skip the agent.
         if (!agent.link().online() && !givesWay) {
-            return offline(context, target, agent);
+            Verdict offline = offline(context, target, agent);
+            // Once skipped, the agent would catch up without waiting for the exporter.
+            return exporter.filter(each -> offline instanceof Becomes && each.isOnChangedHost())
+                    .<Verdict>map(each -> untilDelivery(context, each, since))
+                    .orElse(offline);
         }
         if (!target.hasSlot()
                 && CheckSteps.reopened(context.rollout(), context.policy()).orElse(target.wave())
@@ -101,15 +107,17 @@ final class StartRules {
                         .isEmpty()) {
             return Hold.open(Code.CHECK, since);
         }
-        Optional<ExporterWait> exporter =
-                BacklogRules.exporterWait(context.rollout(), view, context.now());
         if (exporter.isPresent()) {
-            return new Hold(
-                    Code.EXPORTER,
-                    Collections.max(List.of(since, exporter.get().since())),
-                    nextReportPoll(context));
+            return untilDelivery(context, exporter.get(), since);
         }
         return context.needsUpdater() ? updater(context, since, target, agent) : READY;
+    }
+
+    private static Hold untilDelivery(DecisionContext context, ExporterWait wait, Instant since) {
+        return new Hold(
+                Code.EXPORTER,
+                Collections.max(List.of(since, wait.since())),
+                nextReportPoll(context));
     }
 
     /** A report does not wake a rollout, so it polls twice in each interval. */

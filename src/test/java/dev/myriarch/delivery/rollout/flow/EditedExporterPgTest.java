@@ -104,6 +104,21 @@ final class EditedExporterPgTest {
 
     @ParameterizedTest
     @ValueSource(strings = {WAVES, ONE_WAVE, UNCHECKED})
+    void furtherWrongEditsStayOnTheFirstHost(String policy) {
+        try (ReportingFleet fleet = inOutage(policy)) {
+            for (String backend : List.of("first", "second", "third", "fourth", "fifth")) {
+                fleet.commit(backend, ReportingFleet.ON);
+                fleet.runFor(MINUTE.multipliedBy(4));
+                assertThat(running(fleet)).containsExactlyInAnyOrder(backend, "good", "good");
+            }
+
+            assertThat(fleet.rollOut("standby", Rates.HEALTHY).state().status())
+                    .isEqualTo(RolloutStatus.COMPLETED);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {WAVES, ONE_WAVE, UNCHECKED})
     void noHostGetsANewUrlPathUntilItHasSentItsQueue(String policy) {
         try (ReportingFleet fleet = inOutage(policy)) {
             commitPath(fleet, "/v2");
