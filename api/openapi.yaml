@@ -4632,6 +4632,7 @@ components:
           description: Up to three of them
           items: {$ref: "#/components/schemas/AgentName"}
         advice: {$ref: "#/components/schemas/Advice"}
+        problemKey: {type: string, description: "The key of the problem in `revisionStatuses` that covers all these agents"}
     AgentName:
       type: object
       required: [id, hostname]
@@ -6129,12 +6130,36 @@ components:
       properties:
         kind:
           type: string
-          description: "wait has no answers, command has one that is safe, and question has several, of which none is the default"
+          description: "wait has no answers, command has one that is safe, and question has several, each with its condition"
           enum: [wait, command, question]
         text: {type: string, description: "The advice or the question, without a capital letter or a full stop"}
         answers:
           type: array
           items: {$ref: "#/components/schemas/NextAnswer"}
+        problem:
+          description: Present if something has stopped or failed. It replaces the question as the headline
+          $ref: "#/components/schemas/ChangeProblem"
+    ChangeProblem:
+      type: object
+      description: What has stopped or failed, where, and which commits are suspected
+      required: [key, severity, title, fleet, hosts, hostCount, commits]
+      properties:
+        key: {type: string, description: "Opaque; the same wherever the cause is the same, also in the fleets that wait for `fleet`"}
+        severity:
+          type: string
+          description: "failed: hosts or checks fail. attention: the change only needs a decision"
+          enum: [failed, attention]
+        title: {type: string, description: "The headline, without a capital letter or a full stop"}
+        error: {type: string, description: "What failed, in the words of the collector or the check"}
+        fleet: {type: string, description: "Where it happens, which may be an upstream fleet"}
+        hosts: {type: array, items: {type: string}, description: Names of affected hosts; at most 10}
+        hostCount: {type: integer, description: "Number of hosts that are known to be affected"}
+        commits:
+          type: array
+          description: "The suspects, the newest first; at most 10. Empty if no commit is blamed, as when the destination may be down"
+          items: {$ref: "#/components/schemas/CommitTitle"}
+        evidence: {type: string, description: What rules out other causes}
+        rolloutId: {type: string, format: uuid}
     NextAnswer:
       type: object
       required: [kind, text]
@@ -6155,6 +6180,8 @@ components:
         commit: {$ref: "#/components/schemas/CommitTitle"}
         revision: {type: string, description: The revision that a revert returns to}
         rolloutId: {type: string, format: uuid, description: The rollout that it acts on}
+        recommended: {type: boolean, description: "True on at most one answer of a step, whose condition still applies; absent on the others"}
+        consequence: {type: string, description: "What the recommended answer to a problem leads to, in one line"}
     HistoryAction:
       type: object
       required: [kind, text, fleets]

@@ -312,12 +312,12 @@ final class PackageTable {
                 core(
                         "history",
                         "agent: the revision that each one runs",
-                        "dataflow: signals that a fleet has stopped exporting",
+                        "dataflow: signals that a fleet has stopped exporting, and whether restored hosts deliver",
                         "assignment, blueprint.render: the revisions of a fleet, and what each one changes",
                         "gitops.model, gitops.sync: the fleet and its commits",
                         "hostpackage: the versions of supervisors and updaters",
                         "promotion: the revisions that wait for an upstream fleet",
-                        "rollout.check, rollout.marks: the finding of a failure",
+                        "rollout.check, rollout.expectation, rollout.marks: the finding of a failure",
                         "rollout.graph: the masking that a pinned or rolled-back fleet lacks",
                         "rollout, rollout.controller, rollout.decision, rollout.engine, rollout.plan, rollout.policy: how far a revision has come, and what it waits for"),
                 core(

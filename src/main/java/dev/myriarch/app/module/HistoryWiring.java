@@ -4,6 +4,7 @@ import dev.myriarch.delivery.history.ExportStops;
 import dev.myriarch.delivery.history.FleetObserver;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.HistoryRecorder;
+import dev.myriarch.delivery.history.HostFaults;
 import dev.myriarch.delivery.history.MissingMasking;
 import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.history.StatusWarnings;
@@ -76,7 +77,9 @@ final class HistoryWiring {
                                 promotions.store(),
                                 promotions.hotfixes(),
                                 commits,
-                                new RolloutCommitsPg(core.database())),
+                                new RolloutCommitsPg(core.database()),
+                                new HostFaults(
+                                        observer.rollouts(), new FlowStorePg(core.database()))),
                         fleet -> core.bus().publish(new BusEvent.FleetHistoryChanged(fleet)),
                         (fleet, e) ->
                                 LOG.log(

@@ -46,6 +46,7 @@ final class CatchUpReasons {
                     .because("the configuration does not render for host " + names.getFirst())
                     .with(cause)
                     .with(HistoryReason.Outlook.BLOCKED)
+                    .with(faultOf(hosts, Lack.RENDER_ERROR))
                     .withActions(List.of(FleetReasons.FIX));
         }
         String what = kind == RolloutKind.CONFIG ? "configuration" : kind.text();
@@ -59,7 +60,10 @@ final class CatchUpReasons {
         return code.because(
                         "%s%s lacks the fleet's %s: %s".formatted(who, others, what, worst.text()))
                 .with(cause)
-                .with(worst.circumstances())
+                .with(
+                        hosts.has(Lack.FAILED) && worst.cause().rollout().isEmpty()
+                                ? worst.circumstances().with(faultOf(hosts, Lack.FAILED))
+                                : worst.circumstances())
                 .withActions(worst.actions())
                 .withDetails(
                         hosts.examples().stream()
@@ -67,6 +71,25 @@ final class CatchUpReasons {
                                 .map(each ->
                                         each.name() + ": " + why(each, kind, facts, latest).text())
                                 .toList());
+    }
+
+    /** The hosts that share the error of the first one with this lack. */
+    private static HostFault faultOf(HistoryStore.Hosts hosts, Lack lack) {
+        List<LackingHost> all =
+                hosts.examples().stream().filter(each -> each.lack() == lack).toList();
+        String error = all.getFirst().error();
+        List<String> names =
+                all.stream()
+                        .filter(each -> each.error().equals(error))
+                        .map(LackingHost::name)
+                        .toList();
+        return new HostFault(
+                error,
+                names,
+                names.size(),
+                lack == Lack.FAILED && hosts.current() > hosts.lacking()
+                        ? HostFault.Evidence.OTHER_HOSTS_APPLIED
+                        : HostFault.Evidence.NONE);
     }
 
     private static HistoryReason why(

@@ -23,7 +23,10 @@ import java.util.Set;
  * @param undoneCommit of a pin, the first digits of the commit that the operator chose to undo
  */
 public record Circumstances(
-        Set<Fact> facts, List<HistoryAction> partialUndos, Optional<String> undoneCommit) {
+        Set<Fact> facts,
+        List<HistoryAction> partialUndos,
+        Optional<String> undoneCommit,
+        HostFault fault) {
     static final Circumstances NONE = of();
 
     public Circumstances {
@@ -82,13 +85,14 @@ public record Circumstances(
     }
 
     static Circumstances of(Fact... facts) {
-        return new Circumstances(Set.of(facts), List.of(), Optional.empty());
+        return new Circumstances(Set.of(facts), List.of(), Optional.empty(), HostFault.NONE);
     }
 
     static Circumstances of(Rollout rollout) {
         TargetCounts counts = rollout.counts();
         boolean hasFailed = counts.of(TargetStatus.FAILED) > 0;
         return of(subject(rollout))
+                .with(HostFault.of(rollout))
                 .plus(Fact.MOVED_HOSTS, RolloutFlag.MOVED_AGENTS.isOn(rollout))
                 .plus(Fact.CARRIED_PAUSE, OperatorPause.holdsCarried(rollout))
                 .plus(Fact.FAILED_HOSTS, hasFailed)
@@ -121,7 +125,15 @@ public record Circumstances(
                                     case VERSION -> Fact.VERSION_IN_GIT;
                                     case RESTART -> Fact.RESTART;
                                 });
+        var fault =
+                new HostFault(
+                        first.text(),
+                        first.hosts(),
+                        first.hosts().size(),
+                        rollout.map(each -> HostFault.of(each).evidence())
+                                .orElse(HostFault.Evidence.NONE));
         return of(subject)
+                .with(fault)
                 .plus(Fact.MOVED_HOSTS, rollout.filter(RolloutFlag.MOVED_AGENTS::isOn).isPresent())
                 .plus(
                         Fact.RETRYABLE_EXPORT,
@@ -148,10 +160,17 @@ public record Circumstances(
         };
     }
 
+    Circumstances with(HostFault next) {
+        return new Circumstances(facts, partialUndos, undoneCommit, next);
+    }
+
     Circumstances plus(Fact fact, boolean applies) {
         return applies
                 ? new Circumstances(
-                        EnumSet.of(fact, facts.toArray(Fact[]::new)), partialUndos, undoneCommit)
+                        EnumSet.of(fact, facts.toArray(Fact[]::new)),
+                        partialUndos,
+                        undoneCommit,
+                        fault)
                 : this;
     }
 }

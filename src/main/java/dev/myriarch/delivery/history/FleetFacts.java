@@ -31,6 +31,7 @@ record FleetFacts(
         List<Rollout> rollouts,
         Optional<RolloutId> rolledBackTo,
         Map<RolloutId, Waiting> waits,
+        Map<RolloutId, HostFault> faults,
         Map<RolloutKind, HistoryStore.Hosts> hosts,
         List<CatchUpWait> catchUps,
         Optional<String> whyPinned,
@@ -71,6 +72,10 @@ record FleetFacts(
 
     HistoryStore.Hosts hostsOf(RolloutKind kind) {
         return hosts.getOrDefault(kind, HistoryStore.Hosts.NONE);
+    }
+
+    HostFault faultOf(Rollout rollout) {
+        return Optional.ofNullable(faults.get(rollout.id())).orElseGet(() -> HostFault.of(rollout));
     }
 
     /** The numbers of the entries that have completed without a failure. */

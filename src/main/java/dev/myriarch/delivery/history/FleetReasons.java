@@ -170,7 +170,8 @@ final class FleetReasons {
                         new Circumstances(
                                         Set.of(),
                                         partialUndos,
-                                        UndoReason.commitIn(pin.request().reason()))
+                                        UndoReason.commitIn(pin.request().reason()),
+                                        HostFault.NONE)
                                 .plus(
                                         Circumstances.Fact.MOVE_AWAITS_PIN,
                                         facts.catchUps().stream().anyMatch(CatchUpWait::isForPin))

@@ -2,6 +2,7 @@ package dev.myriarch.delivery.history;
 
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.names.HotfixId;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.platform.domain.FleetScope;
@@ -28,6 +29,7 @@ public record HistoryEntry(
         ChangeSample sample,
         Status status) {
     private static final int MAX_COMMITS = 20;
+    private static final int MAX_SUBJECT = 72;
 
     public HistoryEntry {
         commits = commits.stream().limit(MAX_COMMITS).toList();
@@ -76,6 +78,13 @@ public record HistoryEntry(
             Optional<String> headSubject) {
         public String label() {
             return ShortRevision.compact(sha);
+        }
+
+        /** For a headline: the quoted subject, or else the hash. */
+        public String headline() {
+            return subject.isEmpty() || headSubject.isPresent()
+                    ? label()
+                    : '"' + Ellipsis.inMiddle(subject, MAX_SUBJECT) + '"';
         }
 
         public String subjectFor(FleetScope scope) {

@@ -156,6 +156,10 @@ public record HistoryReason(
                 code, text, outlook, cause, details, upstreamDetails, actions, next);
     }
 
+    HistoryReason with(HostFault fault) {
+        return with(circumstances.with(fault));
+    }
+
     public boolean has(Circumstances.Fact fact) {
         return circumstances.facts().contains(fact);
     }

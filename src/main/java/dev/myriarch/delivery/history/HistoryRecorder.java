@@ -63,7 +63,8 @@ public final class HistoryRecorder {
             PromotionStore promotions,
             HotfixCheck hotfixes,
             CommitHistory commits,
-            RolloutCommits links) {}
+            RolloutCommits links,
+            HostFaults faults) {}
 
     /**
      * @param result empty after a failure
@@ -206,6 +207,8 @@ public final class HistoryRecorder {
                 boolean dependsOnTime =
                         fleet.host().supervisorVersion().isPresent()
                                 || fleet.host().updaterVersion().isPresent()
+                                // A restored host may begin to deliver again.
+                                || next.hasRetryableExportFailure()
                                 || next.entries().stream()
                                         .anyMatch(each ->
                                                 each.status().state()
@@ -285,6 +288,7 @@ public final class HistoryRecorder {
                             rollouts,
                             rolledBackTo,
                             observer.waits(rollouts, now),
+                            sources.faults().of(rollouts),
                             observer.hosts(fleet, own, followed.revision(), rollouts),
                             observer.catchUps().apply(fleet.name()),
                             own.pin()

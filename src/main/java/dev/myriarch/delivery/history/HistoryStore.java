@@ -93,7 +93,14 @@ public interface HistoryStore {
         }
     }
 
-    record LackingHost(String name, Lack lack) {}
+    /**
+     * @param error why it rejected its configuration; empty for any other lack
+     */
+    record LackingHost(String name, Lack lack, String error) {
+        public LackingHost(String name, Lack lack) {
+            this(name, lack, "");
+        }
+    }
 
     /** Why a host lacks what it is assigned, the most severe first. */
     enum Lack {

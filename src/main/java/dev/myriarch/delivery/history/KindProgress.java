@@ -272,7 +272,8 @@ final class KindProgress {
             return rollout.counts().of(TargetStatus.FAILED) > 0
                     ? new Open(
                             State.STOPPED,
-                            RolloutReasons.failedEverywhere(rollout, undo(delivery, index)))
+                            RolloutReasons.failedEverywhere(rollout, undo(delivery, index))
+                                    .with(facts.faultOf(rollout)))
                     : new Open(State.WAITING, catchUp().orElse(FleetReasons.UNPLANNED));
         }
         boolean isStopped =

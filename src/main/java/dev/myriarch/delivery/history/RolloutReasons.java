@@ -46,16 +46,17 @@ public final class RolloutReasons {
                                         : each.cause().detailCode().equals(status.text()))
                         .findFirst();
         if (status.isLive()) {
-            // Only the leader knows how to undo the change of a pause that was passed on.
-            return recorded.filter(each -> each.undoInGit().isPresent())
-                    .filter(_ -> OperatorPause.holds(rollout))
+            HistoryReason live =
+                    live(rollout, status == RolloutStatus.RUNNING ? wait : Optional.empty());
+            // Only the leader knows how to undo the change of a pause that was passed on, and what
+            // the failed hosts report.
+            return recorded.filter(
+                            each -> each.undoInGit().isPresent() && OperatorPause.holds(rollout))
                     .or(() ->
-                            Optional.of(
-                                    live(
-                                            rollout,
-                                            status == RolloutStatus.RUNNING
-                                                    ? wait
-                                                    : Optional.empty())));
+                            recorded.map(each -> each.circumstances().fault())
+                                    .filter(each -> each.hostCount() > 0)
+                                    .map(live::with))
+                    .or(() -> Optional.of(live));
         }
         return recorded.or(() ->
                 DataFlowNotes.findings(rollout).stream()
@@ -86,6 +87,7 @@ public final class RolloutReasons {
         String progress =
                 wait.map(Waiting::text).orElseGet(() -> OperatorPause.shownReason(rollout));
         return live(rollout, wait)
+                .with(facts.faultOf(rollout))
                 .withDetails(Stream.concat(Stream.of(progress), failures).toList());
     }
 
@@ -114,7 +116,7 @@ public final class RolloutReasons {
                         "it waits for the fleet's %s, which %s"
                                 .formatted(subject, state(live, wait)))
                 .with(cause(live, wait))
-                .with(Circumstances.of(live))
+                .with(Circumstances.of(live).with(facts.faultOf(live)))
                 .withActions(actions(live, wait));
     }
 

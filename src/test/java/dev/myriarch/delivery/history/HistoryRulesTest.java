@@ -307,6 +307,7 @@ final class HistoryRulesTest {
                                 List.of(),
                                 Optional.empty(),
                                 Map.of(),
+                                Map.of(),
                                 Map.of(RolloutKind.CONFIG, hosts),
                                 List.of(),
                                 Optional.empty(),

@@ -19,6 +19,7 @@ import dev.myriarch.fleet.agent.pg.AgentStorePg;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.RevisionCache;
 import dev.myriarch.fleet.assignment.TestRevisions;
+import dev.myriarch.fleet.dataflow.pg.FlowStorePg;
 import dev.myriarch.fleet.gitops.pg.CommitHistoryPg;
 import dev.myriarch.fleet.gitops.sync.ActiveSnapshot;
 import dev.myriarch.fleet.gitops.sync.CommitHistory;
@@ -94,7 +95,8 @@ public final class RecordedHistories {
                                 promotions,
                                 new HotfixCheck(revisions.store(), List::of, clock),
                                 commits,
-                                new RolloutCommitsPg(database)),
+                                new RolloutCommitsPg(database),
+                                new HostFaults(rollouts, new FlowStorePg(database))),
                         written::add,
                         failures::put,
                         clock);

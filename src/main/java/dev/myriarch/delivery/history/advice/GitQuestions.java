@@ -68,6 +68,35 @@ final class GitQuestions {
         if (promoted.isEmpty() && !waiting.isEmpty() && (inGit.isEmpty() || isBlocked(waiting))) {
             return at.stepFor(waiting.getLast().status().reason());
         }
+        Optional<OwnCommit> chosen =
+                at.reason()
+                        .circumstances()
+                        .undoneCommit()
+                        .flatMap(prefix ->
+                                inGit.stream()
+                                        .filter(each -> each.sha().startsWith(prefix))
+                                        .findFirst());
+        boolean isGone =
+                inGit.isEmpty()
+                        || (chosen.isEmpty()
+                                && at.reason().circumstances().undoneCommit().isPresent());
+        NextStep step = ofPinnedCommits(at, undone, chosen);
+        // Only the operator knows whether a later commit is the fix.
+        boolean mayBeFixed = step.answers().stream().anyMatch(each -> !each.isRepair());
+        return step.about(
+                isGone
+                        ? at.problem("fleet %2$s is still pinned after an undo", false, List.of())
+                        : at.problem(
+                                "%s is undone in fleet %s, but not in Git",
+                                false, chosen.map(List::of).orElse(inGit)),
+                _ -> !mayBeFixed && (chosen.isPresent() || inGit.size() == 1));
+    }
+
+    private static NextStep ofPinnedCommits(
+            Situation at, List<HistoryEntry> undone, Optional<OwnCommit> chosen) {
+        CommitStates commits = at.commits();
+        List<OwnCommit> inGit = commits.standing(undone);
+        List<OwnCommit> promoted = possibleFixes(at, Code.PINNED);
         List<NextAnswer> answers = new ArrayList<>();
         if (!promoted.isEmpty()) {
             answers.add(
@@ -83,14 +112,6 @@ final class GitQuestions {
             return NextStep.only(revert.get());
         }
         String unfixed = hasLater ? "there is no fix yet, and " : "";
-        Optional<OwnCommit> chosen =
-                at.reason()
-                        .circumstances()
-                        .undoneCommit()
-                        .flatMap(prefix ->
-                                inGit.stream()
-                                        .filter(each -> each.sha().startsWith(prefix))
-                                        .findFirst());
         if (hasLater
                 && chosen.isEmpty()
                 && at.reason().circumstances().undoneCommit().isPresent()) {
@@ -198,8 +219,23 @@ final class GitQuestions {
                 reason.cause().detailCode().equals("rolled_back")
                         && !reason.has(Fact.MOVED_HOSTS)
                         && !reason.has(Fact.RETRYABLE_EXPORT);
+        boolean hasFailed = reason.cause().detailCode().equals("completed");
+        String end =
+                hasFailed
+                        ? "succeeded on no host of"
+                        : reason.cause().detailCode().equals("aborted")
+                                ? "was aborted in"
+                                : "was rolled back in";
+        ChangeProblem problem =
+                at.problem(
+                        "%s "
+                                + end
+                                + " fleet %s"
+                                + (inGit.isEmpty() ? "" : ", and Git still has it"),
+                        hasFailed,
+                        inGit);
         if (isKnownBad && waiting.isEmpty() && revert.isPresent() && isOwnSingleCommit(at, inGit)) {
-            return NextStep.only(revert.get());
+            return NextStep.only(revert.get()).about(problem, NextAnswer::isRepair);
         }
         List<NextAnswer> answers = new ArrayList<>();
         if (reason.has(Fact.MOVED_HOSTS)) {
@@ -219,7 +255,8 @@ final class GitQuestions {
                         answers.add(each.onlyIf("you have repaired the hosts or the destination")));
         answers.add(
                 fix(at, inGit, ", which starts a new rollout").onlyIf("you can correct the fault"));
-        return NextStep.ask("what should become of %s?".formatted(Situation.names(inGit)), answers);
+        return NextStep.ask("what should become of %s?".formatted(Situation.names(inGit)), answers)
+                .about(problem, each -> each.isRepair() && !reason.has(Fact.RETRYABLE_EXPORT));
     }
 
     /** The ways to end a stopped change in Git: a later commit that waits, or else an undo. */

@@ -56,6 +56,30 @@ public record NextAnswer(
             String revision,
             Optional<RolloutId> rollout) {}
 
+    /** What it leads to if it is recommended for a {@link ChangeProblem}. */
+    public Optional<String> consequence() {
+        return Optional.ofNullable(
+                switch (kind) {
+                    case UNDO ->
+                            "fleet %s returns to its last good configuration without this commit, and is pinned: it gets no new configuration until Git has a fix"
+                                    .formatted(arguments.fleet());
+                    case ROLLBACK -> "the changed hosts return to what they ran before";
+                    case GIT_REVERT ->
+                            "Git no longer has the change, so no later rollout brings it back";
+                    case FIX -> "the hosts stay as they are until that commit rolls out";
+                    case MANUAL -> "the server changes nothing until you have done that";
+                    case WAIT ->
+                            "the collectors keep retrying; an undo would restart them, and they lose what they have queued in memory";
+                    default -> null;
+                });
+    }
+
+    /** Whether it takes the change back or corrects it, as opposed to letting it go on. */
+    boolean isRepair() {
+        return List.of(Kind.UNDO, Kind.ROLLBACK, Kind.GIT_REVERT, Kind.FIX, Kind.MANUAL)
+                .contains(kind);
+    }
+
     NextAnswer onlyIf(String condition) {
         return new NextAnswer(kind, condition, text, command, arguments, fleets);
     }

@@ -1,9 +1,20 @@
 package dev.myriarch.delivery.history.advice;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** What an operator should do now: wait, take one safe step, or answer a question. */
-public record NextStep(String text, List<NextAnswer> answers) {
+/**
+ * What an operator should do now: wait, take one safe step, or answer a question.
+ *
+ * @param recommended one of the answers; empty if only the operator can know
+ */
+public record NextStep(
+        String text,
+        List<NextAnswer> answers,
+        Optional<ChangeProblem> problem,
+        Optional<NextAnswer> recommended) {
     static final NextStep NOTHING = waiting("nothing to do");
 
     public NextStep {
@@ -25,19 +36,39 @@ public record NextStep(String text, List<NextAnswer> answers) {
     }
 
     static NextStep waiting(String text) {
-        return new NextStep(text, List.of());
+        return new NextStep(text, List.of(), Optional.empty(), Optional.empty());
     }
 
     static NextStep only(NextAnswer answer) {
+        NextAnswer safe = answer.onlyIf("");
         return answer.kind() == NextAnswer.Kind.WAIT
                 ? waiting(answer.text())
-                : new NextStep(answer.text(), List.of(answer.onlyIf("")));
+                : new NextStep(answer.text(), List.of(safe), Optional.empty(), Optional.of(safe));
     }
 
     /**
      * A single answer needs no question, so callers include one that is safe without its condition.
      */
     static NextStep ask(String question, List<NextAnswer> answers) {
-        return answers.size() == 1 ? only(answers.getFirst()) : new NextStep(question, answers);
+        return answers.size() == 1
+                ? only(answers.getFirst())
+                : new NextStep(question, answers, Optional.empty(), Optional.empty());
+    }
+
+    /** Recommends the first answer that passes the test. */
+    NextStep about(ChangeProblem cause, Predicate<NextAnswer> isRecommended) {
+        return new NextStep(
+                text,
+                answers,
+                Optional.of(cause),
+                recommended.or(() -> answers.stream().filter(isRecommended).findFirst()));
+    }
+
+    NextStep plus(NextAnswer last) {
+        return new NextStep(
+                text,
+                Stream.concat(answers.stream(), Stream.of(last)).toList(),
+                problem,
+                recommended);
     }
 }

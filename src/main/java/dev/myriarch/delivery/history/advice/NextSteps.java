@@ -7,11 +7,13 @@ import dev.myriarch.delivery.history.HistoryAction;
 import dev.myriarch.delivery.history.HistoryReader.View;
 import dev.myriarch.delivery.history.HistoryReason;
 import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HostFault;
 import dev.myriarch.delivery.history.RevisionStatus;
 import dev.myriarch.delivery.history.RolloutReasons;
 import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.Waiting;
+import dev.myriarch.lib.base.Plural;
 import dev.myriarch.platform.domain.FleetScope;
 import java.util.List;
 import java.util.Optional;
@@ -107,8 +109,22 @@ public final class NextSteps {
                                         .map(each -> each.onlyIf("the fault is on the host")))
                         .flatMap(Optional::stream)
                         .toList();
-        return answers.isEmpty()
-                ? NextStep.waiting("wait for the host")
-                : NextStep.ask("is the fault in the configuration, or on the host?", answers);
+        if (answers.isEmpty()) {
+            return NextStep.waiting("wait for the host");
+        }
+        NextStep step = NextStep.ask("is the fault in the configuration, or on the host?", answers);
+        if (at.fault().hosts().isEmpty()) {
+            return step;
+        }
+        String hosts = Plural.of(at.fault().hostCount(), "host");
+        String title =
+                at.reason().code() == Code.RENDER_ERROR
+                        ? "the configuration does not render for " + hosts + " of fleet %2$s"
+                        : hosts + " of fleet %2$s rejected the configuration";
+        return step.about(
+                at.problem(title, true, List.of()),
+                each ->
+                        each.kind() != Kind.FIX
+                                && at.fault().evidence() != HostFault.Evidence.NONE);
     }
 }

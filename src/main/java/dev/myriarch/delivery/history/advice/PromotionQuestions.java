@@ -154,9 +154,7 @@ final class PromotionQuestions {
 
     private static NextStep withHotfix(Situation at, NextStep step) {
         return step.kind() == NextStep.Kind.QUESTION
-                ? new NextStep(
-                        step.text(),
-                        Stream.concat(step.answers().stream(), hotfix(at).stream()).toList())
+                ? hotfix(at).map(step::plus).orElse(step)
                 : step;
     }
 

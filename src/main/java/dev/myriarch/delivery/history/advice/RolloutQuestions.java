@@ -7,6 +7,7 @@ import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
 import dev.myriarch.delivery.history.HistoryReason;
 import dev.myriarch.delivery.history.HistoryReason.Code;
+import dev.myriarch.delivery.history.HostFault;
 import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,9 @@ final class RolloutQuestions {
     /** The commits that may be at fault, the newest first. */
     private final List<OwnCommit> suspects;
 
+    /** The suspects without those that came after the first failure, which is still open. */
+    private final List<OwnCommit> blamed;
+
     RolloutQuestions(Situation at) {
         this.at = at;
         reason = at.reason();
@@ -47,6 +51,22 @@ final class RolloutQuestions {
                 at.commits().standing(entries).stream()
                         .filter(each -> brought.isEmpty() || brought.contains(each.sha()))
                         .toList();
+        long firstFailed =
+                entries.stream()
+                        .flatMap(each -> each.status().failure().stream())
+                        .flatMap(each ->
+                                at.commits().entryOfRevision(each.cause().revision()).stream())
+                        .mapToLong(HistoryEntry::number)
+                        .min()
+                        .orElse(0);
+        List<OwnCommit> earlier =
+                standingUpTo(firstFailed).stream().filter(suspects::contains).toList();
+        blamed = earlier.isEmpty() ? suspects : earlier;
+    }
+
+    private List<OwnCommit> standingUpTo(long entry) {
+        return at.commits()
+                .standing(entries.stream().filter(each -> each.number() <= entry).toList());
     }
 
     static boolean needsDecision(HistoryReason reason) {
@@ -127,9 +147,7 @@ final class RolloutQuestions {
     private NextStep ofCarriedPause(HistoryAction undo) {
         long last =
                 at.commits().entryOfRevision(undo.revision()).map(HistoryEntry::number).orElse(0L);
-        List<OwnCommit> held =
-                at.commits()
-                        .standing(entries.stream().filter(each -> each.number() <= last).toList());
+        List<OwnCommit> held = standingUpTo(last);
         if (held.isEmpty()) {
             List<HistoryEntry> waiting = at.commits().withReason(Code.PROMOTION);
             return waiting.isEmpty()
@@ -148,7 +166,12 @@ final class RolloutQuestions {
                 answers.add(each);
             }
         }
-        return NextStep.ask("is %s bad?".formatted(Situation.names(held)), answers);
+        return NextStep.ask("is %s bad?".formatted(Situation.names(held)), answers)
+                .about(
+                        at.problem(
+                                "the rollout in fleet %2$s is paused, because it still has %1$s",
+                                false, held),
+                        NextAnswer::isRepair);
     }
 
     private NextStep ofStop(boolean isPaused) {
@@ -187,7 +210,7 @@ final class RolloutQuestions {
                                             ? "the remaining hosts can keep the undone change"
                                             : "the remaining hosts can stay as they are"));
         }
-        return NextStep.ask(question(), answers);
+        return ask(answers);
     }
 
     NextStep ofOpenFailure() {
@@ -230,13 +253,59 @@ final class RolloutQuestions {
                     wait.onlyIf("a later commit fixes it")
                             .about(CommitStates.of(all.getLast()).getFirst()));
         }
-        return NextStep.ask(question(), answers);
+        return ask(answers);
     }
 
-    private String question() {
+    /** Whether an outage explains the failure as well as the change does. */
+    private boolean mayBeOutage() {
         return reason.has(Fact.RETRYABLE_EXPORT)
-                ? "is the destination down?"
-                : "is %s bad?".formatted(subject());
+                && at.fault().evidence() == HostFault.Evidence.NONE;
+    }
+
+    private NextStep ask(List<NextAnswer> answers) {
+        NextStep step =
+                NextStep.ask(
+                        reason.has(Fact.RETRYABLE_EXPORT)
+                                ? "is the destination down?"
+                                : "is %s bad?".formatted(subject()),
+                        answers);
+        if (mayBeOutage()) {
+            return step.about(
+                    at.problem(
+                            "exports are failing in fleet %2$s, and the destination may be down",
+                            true, List.of()),
+                    each -> each.kind() == Kind.WAIT);
+        }
+        boolean isFailure =
+                isOver
+                        || Stream.of(
+                                        Fact.FAILED_HOSTS,
+                                        Fact.FAILED_WAVE_CHECK,
+                                        Fact.RETRYABLE_EXPORT)
+                                .anyMatch(reason::has)
+                        || reason.code() == Code.STOPPED_ROLLOUT;
+        boolean hasFinding = isFailure || reason.has(Fact.PAUSING_FINDING);
+        String state =
+                isOver
+                        ? " is failing"
+                        : isFailure
+                                ? " failed"
+                                : hasFinding ? " was paused by a check" : " is paused";
+        // The undo of the oldest suspect takes the later ones back too.
+        Optional<NextAnswer> undo =
+                blamed.reversed().stream()
+                        .flatMap(commit ->
+                                answers.stream()
+                                        .filter(each ->
+                                                each.kind() == Kind.UNDO
+                                                        && each.arguments()
+                                                                .commit()
+                                                                .equals(Optional.of(commit))))
+                        .findFirst()
+                        .filter(_ -> !reason.has(Fact.MOVED_HOSTS));
+        return step.about(
+                at.problem("%s" + state + " in fleet %s", isFailure, blamed),
+                each -> hasFinding && undo.map(each::equals).orElse(each.isRepair()));
     }
 
     private String subject() {

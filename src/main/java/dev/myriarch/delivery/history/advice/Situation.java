@@ -1,10 +1,12 @@
 package dev.myriarch.delivery.history.advice;
 
+import dev.myriarch.delivery.history.Circumstances.Fact;
 import dev.myriarch.delivery.history.CommitStates;
 import dev.myriarch.delivery.history.HistoryAction;
 import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
 import dev.myriarch.delivery.history.HistoryReader.View;
 import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.HostFault;
 import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.lib.base.output.ShellWords;
@@ -20,6 +22,32 @@ record Situation(
 
     NextStep stepFor(HistoryReason other) {
         return NextSteps.choose(view, scope, fleet, other);
+    }
+
+    /**
+     * @param title with {@code %s} for the change, then for the fleet
+     */
+    ChangeProblem problem(String title, boolean isFailure, List<OwnCommit> suspects) {
+        String change =
+                switch (suspects.size()) {
+                    case 0 ->
+                            reason.has(Fact.RESTART)
+                                    ? "the restart"
+                                    : reason.has(Fact.REVERT) ? "the undo" : "the change";
+                    case 1 -> suspects.getFirst().headline();
+                    default -> "a change of %d commits".formatted(suspects.size());
+                };
+        return new ChangeProblem(
+                title.formatted(change, fleet),
+                isFailure,
+                fleet,
+                fault(),
+                suspects,
+                reason.cause().rollout());
+    }
+
+    HostFault fault() {
+        return reason.circumstances().fault();
     }
 
     /** An answer without a command. */

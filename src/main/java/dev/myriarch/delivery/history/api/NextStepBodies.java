@@ -1,9 +1,12 @@
 package dev.myriarch.delivery.history.api;
 
+import dev.myriarch.delivery.history.HostFault;
+import dev.myriarch.delivery.history.advice.ChangeProblem;
 import dev.myriarch.delivery.history.advice.NextAnswer;
 import dev.myriarch.delivery.history.advice.NextStep;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.platform.domain.FleetScope;
+import dev.myriarch.platform.gen.ChangeProblemDto;
 import dev.myriarch.platform.gen.NextAnswerDto;
 import dev.myriarch.platform.gen.NextStepDto;
 import java.util.Optional;
@@ -16,10 +19,27 @@ public final class NextStepBodies {
         return new NextStepDto(
                 HistoryBodies.text(step.kind()),
                 step.text(),
-                step.answers().stream().map(each -> answer(each, scope)).toList());
+                step.answers().stream().map(each -> answer(each, step, scope)).toList(),
+                step.problem().map(each -> problem(each, scope)));
     }
 
-    private static NextAnswerDto answer(NextAnswer answer, FleetScope scope) {
+    private static ChangeProblemDto problem(ChangeProblem problem, FleetScope scope) {
+        HostFault fault = problem.fault();
+        return new ChangeProblemDto(
+                problem.key(),
+                problem.isFailure() ? "failed" : "attention",
+                problem.title(),
+                HistoryBodies.present(fault.error()),
+                problem.fleet(),
+                fault.hosts(),
+                fault.hostCount(),
+                problem.suspects().stream().map(each -> HistoryBodies.commit(each, scope)).toList(),
+                HistoryBodies.present(fault.evidence().text()),
+                problem.rollout().map(RolloutId::uuid));
+    }
+
+    private static NextAnswerDto answer(NextAnswer answer, NextStep step, FleetScope scope) {
+        Optional<NextAnswer> recommended = step.recommended().filter(answer::equals);
         NextAnswer.Arguments arguments = answer.arguments();
         return new NextAnswerDto(
                 HistoryBodies.text(answer.kind()),
@@ -30,6 +50,10 @@ public final class NextStepBodies {
                 Optional.of(answer.fleets()).filter(fleets -> !fleets.isEmpty()),
                 arguments.commit().map(each -> HistoryBodies.commit(each, scope)),
                 HistoryBodies.present(arguments.revision()),
-                arguments.rollout().map(RolloutId::uuid));
+                arguments.rollout().map(RolloutId::uuid),
+                recommended.map(_ -> true),
+                recommended
+                        .filter(_ -> step.problem().isPresent())
+                        .flatMap(NextAnswer::consequence));
     }
 }

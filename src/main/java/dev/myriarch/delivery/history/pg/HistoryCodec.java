@@ -9,6 +9,7 @@ import dev.myriarch.delivery.history.HistoryAction;
 import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryEntry.OwnCommit;
 import dev.myriarch.delivery.history.HistoryReason;
+import dev.myriarch.delivery.history.HostFault;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.lib.base.Value;
@@ -194,6 +195,11 @@ final class HistoryCodec {
                 .texts("upstreamDetails", reason.upstreamDetails())
                 .texts("facts", new TreeSet<>(reason.circumstances().facts()))
                 .optional("undoneCommit", reason.circumstances().undoneCommit())
+                .object(
+                        "fault",
+                        Optional.of(reason.circumstances().fault())
+                                .filter(each -> !each.equals(HostFault.NONE))
+                                .map(HistoryCodec::writeFault))
                 .objects(
                         "partialUndos",
                         reason.circumstances().partialUndos().stream()
@@ -227,7 +233,28 @@ final class HistoryCodec {
                         .filter(each -> names.contains(each.name()))
                         .collect(Collectors.toSet()),
                 json.objects("partialUndos").stream().map(HistoryCodec::readAction).toList(),
-                json.optionalText("undoneCommit"));
+                json.optionalText("undoneCommit"),
+                json.optionalObject("fault").map(HistoryCodec::readFault).orElse(HostFault.NONE));
+    }
+
+    private static Fields writeFault(HostFault fault) {
+        return new Fields()
+                .put("error", fault.error())
+                .texts("hosts", fault.hosts())
+                .put("hostCount", fault.hostCount())
+                .put("evidence", fault.evidence().name());
+    }
+
+    /** Ignores the evidence of a later release. */
+    private static HostFault readFault(JsonObject json) {
+        return new HostFault(
+                json.text("error"),
+                json.texts("hosts"),
+                (int) number(json, "hostCount"),
+                Stream.of(HostFault.Evidence.values())
+                        .filter(each -> each.name().equals(json.text("evidence")))
+                        .findFirst()
+                        .orElse(HostFault.Evidence.NONE));
     }
 
     private static Fields writeAction(HistoryAction action) {

@@ -17,9 +17,11 @@ final class LackingHostsPg {
     /** At least one row; the examples have the order of {@link Lack}. */
     private static final String COUNTED =
             """
-            SELECT counts.*, example.* FROM (SELECT count(*) - count(lack) AS have, count(lack) AS lacking,
+            SELECT counts.*, example.*,
+              coalesce((SELECT cause FROM agent_listing WHERE agent_id = example.id AND example.lack = 'FAILED'), '') AS error
+            FROM (SELECT count(*) - count(lack) AS have, count(lack) AS lacking,
               count(lack) FILTER (WHERE is_kept) AS kept FROM member) counts
-            LEFT JOIN (SELECT host_name, lack, array_position('{RENDER_ERROR,FAILED,NOT_OFFERED,KEPT,APPLYING,OFFLINE}', lack) AS rank
+            LEFT JOIN (SELECT id, host_name, lack, array_position('{RENDER_ERROR,FAILED,NOT_OFFERED,KEPT,APPLYING,OFFLINE}', lack) AS rank
               FROM member WHERE lack IS NOT NULL ORDER BY rank, host_name LIMIT 10) example ON true
             ORDER BY rank, host_name
             """;
@@ -27,7 +29,7 @@ final class LackingHostsPg {
     private static final String CONFIGS =
             """
             WITH member AS (
-              SELECT host_name, CASE WHEN assignment_error <> '' THEN 'RENDER_ERROR' WHEN config_sync = 'in_sync' THEN NULL
+              SELECT id, host_name, CASE WHEN assignment_error <> '' THEN 'RENDER_ERROR' WHEN config_sync = 'in_sync' THEN NULL
                 WHEN config_sync = 'failed' THEN 'FAILED' WHEN NOT online THEN 'OFFLINE'
                 WHEN config_sync = 'pending' AND %1$s THEN 'KEPT'
                 WHEN config_sync = 'pending' THEN 'APPLYING' ELSE 'NOT_OFFERED' END AS lack, %1$s AS is_kept
@@ -39,7 +41,7 @@ final class LackingHostsPg {
     private static final String VERSIONS =
             """
             WITH member AS (
-              SELECT host_name, CASE WHEN ltrim(version, 'v') = target_version THEN NULL
+              SELECT id, host_name, CASE WHEN ltrim(version, 'v') = target_version THEN NULL
                 WHEN online THEN 'NOT_OFFERED' ELSE 'OFFLINE' END AS lack, false AS is_kept
               FROM agents WHERE fleet_name = ? AND kind = 'collector' AND target_version IS NOT NULL AND version <> '')
             """
@@ -88,7 +90,8 @@ final class LackingHostsPg {
                                                 .map(lack ->
                                                         new LackingHost(
                                                                 row.text("host_name"),
-                                                                Lack.valueOf(lack)))));
+                                                                Lack.valueOf(lack),
+                                                                row.text("error")))));
         Counted all = rows.getFirst();
         List<LackingHost> examples =
                 rows.stream().flatMap(each -> each.example().stream()).toList();

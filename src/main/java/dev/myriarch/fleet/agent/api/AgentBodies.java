@@ -356,7 +356,8 @@ final class AgentBodies {
                         .toList(),
                 trouble.isDroppingData()
                         ? Optional.empty()
-                        : FailureBodies.advice(trouble.state(), trouble.cause()));
+                        : FailureBodies.advice(trouble.state(), trouble.cause()),
+                Optional.empty());
     }
 
     private static List<FacetCountDto> counts(AgentFacets facets, String dimension) {

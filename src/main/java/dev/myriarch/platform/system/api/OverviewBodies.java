@@ -5,24 +5,34 @@ import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.platform.domain.Principal;
 import dev.myriarch.platform.gen.AgentCountsDto;
 import dev.myriarch.platform.gen.AgentFacetsDto;
+import dev.myriarch.platform.gen.AgentNameDto;
+import dev.myriarch.platform.gen.ChangeProblemDto;
 import dev.myriarch.platform.gen.FacetCountDto;
 import dev.myriarch.platform.gen.GitOpsBriefDto;
 import dev.myriarch.platform.gen.GitOpsCommitDto;
 import dev.myriarch.platform.gen.GitOpsSyncStatusDto;
+import dev.myriarch.platform.gen.HistoryReasonDto;
+import dev.myriarch.platform.gen.NextStepDto;
 import dev.myriarch.platform.gen.Operation;
 import dev.myriarch.platform.gen.OutdatedSummaryDto;
 import dev.myriarch.platform.gen.OverviewStatsDto;
+import dev.myriarch.platform.gen.RevisionStatusDto;
 import dev.myriarch.platform.gen.RolloutSummaryDto;
 import dev.myriarch.platform.gen.SharedTroubleDto;
 import dev.myriarch.platform.gen.SystemInfoDto;
 import dev.myriarch.platform.gen.VersionCountDto;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Puts together what the overview shows. */
 final class OverviewBodies {
     private static final double PERCENT = 100;
+    private static final Set<String> FAILED_STATES =
+            Set.of("config_failed", "unhealthy", "update_failed");
 
     private OverviewBodies() {}
 
@@ -36,7 +46,11 @@ final class OverviewBodies {
         List<FacetCountDto> exempt = overview.exemptVersions().apply(scope);
         List<VersionCountDto> versions =
                 collectors.versions().stream().map(each -> version(each, exempt, newest)).toList();
-        List<SharedTroubleDto> troubles = overview.troubles().apply(scope);
+        Map<String, RevisionStatusDto> statuses = overview.revisionStatuses().apply(scope);
+        List<SharedTroubleDto> troubles =
+                overview.troubles().apply(scope).stream()
+                        .map(each -> withProblem(each, statuses))
+                        .toList();
         return new OverviewStatsDto(
                 now,
                 counts(all),
@@ -48,7 +62,7 @@ final class OverviewBodies {
                 seen(overview.rollouts().apply(scope), scope),
                 Optional.of(overview.heldRevisions().apply(scope)),
                 Optional.of(overview.heldPromotions().apply(scope)).filter(held -> !held.isEmpty()),
-                Optional.of(overview.revisionStatuses().apply(scope)),
+                Optional.of(statuses),
                 troubles.stream().anyMatch(SharedTroubleDto::droppingData)
                         ? Optional.of(overview.flow().apply(scope))
                         : Optional.empty(),
@@ -61,6 +75,36 @@ final class OverviewBodies {
                 newest.flatMap(overview.release()),
                 managesTokens(caller) ? overview.expiringTokens().get() : List.of(),
                 scope.seesAll() ? Optional.of(overview.failingChannels().get()) : Optional.empty());
+    }
+
+    /** Names the problem that shows an error for these agents, so that the cause is one item. */
+    private static SharedTroubleDto withProblem(
+            SharedTroubleDto trouble, Map<String, RevisionStatusDto> statuses) {
+        List<String> hosts = trouble.agents().stream().map(AgentNameDto::hostname).toList();
+        Optional<String> key =
+                statuses.values().stream()
+                        .flatMap(each ->
+                                each
+                                        .reason()
+                                        .flatMap(HistoryReasonDto::next)
+                                        .flatMap(NextStepDto::problem)
+                                        .stream())
+                        .filter(each ->
+                                FAILED_STATES.contains(trouble.state()) && each.error().isPresent())
+                        .filter(each ->
+                                trouble.count() <= each.hostCount()
+                                        && each.hosts().containsAll(hosts))
+                        .map(ChangeProblemDto::key)
+                        .min(Comparator.naturalOrder());
+        return new SharedTroubleDto(
+                trouble.state(),
+                trouble.droppingData(),
+                trouble.cause(),
+                trouble.count(),
+                trouble.fleets(),
+                trouble.agents(),
+                trouble.advice(),
+                key);
     }
 
     private static List<RolloutSummaryDto> seen(

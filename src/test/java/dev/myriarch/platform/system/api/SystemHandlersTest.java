@@ -118,7 +118,14 @@ final class SystemHandlersTest {
         troubles =
                 List.of(
                         new SharedTroubleDto(
-                                "unhealthy", true, "", 1, List.of(), List.of(), Optional.empty()));
+                                "unhealthy",
+                                true,
+                                "",
+                                1,
+                                List.of(),
+                                List.of(),
+                                Optional.empty(),
+                                Optional.empty()));
 
         assertThat(OverviewStatsDto.read(Json.read(answer(Operation.GET_OVERVIEW_STATS))).flow())
                 .contains(FLOW);
