@@ -5768,7 +5768,7 @@ components:
           description: |
             drift from assigned or desired to effective: the rows are marked by the comparison that gives
             the agent's proof. exact for other pairs: any unequal value is a change. text if one side is
-            not a YAML mapping: lines are compared. too_large, without rows, above 400,000 characters in
+            not a YAML mapping: lines are compared. too_large, without rows, above 800,000 characters in
             both configurations together or 40,000 rows, and for a report that was too large to store.
         proof: {$ref: "#/components/schemas/ConfigProof"}
         rows: {type: array, items: {$ref: "#/components/schemas/ConfigComparisonRow"}}

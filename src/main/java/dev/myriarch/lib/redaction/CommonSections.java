@@ -23,16 +23,16 @@ final class CommonSections {
     private static final String OTHER_LINE_ENDS = "\r\u0085\u2028\u2029";
 
     /**
-     * The longest configuration that is read in sections. It is below the limits for a whole
-     * configuration, which are not summed over sections. One mask's statements take about 200 kB.
+     * The longest configuration that is read in sections. The limits for a whole configuration are
+     * not summed over sections. One mask's statements take about 150 kB.
      */
-    private static final int LONGEST_TEXT = 256 << 10;
+    private static final int LONGEST_TEXT = 512 << 10;
 
     /**
-     * Of all cached sections: enough for two revisions of some hundred fleets, or five different
+     * Of all cached sections: enough for two revisions of some hundred fleets, or a dozen different
      * sections with a mask.
      */
-    private static final int MAX_CHARACTERS = 1 << 20;
+    private static final int MAX_CHARACTERS = 2 << 20;
 
     /** Counts the overhead of an entry. */
     private static final int MIN_ENTRY_SIZE = 256;

@@ -75,6 +75,54 @@ final class MaskingLimitsScenarioTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("collectors")
+    void masksAResourceWithAnyNumberOfScopes(String binary) throws Exception {
+        String attributes =
+                "\"attributes\":[{\"key\":\"%s\",\"value\":{\"stringValue\":\"hunter2\"}},{\"key\":\"n\",\"value\":{\"intValue\":\"1\"}}]";
+        String resource = "\"resource\":{%s}".formatted(attributes.formatted("password"));
+        String scope = "{\"scope\":{%s},\"logRecords\":[{}]}";
+        String secret = scope.formatted(attributes.formatted("token"));
+        String withheld =
+                scope.formatted(attributes.formatted("token").replace("]", "," + NAN + "]"));
+
+        try (MaskingCollector collector = start(binary, "k3y")) {
+            assertThat(collector.awaitStart()).contains("Everything is ready");
+            List<Value> exported =
+                    collector
+                            .send(
+                                    0,
+                                    "logs",
+                                    List.of(
+                                            "{%s,\"scopeLogs\":[%s,%s,%2$s]}"
+                                                    .formatted(resource, secret, withheld),
+                                            "{%s}".formatted(resource)))
+                            .masked();
+
+            Value first = exported.getFirst();
+            assertThat(labels(first.at("resource"))).containsOnly("password=****", "n=1");
+            assertThat(first.at("scopeLogs").elementsOrEmpty())
+                    .map(each -> String.join(" ", labels(each.at("scope"))))
+                    .containsExactly("n=1 token=****", "myriarch.withheld=true", "n=1 token=****");
+            assertThat(labels(exported.getLast().at("resource"))).isEmpty();
+        }
+    }
+
+    private static List<String> labels(Value owner) {
+        return owner.at("attributes").elementsOrEmpty().stream()
+                .map(each ->
+                        ParameterValues.text(each.at("key"))
+                                + "="
+                                + ParameterValues.text(
+                                        each.at("value")
+                                                .entriesOrEmpty()
+                                                .values()
+                                                .iterator()
+                                                .next()))
+                .sorted()
+                .toList();
+    }
+
     /** The manual's table cannot hold line breaks and colors, or say what stays beside a mask. */
     @ParameterizedTest
     @MethodSource("collectors")

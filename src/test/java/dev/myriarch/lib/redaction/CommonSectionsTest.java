@@ -109,7 +109,7 @@ class CommonSectionsTest {
     void theCacheHoldsHundredsOfFleetsAndHasASizeLimit() {
         assertThat(sectionsParsed(400)).isEqualTo(400);
         assertThat(sectionsParsed(400)).isZero();
-        assertThat(sectionsParsed(1_100)).isEqualTo(700);
+        assertThat(sectionsParsed(2_200)).isEqualTo(1_800);
         assertThat(sectionsParsed(1)).isOne();
     }
 

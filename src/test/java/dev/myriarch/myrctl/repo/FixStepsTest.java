@@ -6,6 +6,8 @@ import dev.myriarch.myrctl.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +75,22 @@ final class FixStepsTest {
         assertThat(folder.resolve("changes")).doesNotExist();
         assertThat(CommandRun.in(folder, "validate").transcript())
                 .doesNotContain("step_outdated", "plaintext_secret");
+    }
+
+    @Test
+    void keepsMasksWhoseUpgradeWouldExceedTheSizeOfAConfiguration() throws IOException {
+        write(false);
+        Path blueprint = folder.resolve("blueprint.yaml");
+        String masks =
+                IntStream.range(0, 10)
+                        .mapToObj("{use: mask@1, name: m%d}"::formatted)
+                        .collect(Collectors.joining(", "));
+        Files.writeString(
+                blueprint, Files.readString(blueprint).replaceAll("\\{use: sample-logs.*}", masks));
+
+        assertThat(CommandRun.in(folder, "fix").out()).contains("kept the steps mask: with mask@2");
+
+        assertThat(blueprint).content().contains(masks);
     }
 
     @Test

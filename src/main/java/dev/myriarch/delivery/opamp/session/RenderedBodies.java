@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Thread-safe and bounded.
  */
 final class RenderedBodies implements RenderedConfigs {
-    private static final int MOST_BYTES = 4 << 20;
+    private static final int MOST_BYTES = 8 << 20;
 
     private final RenderedConfigs stored;
     private final Map<ConfigHash, CompletableFuture<Optional<byte[]>>> reading =

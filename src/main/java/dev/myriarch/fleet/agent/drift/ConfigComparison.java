@@ -22,7 +22,7 @@ public record ConfigComparison(
         Counts counts,
         List<Change> changes) {
     /** Of both configurations together. */
-    static final int MAX_CHARACTERS = 400_000;
+    static final int MAX_CHARACTERS = 800_000;
 
     static final int MAX_ROWS = 40_000;
     static final int MAX_CHANGES = 50;

@@ -24,6 +24,11 @@ record GuardedMaskSearch(MaskRules rules, Optional<String> ownList) implements M
     }
 
     @Override
+    public List<MaskScope> outerScopes() {
+        return List.of(MaskScope.SCOPE_AND_RESOURCE);
+    }
+
+    @Override
     public List<String> prepare(MaskScope scope) {
         String all = String.join(", ", scope.paths());
         return List.of(
@@ -38,7 +43,7 @@ record GuardedMaskSearch(MaskRules rules, Optional<String> ownList) implements M
     @Override
     public String mayMatch(MaskScope scope) {
         return rules.hints().stream()
-                .map(hint -> " or " + hint.condition(each -> has(scope, each)))
+                .map(hint -> " or " + hint.condition(each -> has(scope, rules.literal(each))))
                 .collect(Collectors.joining("", scope.statement("@lower == nil"), ownHint(scope)));
     }
 
@@ -66,54 +71,57 @@ record GuardedMaskSearch(MaskRules rules, Optional<String> ownList) implements M
     @Override
     public List<String> search(MaskScope scope) {
         List<String> statements = new ArrayList<>();
-        statements.add(scope.statement("set(@all, @text) where @text != nil"));
-        statements.add(scope.statement("set(@lower, ToLowerCase(@text)) where @text != nil"));
+        if (ownList.isPresent()) {
+            statements.add(
+                    scope.statement(
+                            "set(@all, @text) where %s@text != nil", unlessEmpty(ownList.get())));
+        }
+        // Unlike "lower", it is nil in a record that is not searched.
+        statements.add(scope.statement("set(@low, ToLowerCase(@text)) where @text != nil"));
         if (!scope.records().isEmpty()) {
             statements.add(
                     scope.statement(
                             "replace_pattern(@text, %s, \" \")", patterns().step("lineBreak")));
         }
         for (Rule rule : rules.recordRules()) {
-            Stream<String> marked =
-                    rule
-                            .mark()
-                            .map(each -> scope.statement("Index(@text, %s) >= 0", each))
-                            .stream();
+            Stream<String> needed =
+                    rule.needs().map(each -> scope.statement("IsMatch(@text, %s)", each)).stream();
             statements.add(
                     scope.statement(
-                            "replace_pattern(@text, %s, %s) where @text != nil%s",
+                            "replace_pattern(@text, %s, %s)%s",
                             rule.pattern(),
                             rule.replacement(),
-                            andOneOf(Stream.concat(marked, guards(scope, rule)))));
+                            whereOneOf(Stream.concat(needed, guards(scope, rule.hints())))));
         }
         statements.addAll(split(scope));
         for (Rule rule : rules.textRules()) {
+            String where = whereOneOf(textGuards(scope, rule));
             statements.add(
                     scope.statement(
-                            "replace_all_patterns(@pieces, \"value\", %s, %s) where @pieces != nil%s",
-                            rule.pattern(), rule.replacement(), andOneOf(textGuards(scope, rule))));
+                            "replace_all_patterns(@pieces, \"value\", %s, %s)%s",
+                            rule.pattern(),
+                            rule.replacement(),
+                            where.isEmpty() ? scope.statement(" where @pieces != nil") : where));
         }
         statements.addAll(join(scope));
         return statements;
     }
 
-    private static Stream<String> guards(MaskScope scope, Rule rule) {
-        return rule.hints().stream().map(each -> has(scope, each.first()));
+    /** Unlike Index, IsMatch takes the nil of a record that is not searched. */
+    private Stream<String> guards(MaskScope scope, List<MaskHint> hints) {
+        return hints.stream()
+                .map(each -> scope.statement("IsMatch(@low, %s)", rules.literal(each.first())));
     }
 
-    private static Stream<String> textGuards(MaskScope scope, Rule rule) {
-        return rule.mark().isPresent()
+    private Stream<String> textGuards(MaskScope scope, Rule rule) {
+        return rule.needs().isPresent()
                 ? Stream.of(scope.statement("@named != nil"))
-                : guards(scope, rule);
+                : guards(scope, rule.hints());
     }
 
-    private static String andOneOf(Stream<String> conditions) {
-        List<String> all = conditions.toList();
-        return switch (all.size()) {
-            case 0 -> "";
-            case 1 -> " and " + all.getFirst();
-            default -> " and (" + String.join(" or ", all) + ")";
-        };
+    private static String whereOneOf(Stream<String> conditions) {
+        String any = conditions.collect(Collectors.joining(" or "));
+        return any.isEmpty() ? "" : " where " + any;
     }
 
     /** They set either {@code pieces}, or {@code whole} if no rule for those can match. */
@@ -126,11 +134,10 @@ record GuardedMaskSearch(MaskRules rules, Optional<String> ownList) implements M
                             .filter(_ -> rules.findsSecrets())
                             .map(each ->
                                     scope.statement("IsMatch(@text, %s)", rules.literal(each)));
-            Stream<String> fields = rules.fieldHints().stream().map(each -> has(scope, each));
+            Stream<String> fields = guards(scope, rules.fieldHints());
             statements.add(
                     scope.statement(
-                            "set(@named, true) where @text != nil%s",
-                            andOneOf(Stream.concat(marked, fields))));
+                            "set(@named, true)%s", whereOneOf(Stream.concat(marked, fields))));
         }
         String mayMatch =
                 rules.textRules().stream()

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -34,11 +35,20 @@ record MaskHint(String first, List<String> oneOf) {
                 .orElseGet(() -> of(ParameterValues.text(written)));
     }
 
-    /** The same test as all of them together, with each {@code first} once. */
+    /** The same test as all of them together, with each {@code first} once, and fewer patterns. */
     static List<MaskHint> merge(List<MaskHint> hints) {
         Map<String, MaskHint> merged = new LinkedHashMap<>();
         hints.forEach(each -> merged.merge(each.first, each, MaskHint::or));
-        return List.copyOf(merged.values());
+        return merged.values().stream()
+                .map(each -> new MaskHint(each.first, byFirstCharacter(each.oneOf)))
+                .toList();
+    }
+
+    /** Alternatives are quick to test only if they start with the same character. */
+    static List<String> byFirstCharacter(List<String> patterns) {
+        Map<Character, String> joined = new TreeMap<>();
+        patterns.forEach(each -> joined.merge(each.charAt(0), each, (a, b) -> a + "|" + b));
+        return List.copyOf(joined.values());
     }
 
     private MaskHint or(MaskHint other) {
@@ -48,10 +58,6 @@ record MaskHint(String first, List<String> oneOf) {
         List<String> both = new ArrayList<>(oneOf);
         both.addAll(other.oneOf);
         return new MaskHint(first, both);
-    }
-
-    MaskHint map(UnaryOperator<String> change) {
-        return new MaskHint(change.apply(first), oneOf.stream().map(change).toList());
     }
 
     boolean holds(Predicate<String> matches) {

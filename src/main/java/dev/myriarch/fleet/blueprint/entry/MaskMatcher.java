@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 
@@ -40,19 +41,20 @@ public final class MaskMatcher {
             java.util.regex.Pattern.compile("[\\uFDD4-\\uFDD6]");
 
     private final String kind;
+    private final MaskRules rules;
     private final Map<String, Pattern> hintPatterns = new ConcurrentHashMap<>();
     private final List<MaskHint> hints;
     private final List<Rule> recordRules;
     private final List<Rule> textRules;
 
     private record Rule(
-            Pattern pattern, String replacement, List<MaskHint> hints, boolean needsMark) {
+            Pattern pattern, String replacement, List<MaskHint> hints, Optional<Pattern> needs) {
         static Rule of(MaskRules.Rule rule) {
             return new Rule(
                     Pattern.compile(unquote(rule.pattern())),
                     unquote(rule.replacement()),
                     rule.hints(),
-                    rule.mark().isPresent());
+                    rule.needs().map(each -> Pattern.compile(unquote(each))));
         }
 
         String expand(Matcher match) {
@@ -65,7 +67,7 @@ public final class MaskMatcher {
     }
 
     private MaskMatcher(String kind) {
-        var rules = new MaskRules(new MaskPatterns(List.of(kind), List.of()), List.of());
+        this.rules = new MaskRules(new MaskPatterns(List.of(kind), List.of()), List.of());
         this.kind = kind;
         this.hints = rules.hints();
         this.recordRules = rules.recordRules().stream().map(Rule::of).toList();
@@ -117,19 +119,20 @@ public final class MaskMatcher {
 
     /** The map holds at most the patterns of the hints. */
     private Pattern compiled(String hint) {
-        return hintPatterns.computeIfAbsent(hint, each -> Pattern.compile(unquote(each)));
+        return hintPatterns.computeIfAbsent(
+                hint, each -> Pattern.compile(unquote(rules.literal(each))));
     }
 
-    private String apply(List<Rule> rules, String text, boolean firstOnly, LongConsumer cost) {
+    private String apply(List<Rule> some, String text, boolean firstOnly, LongConsumer cost) {
         String unmarked = withoutMarks(text);
         String result = text;
-        for (Rule rule : rules) {
+        for (Rule rule : some) {
             if (firstOnly && result.contains(MASK)) {
                 break;
             }
             boolean mayMatch =
-                    rule.needsMark()
-                            ? MARK.matcher(result).find()
+                    rule.needs().isPresent()
+                            ? rule.needs().get().matcher(result).find()
                             : rule.hints().isEmpty() || hasHint(rule.hints(), unmarked);
             if (mayMatch) {
                 result = apply(rule, result, firstOnly, cost);

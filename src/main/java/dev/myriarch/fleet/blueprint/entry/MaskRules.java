@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The rules of {@code mask-patterns-2.yaml} for what a user wants to mask. Patterns and
- * replacements are string literals of OTTL. Immutable.
+ * replacements are string literals of OTTL; those of hints become one by {@link #literal}.
+ * Immutable.
  */
 final class MaskRules {
     private static final Value FILE = MaskPatterns.read("mask-patterns-2.yaml");
@@ -28,12 +28,12 @@ final class MaskRules {
     private final Map<String, String> parts = new HashMap<>();
 
     /**
-     * A rule with neither hints nor a mark always runs.
+     * A rule with neither hints nor {@code needs} always runs.
      *
      * @param hints the rule runs if the first pattern of one matches
-     * @param mark the rule runs if the record has it
+     * @param needs the rule runs if the record, with its marks, has this pattern
      */
-    record Rule(String pattern, String replacement, List<MaskHint> hints, Optional<String> mark) {}
+    record Rule(String pattern, String replacement, List<MaskHint> hints, Optional<String> needs) {}
 
     /**
      * @param keep names that are no secret's
@@ -100,12 +100,12 @@ final class MaskRules {
                 Stream.concat(
                                 Stream.concat(recordRules().stream(), textRules().stream())
                                         .flatMap(each -> each.hints().stream()),
-                                fieldHints().stream().map(MaskHint::of))
+                                fieldHints().stream())
                         .toList());
     }
 
-    List<String> fieldHints() {
-        return patterns.fields().stream().map(MaskPatterns::hint).map(this::literal).toList();
+    List<MaskHint> fieldHints() {
+        return patterns.fields().stream().map(MaskPatterns::hint).map(MaskHint::of).toList();
     }
 
     private Stream<Rule> chosen(String section) {
@@ -123,10 +123,8 @@ final class MaskRules {
         return new Rule(
                 literal(ParameterValues.text(written.at("pattern"))),
                 text(ParameterValues.text(written.at("replacement"))),
-                written.at("hints").elementsOrEmpty().stream()
-                        .map(each -> MaskHint.of(each).map(this::literal))
-                        .toList(),
-                optional(written, "needs").map(name -> text("<" + name + ">")));
+                written.at("hints").elementsOrEmpty().stream().map(MaskHint::of).toList(),
+                optional(written, "needs").map(this::literal));
     }
 
     /**
@@ -139,15 +137,8 @@ final class MaskRules {
                         .filter(each -> separatorOf(each).equals(separator))
                         .toList();
         List<String> starts =
-                List.copyOf(
-                        formats.stream()
-                                .map(each -> hint(each, separator))
-                                .collect(
-                                        Collectors.groupingBy(
-                                                each -> each.charAt(0),
-                                                TreeMap::new,
-                                                Collectors.joining("|")))
-                                .values());
+                MaskHint.byFirstCharacter(
+                        formats.stream().map(each -> hint(each, separator)).toList());
         List<MaskHint> hints =
                 separator.isEmpty()
                         ? starts.stream().map(MaskHint::of).toList()
@@ -160,7 +151,7 @@ final class MaskRules {
         return new Rule(
                 literal(separator.isEmpty() ? any : "<TOKEN_START>" + any),
                 text(separator.isEmpty() ? "*" : "$1*"),
-                hints.stream().map(each -> each.map(this::literal)).toList(),
+                hints,
                 Optional.empty());
     }
 
@@ -177,7 +168,7 @@ final class MaskRules {
         return patterns.literal(pattern, parts);
     }
 
-    /** A replacement or a text to search for, with its marks and its mask. */
+    /** A replacement, with its marks and its mask. */
     private String text(String written) {
         String text = written.replace("*", MaskPatterns.MASK);
         for (String name : MARKS) {

@@ -14,11 +14,21 @@ import java.util.stream.Stream;
  * @param attributes their path
  * @param records values that can have fields, or be a line of JSON
  * @param texts paths of values that are always strings
+ * @param withResource whether the first scope of a resource also masks that resource's attributes
  */
 public record MaskScope(
-        String context, Optional<String> attributes, List<Location> records, List<String> texts) {
+        String context,
+        Optional<String> attributes,
+        List<Location> records,
+        List<String> texts,
+        boolean withResource) {
     public static final MaskScope RESOURCE = of("resource");
     public static final MaskScope SCOPE = of("scope");
+
+    /** OTTL has no functions of one's own, so each context needs its own copy of all rules. */
+    static final MaskScope SCOPE_AND_RESOURCE =
+            new MaskScope("scope", SCOPE.attributes(), List.of(), List.of(), true);
+
     static final MaskScope DATA_POINT = of("datapoint");
     static final MaskScope SPAN = of("span", "name", "status.message", "trace_state");
     static final MaskScope SPAN_EVENT = of("spanevent", "name");
@@ -27,7 +37,8 @@ public record MaskScope(
                     "log",
                     Optional.of("log.attributes"),
                     new RecordField(RecordField.BODY).inRecord(),
-                    List.of("log.event_name", "log.severity_text"));
+                    List.of("log.event_name", "log.severity_text"),
+                    false);
 
     /** In a statement, {@code @name} is an entry of the cache. */
     private static final Pattern CACHE_ENTRY = Pattern.compile("@(\\w+)");
@@ -38,7 +49,7 @@ public record MaskScope(
     }
 
     public static MaskScope of(RecordField field) {
-        return new MaskScope("log", Optional.empty(), field.inRecord(), List.of());
+        return new MaskScope("log", Optional.empty(), field.inRecord(), List.of(), false);
     }
 
     private static MaskScope of(String context, String... texts) {
@@ -46,7 +57,8 @@ public record MaskScope(
                 context,
                 Optional.of(context + ".attributes"),
                 List.of(),
-                Stream.of(texts).map(each -> context + "." + each).toList());
+                Stream.of(texts).map(each -> context + "." + each).toList(),
+                false);
     }
 
     /**
@@ -62,9 +74,13 @@ public record MaskScope(
                 .formatted(arguments);
     }
 
-    /** The attributes, then the records, then the texts. */
+    /** The attributes, then the records, then the texts, then the copy of the resource. */
     List<String> paths() {
-        return Stream.of(attributes.stream(), records.stream().map(Location::path), texts.stream())
+        return Stream.of(
+                        attributes.stream(),
+                        records.stream().map(Location::path),
+                        texts.stream(),
+                        Stream.of(statement("@resource")).filter(_ -> withResource))
                 .flatMap(each -> each)
                 .toList();
     }

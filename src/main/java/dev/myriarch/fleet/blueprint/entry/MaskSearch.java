@@ -36,6 +36,9 @@ sealed interface MaskSearch permits UnguardedMaskSearch, GuardedMaskSearch {
 
     MaskPatterns patterns();
 
+    /** Those that cover the resource and the scope of any signal. */
+    List<MaskScope> outerScopes();
+
     /** They fill the cache for {@link #mayMatch}. */
     List<String> prepare(MaskScope scope);
 

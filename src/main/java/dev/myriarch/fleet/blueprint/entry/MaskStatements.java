@@ -32,6 +32,8 @@ final class MaskStatements {
     /** The attribute that selects a record for the second group. Groups share no cache. */
     private static final String SELECTED = "\"myriarch.search\"";
 
+    private static final String RESOURCE = MaskScope.RESOURCE.attributes().orElseThrow();
+
     private final MaskScope scope;
     private final MaskSearch search;
     private final MaskPatterns patterns;
@@ -41,7 +43,7 @@ final class MaskStatements {
     private final List<Group> groups = new ArrayList<>();
     private Optional<String> condition = Optional.empty();
 
-    record Group(Optional<String> condition, List<String> statements) {}
+    record Group(String context, Optional<String> condition, List<String> statements) {}
 
     /**
      * Expressions of OTTL, which may contain templates.
@@ -62,21 +64,50 @@ final class MaskStatements {
 
     static List<Group> of(MaskScope scope, MaskSearch search, Options options) {
         var writer = new MaskStatements(scope, search, options);
+        if (scope.withResource()) {
+            writer.takeResource();
+        }
         writer.collectValues();
         writer.takeOutLine();
         writer.maskPaths();
         writer.maskPieces();
         writer.parseResult();
-        options.hashKey().ifPresent(writer::hashSeries);
-        scope.attributes().ifPresent(writer::writeAttributes);
+        options.hashKey().filter(_ -> !scope.withResource()).ifPresent(writer::hashSeries);
+        scope.attributes().ifPresent(each -> writer.writeAttributes(each, 0, ""));
         writer.writeValues();
-        writer.endGroup();
+        if (scope.withResource()) {
+            writer.writeResource();
+        } else {
+            writer.endGroup();
+        }
         return List.copyOf(writer.groups);
     }
 
     private void endGroup() {
-        groups.add(new Group(condition, List.copyOf(statements)));
+        endGroup(scope.context());
+    }
+
+    private void endGroup(String context) {
+        groups.add(new Group(context, condition, List.copyOf(statements)));
         statements.clear();
+    }
+
+    /** Only the first scope finds the attribute, so a resource is searched once. */
+    private void takeResource() {
+        add("set(%s[%s], true)", RESOURCE, SELECTED);
+        endGroup(MaskScope.RESOURCE.context());
+        add("set(@resource, %s) where %1$s[%s] != nil", RESOURCE, SELECTED);
+        add("delete_key(@resource, %s) where @resource != nil", SELECTED);
+        add("delete_key(%s, %s)", RESOURCE, SELECTED);
+    }
+
+    private void writeResource() {
+        add("delete_matching_keys(%s.cache, \"^(top|same|series)$\")", scope.context());
+        writeAttributes(RESOURCE, paths.size() - 1, scope.statement(" and @resource != nil"));
+        endGroup();
+        // A resource without a scope was not searched, and has no records that need it.
+        add("keep_keys(%s, []) where %1$s[%s] != nil", RESOURCE, SELECTED);
+        endGroup(MaskScope.RESOURCE.context());
     }
 
     private void collectValues() {
@@ -88,7 +119,9 @@ final class MaskStatements {
         String all = String.join(", ", paths);
         statements.addAll(search.prepare(scope));
         // Resources and scopes are few, and a data point may need the hash of its resource.
-        if (List.of(MaskScope.RESOURCE, MaskScope.SCOPE, MaskScope.DATA_POINT).contains(scope)) {
+        if (scope.withResource()
+                || List.of(MaskScope.RESOURCE, MaskScope.SCOPE, MaskScope.DATA_POINT)
+                        .contains(scope)) {
             add("set(@values, [%s]) where %s", all, mayMatch);
             return;
         }
@@ -142,6 +175,9 @@ final class MaskStatements {
             return;
         }
         maskPaths(nested, scope.statement("@values[0]"));
+        if (scope.withResource()) {
+            maskPaths(nested, scope.statement("@values[%d]", paths.size() - 1));
+        }
         for (Location each : scope.records()) {
             maskPaths(nested, scope.statement("@values[%d]", index(each)));
             add("set(@json, @line) where @line != nil");
@@ -203,23 +239,42 @@ final class MaskStatements {
                                         "%s.attributes[\"%s\"]".formatted(each, MaskNames.SERIES))
                                 .toList()
                         : List.of();
+        hash(
+                Stream.concat(paths.stream(), outer.stream()).toList(),
+                key,
+                outer.stream()
+                        .map(" or %s != nil"::formatted)
+                        .collect(Collectors.joining("", scope.statement("@values != nil"), "")));
+    }
+
+    private void hash(List<String> values, String key, String condition) {
         String hash =
                 scope.statement(
-                        "set(@series, Substring(SHA256(Concat([%s, \"%s\"], \" \")), 0, 32)) where @values != nil%s",
-                        String.join(", ", Stream.concat(paths.stream(), outer.stream()).toList()),
-                        key,
-                        outer.stream()
-                                .map(" or %s != nil"::formatted)
-                                .collect(Collectors.joining()));
+                        "set(@series, Substring(SHA256(Concat([%s, \"%s\"], \" \")), 0, 32)) where %s",
+                        String.join(", ", values), key, condition);
         // Without a key this is no valid pattern, and the collector does not start.
         String isKeyEmpty = "IsMatch(\"\", \"\\\\Q%s\\\\E+\")".formatted(key);
         statements.addAll(search.requireKey(scope, hash, isKeyEmpty));
     }
 
-    /** JSON has no integers or bytes, so attributes without a mask are copied from the record. */
-    private void writeAttributes(String attributes) {
+    /**
+     * JSON has no integers or bytes, so attributes without a mask are copied from the record.
+     *
+     * @param andSearched empty, or the end of a condition for attributes that are not always
+     *     searched
+     */
+    private void writeAttributes(String attributes, int index, String andSearched) {
         String source = "[\"%s\"]".formatted(SourceMark.ATTRIBUTE);
-        add("set(@top, @marked[0]) where IsMatch(@marked[0], %s)", patterns.step("mask"));
+        add(
+                "set(@top, @marked[%d]) where IsMatch(@marked[%1$d], %s)",
+                index, patterns.step("mask"));
+        if (scope.withResource()) {
+            // Each has its own hash, because that of a resource must not depend on a scope.
+            String changes =
+                    scope.statement(
+                            "@top != nil or @values != nil and @result == nil%s", andSearched);
+            options.hashKey().ifPresent(key -> hash(List.of(attributes), key, changes));
+        }
         add("replace_all_patterns(@top, \"key\", \"^\", \"\\uFDD1\") where @top != nil");
         // The last entry only closes the map.
         add(
@@ -227,25 +282,28 @@ final class MaskStatements {
         add("replace_pattern(@same, %s, \"\")", patterns.step("changedEntry"));
         add("set(@same, ParseJSON(@same)) where @same != nil");
         add("merge_maps(@same, %s, \"update\") where @same != nil", attributes);
-        add("merge_maps(@result[0], @same, \"update\") where @same != nil");
-        if (scope.equals(MaskScope.RESOURCE)) {
+        add("merge_maps(@result[%d], @same, \"update\") where @same != nil", index);
+        if (attributes.equals(RESOURCE)) {
             // Keep the source mark, by which later steps recognize their source's data.
             add(
-                    "set(@result[0]%s, %s%1$s) where @top != nil and %2$s%1$s != nil",
-                    source, attributes);
+                    "set(@result[%3$d]%1$s, %2$s%1$s) where @top != nil and %2$s%1$s != nil",
+                    source, attributes, index);
         }
-        add("set(%s, @result[0]) where @top != nil and @result != nil", attributes);
-        add("keep_keys(%s, %s) where @values != nil and @result == nil", attributes, source);
+        add("set(%s, @result[%d]) where @top != nil and @result != nil", attributes, index);
         add(
-                "set(%s[\"%s\"], true) where @values != nil and @result == nil",
-                attributes, MaskNames.WITHHELD);
+                "keep_keys(%s, %s) where @values != nil and @result == nil%s",
+                attributes, source, andSearched);
+        add(
+                "set(%s[\"%s\"], true) where @values != nil and @result == nil%s",
+                attributes, MaskNames.WITHHELD, andSearched);
         if (options.hashKey().isPresent()) {
             add("set(%s[\"%s\"], @series) where @series != nil", attributes, MaskNames.SERIES);
         }
     }
 
     private void writeValues() {
-        for (int index = scope.attributes().isPresent() ? 1 : 0; index < paths.size(); index++) {
+        int end = paths.size() - (scope.withResource() ? 1 : 0);
+        for (int index = scope.attributes().isPresent() ? 1 : 0; index < end; index++) {
             String path = paths.get(index);
             add(
                     "set(%s, @result[%d]) where @result != nil and IsMatch(@marked[%2$d], %s)",

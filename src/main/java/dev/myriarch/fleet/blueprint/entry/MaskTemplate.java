@@ -137,7 +137,7 @@ public final class MaskTemplate {
 
     private static String signal(
             String signal, MaskSearch search, Options options, MaskScope... records) {
-        return Stream.concat(Stream.of(MaskScope.RESOURCE, MaskScope.SCOPE), Stream.of(records))
+        return Stream.concat(search.outerScopes().stream(), Stream.of(records))
                 .map(scope -> groups(scope, search, options, Optional.empty()).indent(2))
                 .collect(Collectors.joining("", signal + "_statements:\n", ""));
     }
@@ -179,7 +179,7 @@ public final class MaskTemplate {
             MaskScope scope, MaskSearch search, Options options, Optional<String> limit) {
         StringBuilder yaml = new StringBuilder();
         for (MaskStatements.Group group : MaskStatements.of(scope, search, options)) {
-            yaml.append("- context: %s\n".formatted(scope.context()));
+            yaml.append("- context: %s\n".formatted(group.context()));
             group.condition()
                     .or(() -> limit)
                     .ifPresent(each -> yaml.append("  conditions: ['%s']\n".formatted(each)));

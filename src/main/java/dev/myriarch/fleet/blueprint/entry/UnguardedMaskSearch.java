@@ -15,6 +15,11 @@ record UnguardedMaskSearch(MaskPatterns patterns, OwnPattern own) implements Mas
     private static final Pattern PLAIN_TEXT = Pattern.compile("\"[\\w%:]++\"");
 
     @Override
+    public List<MaskScope> outerScopes() {
+        return List.of(MaskScope.RESOURCE, MaskScope.SCOPE);
+    }
+
+    @Override
     public List<String> prepare(MaskScope scope) {
         String all = String.join(", ", scope.paths());
         return List.of(

@@ -14,13 +14,13 @@ import java.util.function.Supplier;
  * @param <K> everything that a result depends on
  */
 final class RenderCache<K> {
-    private static final int MAX_TOTAL_BYTES = 4 << 20;
+    private static final int MAX_TOTAL_BYTES = 8 << 20;
 
     /**
      * The largest configuration that is cached. Larger ones are rare, and their trees take many
-     * times as much memory. Each masking step adds about 75 kB.
+     * times as much memory. Each masking step adds up to 150 kB, or 200 kB with metrics.
      */
-    private static final int MAX_BYTES = 1 << 18;
+    private static final int MAX_BYTES = 512 << 10;
 
     /**
      * The limit for failed renderings is lower, because they do not count towards the cache's size.

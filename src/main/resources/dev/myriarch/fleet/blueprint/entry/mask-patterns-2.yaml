@@ -10,7 +10,8 @@
 #   hints   A record is searched only if its lower-cased text has a hint of some rule, and a rule runs only
 #           if the text has one of its own. "TEXT: [A, B]" tests A and B only after TEXT, and only to select
 #           the record. A hint must start with a literal text, and allow for the escapes of JSON.
-#   needs   Another condition for running the rule: a mark in the record.
+#   needs   Another condition for running the rule: a pattern in the record with its marks. A rule that starts with
+#           a mark is as quick without one.
 parts:
   # After a secret's name.
   NAMED: '\x{FDD4}'
@@ -18,6 +19,7 @@ parts:
   WORD_END: '\x{FDD5}'
   # Before a value to mask.
   VALUE: '\x{FDD6}'
+  MARK: '[<NAMED><VALUE>]'
   # Where a word ends inside the name of a field.
   IN_FIELD: '<NAMED>?'
   SECRET_KEY: '<NAMED>'
@@ -74,8 +76,7 @@ record:
     pattern: '((?:curl|smbclient)<TO_OPTION>(?:[uU]<TO_ARGUMENT>?|-(?:proxy-)?user<TO_ARGUMENT>))(<ARGUMENT_START>)'
     replacement: $1<VALUE>$2
   # In "-password VALUE", the p only starts the option's name.
-  - needs: VALUE
-    pattern: '-p<VALUE>(assw(?:or)?d|assphrase|asscode|ass|wd)\b'
+  - pattern: '-p<VALUE>(assw(?:or)?d|assphrase|asscode|ass|wd)\b'
     replacement: -p$1
   # Statements of SQL, SMTP and Redis.
   - hints: [{identified: ['identified (?:by|with)']}, {auth: ['auth\\*" \\*"', 'auth (?:plain|login|xoauth2) ']}]
@@ -92,12 +93,10 @@ record:
     pattern: '(?i)(p(?:assw(?:or)?d|assphrase|asscode|rivate[_. -]?key)|secret|a(?:uthorization|(?:pi|ccess)[_. -]?key)|c(?:ookie|redential))([\w.-]*)'
     replacement: $1<WORD_END>$2<NAMED>
   # Descriptions such as secretName, stack frames, and the names of classes before a message.
-  - needs: WORD_END
-    pattern: '<WORD_END>(?:(<DESCRIPTION>)<NAMED>|([\w.-]*\.(?:java|kt|scala|go|py|rb|rs|[jt]s|php|c|cpp))<NAMED>(:\d)|([\w.-]*(?:Exception|Error|Filter))<NAMED>( *: ))'
+  - pattern: '<WORD_END>(?:(<DESCRIPTION>)<NAMED>|([\w.-]*\.(?:java|kt|scala|go|py|rb|rs|[jt]s|php|c|cpp))<NAMED>(:\d)|([\w.-]*(?:Exception|Error|Filter))<NAMED>( *: ))'
     replacement: $1$2$3$4$5
   # A key of JSON can go on after a space or a slash.
-  - needs: WORD_END
-    pattern: '<WORD_END>([\w.-]*<NAMED>)(?:([^"\\<WORD_END>]+)("\s*:))?'
+  - pattern: '<WORD_END>([\w.-]*<NAMED>)(?:([^"\\<WORD_END>]+)("\s*:))?'
     replacement: $1$2<NAMED>$3
   # Names that end in a word.
   - hints: [{token: ['token(?:.?(?:value|string))?\b']}, {cred: ['-creds\b']}]
@@ -120,38 +119,36 @@ record:
       - code: ['code<EQUALS>[\w%./\\-]{20}']
     pattern: '(?i)(auth)(<QUOTE>?(?::|<EQUALS>) ?<QUOTE>?[\w+/]{16})|((?:\b|u0026)sig|signature|jsessionid|phpsessid)(<EQUALS>[\w%+/\\-]{16})|((?:[?&]|u0026)(?:key|code)|(?-i:_KEY))(<EQUALS>[\w%./\\-]{20})'
     replacement: $1$3$5<NAMED>$2$4$6
-  - needs: NAMED
-    pattern: '<NAMED>{2,}'
+  - pattern: '<NAMED>{2,}'
     replacement: <NAMED>
   # Harmless names, only as a whole: STATUSPAGE_TOKEN is a secret's.
-  - needs: NAMED
+  - needs: <NAMED>
     pattern: '((?i:(?:^|[^\w.<NAMED>-]|<ESCAPE>)(?:(?:next[_-]?page|page|next|continuation|cancellation)[_-]?token|unexpected token|imagepullsecrets)|allow-credentials)|--no-password|(?:/etc/|pam_\w+\()passwd)<NAMED>'
     replacement: $1
   - find: keep
-    needs: NAMED
+    needs: <NAMED>
     pattern: '((?:^|[^\w.<NAMED>-]|<ESCAPE>)-{0,2}(?:<KEPT>))<NAMED>([^\w.-])'
     replacement: $1$2
   # {"name": "DB_PASSWORD", "value": "VALUE"}, also as YAML, XML and a printed object: the name passes its mark on.
-  - needs: NAMED
-    pattern: '<NAMED><QUOTE>?(?:[\s,]|\\+n)+(?:<QUOTE>[Tt]ype<QUOTE>: ?<QUOTE>\w+<QUOTE>, ?)?<QUOTE>?\w*[Vv]alue\b'
+  - pattern: '<NAMED><QUOTE>?(?:[\s,]|\\+n)+(?:<QUOTE>[Tt]ype<QUOTE>: ?<QUOTE>\w+<QUOTE>, ?)?<QUOTE>?\w*[Vv]alue\b'
     replacement: $0<NAMED>
   # The collector sorts the keys of a map, so others can come between the two.
-  - needs: NAMED
+  - needs: '<NAMED>".*alue"'
     pattern: '("(?i:name|key)": ?"<WHOLE_NAME>"(?:, ?"[^"]*": ?(?:"<CHARACTER>*"|[\w.+-]+|<SHALLOW>))+?, ?"[Vv]alue)"'
     replacement: '$1<NAMED>\"'
-  - needs: NAMED
+  - needs: 'alue.*<NAMED>'
     pattern: '(alue)(<QUOTE>: ?(?:"<CHARACTER>*"|\\+"[^"]*"|''[^''"]*''), ?<QUOTE>(?i:name|key)<QUOTE>: ?<QUOTE><WHOLE_NAME><QUOTE>)'
     replacement: $1<NAMED>$2
   # A list of names, such as ["user", "password", "email"], has no values.
-  - needs: NAMED
+  - needs: '<NAMED><QUOTE>,'
     pattern: '(,\s*<QUOTE>\w[\w.-]*|<QUOTE>secrets)<NAMED>(<QUOTE>,\s*<QUOTE><IDENTIFIER><QUOTE>)|(<QUOTE>\w[\w.-]*)<NAMED>(<QUOTE>,\s*<QUOTE><IDENTIFIER><QUOTE>,)'
     replacement: $1$2$3$4
   # The next element of a list or a tuple.
-  - needs: NAMED
+  - needs: '<NAMED><QUOTE>\s*,'
     pattern: '([,[]\s*"<WHOLE_NAME>"\s*,\s*")([^"])|([,([]\s*b?\\+"<WHOLE_NAME>\\+"\s*,\s*)(b?\\+")|([^:=>\s]\s*''<WHOLE_NAME>''\s*,\s*)(b?'')'
     replacement: $1$3$5<VALUE>$2$4$6
 
-# They work on one key or value, which may hold JSON at any level of escaping. "needs: NAMED" stands for a
+# They work on one key or value, which may hold JSON at any level of escaping. Here "needs" stands for a
 # mark inside such a text, or the name of a field.
 text:
   # The password of a URL, where digits before a slash are a port; a token as its user; the addresses of Go's and Oracle's drivers.
@@ -159,58 +156,58 @@ text:
     pattern: '(:\\*/\\*/)[\w%-]*<RANDOM>[\w%<NAMED>-]*(?::[^\s/"]*)?(@)|(:\\*/\\*/[^\s/:"]*:)(?:\d*[^\s/"\d\\][^\s"]*|[^\s/"]+)(@)|(:)[^\s"/][^\s"]*(@(?:tcp|unix)\d?\()|((?:oracle:\w+:|sqlplus +(?:-\w+ +)*)\w+\\*/)[^\s"]+(@)'
     replacement: $1$3$5$7*$2$4$6$8
   # An error message after a name, and words that stand for no value.
-  - needs: NAMED
+  - needs: <MARK>
     pattern: '<NAMED>(: +(?:<ERROR_WORD><WORD_BREAK>|(?:Get|Post|secrets?<NAMED>) \\*"|[45]\d\d [A-Z][a-z])|<QUOTE>?(?: ?= ?|: ?)(?i:null|nil|<nil>|none|undefined|true|false|yes|no|\?|\$\d\d?)<WORD_BREAK>|<QUOTE>?(?: ?=>? ?|: *)<QUOTE>?<HIDDEN><WORD_BREAK>)'
     replacement: $1
   # Values that end elsewhere than at a space: a header's, and one in the query of a URL.
-  - needs: NAMED
+  - needs: <MARK>
     pattern: '((?i:authorization|cookie)<NAMED>: *)[^\s"''\\](?:<INNER_STRING>|\\*"\w|[^\r\n"\\]|\\+[^"\\rn])*|([?&]<WHOLE_NAME>=)[^\s&"''\\](?:[^\s&"\\]|\\*"\w)*'
     replacement: $1$2*
   # The same headers as pairs: a scheme with its credentials, and several cookies.
-  - needs: NAMED
+  - needs: <MARK>
     pattern: '((?i:authorization)<NAMED>=)[a-zA-Z][\w<NAMED>-]* +[^\s="\\]+=*([\s,\]}"\\]|$)|((?i:cookie)<NAMED>=)[^\s"''\\](?:<UNQUOTED>*; )+<UNQUOTED>+'
     replacement: $1$3*$2
   # Several words in a connection string, or in a line that has nothing else.
-  - needs: NAMED
+  - needs: <MARK>
     pattern: '(;<WHOLE_NAME>=)[^\s"''\\;={]+(?: [^\s"\\;=]+)+(;)|((?:^|\n) *<WHOLE_NAME>: +)[^\s"''\\:=|>]+(?: [^\s"\\:=]+)+((?m:\r?$))'
     replacement: $1$3*$2$4
   # JSON whose quotes a web server or a CSV file has encoded.
-  - needs: NAMED
+  - needs: <MARK>
     pattern: '(<NAMED>(?:<ENCODED_QUOTE>)(?::|%3[Aa])(?: |%20)?(?:<ENCODED_QUOTE>))(?:[^"\\]|\\+[^"\\])+?(<ENCODED_QUOTE>|\\*"|$)'
     replacement: $1*$2
   # A number, list or map of JSON, and an element of XML.
   - find: keys
-    needs: NAMED
+    needs: <MARK>
     pattern: '(<TEXT_KEY>)(?:((\\*")\s*:\s*)-?\d[^\s"\\,\]}]*|((")\s*:\s*)(?:\[\]string)?(?:<NESTED>)|((\\+")\s*:\s*)(?:\[\]string)?(?:<ESCAPED_NESTED>)|((?: [\w:]+=[^<>]*)?>)(?:<!\[CDATA\[.*?\]\]>|[^<]+)(</))'
     replacement: $1$2$3$4$5$6$7$8*$3$5$7$9
   # A name and its value.
   - find: keys
-    needs: NAMED
+    needs: <MARK>
     pattern: '(<TEXT_KEY>)(?:(\]?''?\]?<ASSIGN>|\\*"\]?\s*=>?\s*|\\*";s:\d+:)|(\]?\\*"<ASSIGN>)(<BEFORE_QUOTE><QUOTE>))'
     replacement: $1$2$3<VALUE>$4
   # --password VALUE, also with one dash, and in a printed list.
-  - needs: NAMED
+  - needs: <MARK>
     pattern: '((?:^|[^\w<NAMED>]|\\[nrt])-<WHOLE_NAME>)(?:( +|<QUOTE>?\s*,\s*)([^\s-])|(<QUOTE> +(?:a\d+=)?)(<QUOTE>))'
     replacement: $1$2$4<VALUE>$3$5
   # In a sentence or in SQL: a password in quotes or with a digit, and a random text after any name.
-  - needs: NAMED
+  - needs: <MARK>
     pattern: '((?i:pass(?:word|wd|phrase)?)<NAMED>)(?:(\s+(?:is |to )?|\()([EN]?''|\\*"\w)|(<VERB>)(<PLAIN>{4,}[A-Za-z&!@#%*]\d|<PLAIN>*\d[A-Za-z&!@#%*]<PLAIN>{4}))'
     replacement: $1$2$4<VALUE>$3$5
-  - needs: NAMED
+  - needs: <MARK>
     pattern: '(<NAMED><VERB>)(<QUOTE>?(?:[\w.+/~-]*?<RANDOM>|[\da-f]{8}-[\da-f]{4}-))'
     replacement: $1<VALUE>$2
   # A whole element of a list.
-  - needs: NAMED
+  - needs: <MARK>
     pattern: '^<VALUE>(?s:.+)'
     replacement: '*'
   # A value in quotes, at each level of escaping. With only punctuation after it, a quote ends a string around the text.
   - find: keys
-    needs: NAMED
+    needs: <MARK>
     pattern: '<VALUE>(<BEFORE_QUOTE>)(?:(")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\.)<CHARACTER>*|(\\")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\\\<CHARACTER>|\\[^"\\])<ESCAPED_CHARACTER>*|(\\{3,}")[\s,:\]}]*(?:[^"\\\s,:\]}]|\\+[^"\\])(?:[^"\\]|\\+[^"\\])*|(\\*"\\*")\w(?:[^"\\]|\\+[^"\\])*|('')(?:[^''\\]|\\.|'''')+|(`)[^`"]+)'
     replacement: $1$2$3$4$5$6$7*
   # A value without quotes.
   - find: keys
-    needs: NAMED
+    needs: <MARK>
     pattern: '<VALUE>(?:(?i:basic|bearer|negotiate|(?:token|apikey)<NAMED>?) +<UNQUOTED>+|<BRACKETED>|<YAML_BLOCK>|(?:[^\s"''\\<MASK><VALUE>]|\\+[^\s"\\])<UNQUOTED>*)'
     replacement: '*'
   - find: keys

@@ -100,6 +100,23 @@ final class StepVersionsTest {
         }
     }
 
+    /** The server's caches and its comparison have twice the room that version 1 had. */
+    @Test
+    void upgradeOfAMaskLessThanDoublesItsSize() {
+        CatalogueEntry entry = Catalogue.bundled().entry("mask");
+        for (Map<String, Value> arguments : cases(entry)) {
+            if (!arguments.containsKey("keep")) {
+                assertThat(render(new Step.Use("mask", 2), entry, arguments).body())
+                        .as("%s", arguments)
+                        .hasSizeLessThan(
+                                2
+                                        * render(new Step.Use("mask", 1), entry, arguments)
+                                                .body()
+                                                .length);
+            }
+        }
+    }
+
     /** A pasted mask has statements for patterns that a fleet could still set. */
     private static String withoutUnusedPatterns(CatalogueEntry entry, String config) {
         return entry.name().equals("mask")
