@@ -55,7 +55,7 @@ parts:
 
 # They work on the JSON of a whole record, so that they see neighbours. They must keep it valid.
 record:
-  - hints: [private key]
+  - hints: [{key: [private key]}]
     pattern: '(-----BEGIN [A-Z ]*PRIVATE KEY-----|-----BEGIN PGP PRIVATE[A-Z ]*-----)(?:[^"\\-]|\\+[^"\\]|-[^"\\-])+'
     replacement: $1*
   # Options whose name does not tell that they take a password. Each letter has its own rule, because a match
