@@ -93,13 +93,13 @@ async function maskAPossibleSecret() {
   await press('Load records');
   await dialog.locator('textarea:focus').fill(SECRET_LINES);
   await press('Preview');
-  const finding = findings.filter({ hasText: 'patterns=acme_' });
+  const finding = findings.filter({ hasText: 'patterns=lease' });
   await finding.waitFor();
   await examineVariants(page, 'edit-secrets');
   const count = await steps.count();
   await finding.getByRole('button', { name: 'Mask this pattern' }).press('Enter');
   await finding.waitFor({ state: 'hidden' });
-  await records.getByText('lease ****').first().waitFor();
+  await records.getByText('renewing ****').first().waitFor();
   assert.equal(await steps.count(), count);
   await press(/^Undo/);
   await finding.waitFor();

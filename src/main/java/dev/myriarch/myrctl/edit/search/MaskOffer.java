@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * An argument of the step {@code mask} that hides a find. It goes into Git, so it has no part of
- * the value except a vendor's prefix.
+ * the value.
  *
  * @param parameter of the step, a list
  * @param element of that list

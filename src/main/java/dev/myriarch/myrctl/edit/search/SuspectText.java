@@ -21,9 +21,14 @@ final class SuspectText {
     private static final Pattern TOKENS =
             Pattern.compile("[\\w+/.%~-]{" + RandomStrings.MIN_OPAQUE_LENGTH + ",}+=*+");
 
-    /** The words at the start of a token: a vendor's prefix, or the start of a URL. */
-    private static final Pattern PREFIX =
-            Pattern.compile("/{0,2}+(?:[a-z]{2,20}+\\d{0,2}+[_./-]){1,6}+");
+    private static final Pattern HOST =
+            Pattern.compile("//((?:[a-z-]{1,30}+\\d{0,2}+\\.){1,6}+[a-z]{2,20}+/)");
+
+    /** What separates a name from its value, and not two parts of a password. */
+    private static final Pattern SEPARATOR = Pattern.compile("[=:]|.*[\\s\"'>].*|\\(");
+
+    /** What can precede a name. */
+    private static final String BEFORE_NAME = " \t\r\n\"'?&;,/([{<";
 
     /** A file, by its directory or its extension. */
     private static final Pattern FILE =
@@ -145,9 +150,9 @@ final class SuspectText {
             Optional<Label> label = label(match.start());
             String name = label.map(Label::phrase).orElse(match.start() == 0 ? nameOfText : "");
             if (ValueNames.namesSecret(name, token)) {
-                add(match.start(), match.end(), TOKEN, offer(token, label));
+                add(match.start(), match.end(), TOKEN, offer(match.start(), token, label));
             } else if (isRandom && !ValueNames.isHarmless(name) && !startsAsHash(token)) {
-                add(match.start(), match.end(), RANDOM, offer(token, label));
+                add(match.start(), match.end(), RANDOM, offer(match.start(), token, label));
             }
         }
     }
@@ -160,8 +165,14 @@ final class SuspectText {
 
     /**
      * @param phrase the text up to the gap, for a name of two words
+     * @param standsApart false if it may be the start of the value, as in {@code summer!TOKEN}
      */
-    private record Label(String phrase, String word, String number, String gap) {}
+    private record Label(
+            String phrase, String word, String number, String gap, boolean standsApart) {
+        String pattern() {
+            return literal(word) + (number.isEmpty() ? "" : "\\d+") + literal(gap);
+        }
+    }
 
     /** Empty if the word before the token is itself a part of a generated string. */
     private Optional<Label> label(int end) {
@@ -180,33 +191,31 @@ final class SuspectText {
                         text.substring(match.regionStart(), match.start(3)),
                         match.group(1),
                         match.group(2),
-                        match.group(3)));
+                        match.group(3),
+                        SEPARATOR.matcher(match.group(3)).matches()
+                                && (match.start() == 0
+                                        || BEFORE_NAME.indexOf(text.charAt(match.start() - 1))
+                                                >= 0)));
     }
 
     /**
-     * In this order: the name as a field, which costs least CPU; the token's prefix; the word
-     * before it; and its alphabet and length alone, which also masks harmless values.
+     * In this order: the name as a field, which costs least CPU; the host of a URL; the word before
+     * the token; and its alphabet and length alone, which also masks harmless values. A token's own
+     * first words are never copied, because a vendor's prefix looks like the start of a passphrase.
      */
-    private static MaskOffer offer(String token, Optional<Label> label) {
-        Matcher prefix = PREFIX.matcher(token);
-        boolean hasPrefix =
-                prefix.lookingAt()
-                        && token.length() - prefix.end() >= RandomStrings.MIN_OPAQUE_LENGTH;
+    private MaskOffer offer(int start, String token, Optional<Label> found) {
+        Optional<Label> label = found.filter(Label::standsApart);
+        Matcher host = HOST.matcher(token);
         String rest = TOKEN_CHARACTER + "{" + RandomStrings.MIN_OPAQUE_LENGTH + ",}";
+        if (text.startsWith(":", start - 1)
+                && host.lookingAt()
+                && token.length() - host.end() >= RandomStrings.MIN_OPAQUE_LENGTH) {
+            return MaskOffer.pattern(literal(host.group(1)) + rest);
+        }
         return label.filter(each -> each.gap().matches("=[\"']?") && !token.startsWith("/"))
                 .flatMap(each -> MaskOffer.field(each.word() + each.number()))
-                .orElseGet(() ->
-                        MaskOffer.pattern(
-                                hasPrefix
-                                        ? literal(prefix.group().replaceFirst("^//", "")) + rest
-                                        : label.map(each ->
-                                                        literal(each.word())
-                                                                + (each.number().isEmpty()
-                                                                        ? ""
-                                                                        : "\\d+")
-                                                                + literal(each.gap())
-                                                                + rest)
-                                                .orElseGet(() -> shape(token))));
+                .or(() -> label.map(each -> MaskOffer.pattern(each.pattern() + rest)))
+                .orElseGet(() -> MaskOffer.pattern(shape(token)));
     }
 
     private static String shape(String token) {

@@ -53,6 +53,28 @@ final class SuspectValuesTest {
         }
     }
 
+    @Test
+    void noOfferHasTheWordsAtTheStartOfASecret() {
+        for (String form :
+                List.of(
+                        "%s",
+                        "using %s now", "seal=%s", "{\"msg\":\"%s\"}", "https://a.example/%s")) {
+            for (String glue :
+                    List.of("_", "-", ".", "/", "7_", "!", "#", "$", "@", "&", "!the=", "#the:")) {
+                for (String words : List.of("summer", "summer-horse", "horse!summer")) {
+                    String line = form.formatted(words + glue + TOKEN);
+
+                    assertThat(search(line))
+                            .as(line)
+                            .isNotEmpty()
+                            .allSatisfy(each ->
+                                    assertThat(each.offer().element())
+                                            .doesNotContain("summer", "horse", "the", "FAKE"));
+                }
+            }
+        }
+    }
+
     private static boolean covers(MaskOffer offer, SecretLines.Line line) {
         return TextPattern.compile(offer.element())
                 .find(line.text())
@@ -69,10 +91,11 @@ final class SuspectValuesTest {
                     GET /a?seal=%s&b=1        | fields   | seal
                     {"a":{"voucher":"%s"}}    | fields   | voucher
                     {"msg":"%s"}              | patterns | [A-Za-z0-9]{28,}
-                    using acme_%s             | patterns | acme_[\\w+/.%~=-]{16,}
+                    using acme_%s             | patterns | using [\\w+/.%~=-]{16,}
+                    https://a.example/b/%s    | patterns | a\\.example/[\\w+/.%~=-]{16,}
                     unsealed with %s          | patterns | with [\\w+/.%~=-]{16,}
                     """)
-    void offersAFieldThenAPrefixThenTheWordBefore(String form, String parameter, String element) {
+    void offersAFieldThenAHostThenTheWordBefore(String form, String parameter, String element) {
         assertThat(search(form.replace("%s", TOKEN)))
                 .map(Suspect::offer)
                 .containsExactly(new MaskOffer(parameter, element));
