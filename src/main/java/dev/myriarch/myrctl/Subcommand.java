@@ -72,7 +72,7 @@ enum Subcommand {
     LOGS(Task.INSPECT, "Prints the warnings and errors of a collector"),
     TAP(Task.INSPECT, "Shows live records of a pipeline, and where their bytes are"),
     WAIT(Task.INSPECT, "Waits until a revision is applied or a rollout reaches a status"),
-    COMMIT(Task.OPERATE, "Approves the waiting waves of all fleets of a commit"),
+    COMMIT(Task.OPERATE, "Undoes, accepts, promotes or approves a commit"),
     ROLLOUT(Task.OPERATE, "Watches, approves, pauses or rolls back a rollout"),
     FLEET(Task.OPERATE, "Changes what a fleet runs, without a commit"),
     AGENT(Task.OPERATE, "Restarts, resyncs, re-enrolls or deletes agents"),

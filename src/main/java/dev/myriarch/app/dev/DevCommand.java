@@ -46,6 +46,18 @@ public final class DevCommand implements Callable<Integer> {
     @Option(names = "--default-gitops", paramLabel = "DIR", hidden = true)
     private Path defaultGitops = Path.of("examples/quickstart");
 
+    @Option(
+            names = "--demo",
+            paramLabel = "DIR",
+            description =
+                    "Creates a Git repository with a short history in this directory, unless it"
+                            + " has one, and follows its branch main.")
+    private @Nullable Path demo;
+
+    /** For scripts/dev: the demo, unless an option or a setting names a repository. */
+    @Option(names = "--default-demo", hidden = true)
+    private boolean prefersDemo;
+
     /** For scripts/dev, whose output has to begin with the URL and the password. */
     @Option(names = "--quiet-start", hidden = true)
     private boolean quietStart;
@@ -113,7 +125,7 @@ public final class DevCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DevOptions options =
+        DevOptions checked =
                 DevOptions.check(
                         new DevOptions.Given(
                                 new DevOptions.Address(Optional.ofNullable(listen), allowNonlocal),
@@ -128,6 +140,7 @@ public final class DevCommand implements Callable<Integer> {
                                 fleet(),
                                 scenario()),
                         defaultGitops);
+        DevOptions options = withDemo(checked);
         LogSetup.apply(options.config().telemetry());
         ConfigFiles.logWarnings(Optional.ofNullable(config));
         Runnable unmute = quietStart ? LogSetup.muteInfo() : () -> {};
@@ -145,6 +158,17 @@ public final class DevCommand implements Callable<Integer> {
                     unmute.run();
                     return server;
                 });
+    }
+
+    private DevOptions withDemo(DevOptions options) {
+        boolean isAllowed = gitops == null && options.allowsDemo();
+        if (demo != null && !isAllowed) {
+            throw new StartupException(
+                    "--demo creates a repository of its own: use it without --gitops, gitops.repoUrl and gitops.enabled: false");
+        }
+        return isAllowed && (demo != null || prefersDemo)
+                ? options.withDemo(Optional.ofNullable(demo))
+                : options;
     }
 
     private Optional<Scenario> scenario() {
@@ -178,6 +202,7 @@ public final class DevCommand implements Callable<Integer> {
         out.println("password: " + credentials.password().reveal());
         out.println("api token: " + credentials.apiToken().reveal());
         out.println("enrollment token: " + credentials.enrollmentToken().reveal());
+        server.repository().ifPresent(directory -> out.println("repository: " + directory));
         if (agents > 0) {
             out.println("agents: %d simulated; --agents 0 turns them off".formatted(agents));
         }

@@ -16,6 +16,7 @@ import java.util.Optional;
  *
  * @param listen a host and a port; port 0 for any
  * @param gitops an existing folder; empty: the settings say which repository is read, if any
+ * @param demo if present, the server follows a Git repository that is made from {@code gitops}
  * @param state where to keep state; empty for a throw-away database
  * @param fleet hosts that are simulated
  * @param scenario what happens to them
@@ -23,10 +24,16 @@ import java.util.Optional;
 record DevOptions(
         InetSocketAddress listen,
         Optional<Path> gitops,
+        Optional<Demo> demo,
         Optional<Path> state,
         Config config,
         Population fleet,
         Optional<Scenario> scenario) {
+    /**
+     * @param directory of its Git repository; empty for a temporary one
+     */
+    record Demo(Optional<Path> directory) {}
+
     /** What the user gave; empty where nothing was given. */
     record Given(
             Address address,
@@ -83,7 +90,22 @@ record DevOptions(
                     "opamp.listenAddr %s exposes a development server to other machines: add --allow-nonlocal if you want that"
                             .formatted(exposed.get()));
         }
-        return new DevOptions(address, gitops, state, config, given.fleet(), given.scenario());
+        return new DevOptions(
+                address, gitops, Optional.empty(), state, config, given.fleet(), given.scenario());
+    }
+
+    /** Whether the settings leave the choice of the repository to the options. */
+    boolean allowsDemo() {
+        return config.gitops().enabled() && config.gitops().repository().url().isEmpty();
+    }
+
+    /**
+     * @param directory empty for one that is kept with the state
+     */
+    DevOptions withDemo(Optional<Path> directory) {
+        directory.ifPresent(folder -> refuseEmpty("--demo", folder));
+        var own = new Demo(directory.or(() -> state.map(folder -> folder.resolve("repository"))));
+        return new DevOptions(listen, gitops, Optional.of(own), state, config, fleet, scenario);
     }
 
     /** An address, as Git and forges write it, and no folder of this name. */

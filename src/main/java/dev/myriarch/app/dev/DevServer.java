@@ -43,6 +43,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -62,13 +63,19 @@ final class DevServer implements AutoCloseable {
 
     private final DevCredentials credentials;
     private final Listeners listeners;
+    private final Optional<DemoRepository> demo;
 
     private DevServer(
-            Lifecycle lifecycle, URI url, DevCredentials credentials, Listeners listeners) {
+            Lifecycle lifecycle,
+            URI url,
+            DevCredentials credentials,
+            Listeners listeners,
+            Optional<DemoRepository> demo) {
         this.lifecycle = lifecycle;
         this.url = url;
         this.credentials = credentials;
         this.listeners = listeners;
+        this.demo = demo;
     }
 
     /**
@@ -94,9 +101,18 @@ final class DevServer implements AutoCloseable {
     /** The listener is bound first: a port in use should show before a database is started. */
     private static DevServer start(
             DevOptions options, Lifecycle lifecycle, InstantSource clock, Runnable databaseEnded) {
-        SettingsResolver resolver = new SettingsResolver(options.config());
+        SettingsResolver resolver =
+                new SettingsResolver(
+                        options.config(), options.demo().map(_ -> DemoRepository.BRANCH));
         Listeners listeners =
                 Listeners.bind(options.listen(), "--listen", options.config(), lifecycle, clock);
+        Optional<DemoRepository> demo =
+                options.demo()
+                        .map(each ->
+                                lifecycle.add(
+                                        "demo repository",
+                                        DemoRepository.in(
+                                                each.directory(), options.gitops().orElseThrow())));
         MetricRegistry metrics = new MetricRegistry(MetricAliases::expand);
         HttpMetrics requests = new HttpMetrics(metrics);
         DevCredentials generated = DevCredentials.in(options.state());
@@ -113,7 +129,17 @@ final class DevServer implements AutoCloseable {
                         generated.password(),
                         Optional.of(names(options.config(), url)));
         Outbound outbound = new Outbound(settings.outbound());
-        RepositorySource repository = repository(options, resolver, outbound, clock, lifecycle);
+        RepositorySource repository =
+                demo.isPresent()
+                        ? lifecycle.add(
+                                "repository",
+                                RepositorySources.local(
+                                        demo.get().directory(),
+                                        DemoRepository.BRANCH,
+                                        options.config().gitops(),
+                                        resolver.repositoryLimits(),
+                                        outbound))
+                        : repository(options, resolver, outbound, clock, lifecycle);
         Core core =
                 Core.create(
                         settings,
@@ -128,12 +154,16 @@ final class DevServer implements AutoCloseable {
                         lifecycle);
         ensureTokens(core, credentials, enrollmentTokens(options.config()));
         core.repository().snapshot().reload();
-        // A Git server may be away, so the first look at it is the one of the job.
-        options.gitops().ifPresent(folder -> firstSync(core, folder.toString()));
+        if (demo.isPresent()) {
+            demo.get().prepare(() -> firstSync(core, demo.get().directory().toString()));
+        } else {
+            // A Git server may be away, so the first look at it is the one of the job.
+            options.gitops().ifPresent(folder -> firstSync(core, folder.toString()));
+        }
         new Server(settings, core, lifecycle, () -> {}).start(listeners);
         DevFleet.start(options, hostUrl, credentials, core)
                 .ifPresent(fleet -> lifecycle.add("simulated agents", fleet));
-        return new DevServer(lifecycle, url, credentials, listeners);
+        return new DevServer(lifecycle, url, credentials, listeners, demo);
     }
 
     private static RepositorySource repository(
@@ -175,6 +205,11 @@ final class DevServer implements AutoCloseable {
     /** Empty when agents have no listener of their own. */
     Optional<String> agentsAddress() {
         return listeners.agents().map(Listeners::text);
+    }
+
+    /** The directory of the demo's Git repository; empty for any other repository. */
+    Optional<Path> repository() {
+        return demo.map(DemoRepository::directory);
     }
 
     DevCredentials credentials() {

@@ -13,8 +13,10 @@ import dev.myriarch.fleet.gitops.sync.RepositorySource;
 import dev.myriarch.lib.http.tls.TlsFileException;
 import dev.myriarch.lib.outbound.Outbound;
 import dev.myriarch.lib.settings.SecretFile;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /** Makes the source of the repository that the settings name: a folder, or a Git server. */
 public final class RepositorySources {
@@ -50,6 +52,29 @@ public final class RepositorySources {
         }
     }
 
+    /** A branch of a Git repository on this machine. */
+    public static GitSource local(
+            Path directory,
+            String branch,
+            GitopsConfig gitops,
+            RepositoryLimits limits,
+            Outbound outbound) {
+        return GitSource.local(
+                new GitSettings(
+                        "file://" + directory,
+                        branch,
+                        "",
+                        gitops.repository().cloneDir(),
+                        new GitSettings.Access(
+                                "",
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()),
+                        limits(gitops, limits)),
+                outbound);
+    }
+
     private static GitSettings.Access access(GitopsConfig.Auth auth) {
         return new GitSettings.Access(
                 auth.username(),
@@ -63,17 +88,21 @@ public final class RepositorySources {
     public static GitSettings settings(
             GitopsConfig gitops, RepositoryLimits limits, GitSettings.Access access) {
         GitopsConfig.Repository repository = gitops.repository();
-        Duration budget = gitops.timing().timeBudget();
         return new GitSettings(
                 repository.url(),
                 repository.branch(),
                 repository.path(),
                 repository.cloneDir(),
                 access,
-                new GitSettings.Limits(
-                        limits,
-                        gitops.limits().maxRepoBytes(),
-                        Runtime.getRuntime().maxMemory() / HEAP_PER_FETCH,
-                        budget.minus(budget.dividedBy(RESERVE))));
+                limits(gitops, limits));
+    }
+
+    private static GitSettings.Limits limits(GitopsConfig gitops, RepositoryLimits limits) {
+        Duration budget = gitops.timing().timeBudget();
+        return new GitSettings.Limits(
+                limits,
+                gitops.limits().maxRepoBytes(),
+                Runtime.getRuntime().maxMemory() / HEAP_PER_FETCH,
+                budget.minus(budget.dividedBy(RESERVE)));
     }
 }

@@ -75,8 +75,17 @@ public final class SettingsResolver {
     private final Config config;
     private final PeerMemory memory;
     private final ConnectionLimits connectionLimits;
+    private final Optional<String> localBranch;
 
     public SettingsResolver(Config config) {
+        this(config, Optional.empty());
+    }
+
+    /**
+     * @param localBranch of the demo's repository, if the server follows that
+     */
+    public SettingsResolver(Config config, Optional<String> localBranch) {
+        this.localBranch = localBranch;
         this.config = config;
         connectionLimits = ConnectionLimits.of(config);
         memory =
@@ -190,7 +199,9 @@ public final class SettingsResolver {
                         ? LEAST_BETWEEN_CALLS
                         : interval,
                 gitops.timing().timeBudget(),
-                Optional.of(repository.branch()).filter(_ -> isRemote && gitops.enabled()),
+                Optional.of(repository.branch())
+                        .filter(_ -> isRemote && gitops.enabled())
+                        .or(() -> localBranch),
                 Optional.of(repository.path()).filter(path -> !path.isEmpty()),
                 gitops.uiRepoWebUrl(),
                 BootstrapSecrets.webhook(gitops.webhook()));

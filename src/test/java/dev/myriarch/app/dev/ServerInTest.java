@@ -45,6 +45,7 @@ final class ServerInTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                         repository,
                         Optional.empty(),
+                        Optional.empty(),
                         new ConfigLoader(Mode.DEVELOPMENT, Map.of()).load(settings),
                         fleet,
                         Optional.empty()),

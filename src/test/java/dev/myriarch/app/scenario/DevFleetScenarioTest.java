@@ -39,23 +39,23 @@ class DevFleetScenarioTest {
                 assertThat(server.process().output())
                         .contains("agents: 24 simulated; --agents 0 turns them off");
                 if (start.equals("second")) {
-                    updateAsTheReadmeSays(repository, api);
+                    updateAsTheManualSays(repository, api);
                 }
             }
         }
     }
 
-    private static void updateAsTheReadmeSays(QuickstartCopy repository, ApiClient api)
+    private static void updateAsTheManualSays(QuickstartCopy repository, ApiClient api)
             throws IOException {
-        String tour = Files.readString(Path.of("README.md")).split("## A short tour\n", -1)[1];
-        String lines = tour.split("```yaml\n", -1)[1];
+        String page = Files.readString(Path.of("docs/operate/development-server.md"));
+        String lines = page.split("```yaml\n", -1)[1];
         String blueprint = "  blueprint: linux-host\n";
         String old = "fleet=linux-hosts&version=0.149.0";
         assertThat(total(api, old)).isEqualTo(10);
         repository.replace(
                 "fleets/fleets.yaml",
                 blueprint,
-                blueprint + lines.substring(0, lines.indexOf("```")).stripIndent());
+                blueprint + lines.substring(0, lines.indexOf("```")));
         Await.until("the new version on every Linux host", SOON, () -> total(api, old) == 0);
     }
 

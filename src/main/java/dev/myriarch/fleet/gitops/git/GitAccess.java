@@ -13,4 +13,18 @@ interface GitAccess extends AutoCloseable {
 
     @Override
     void close();
+
+    /** A repository on this machine needs no connection. */
+    record Local() implements GitAccess {
+        @Override
+        public void prepare(Transport transport) {}
+
+        @Override
+        public Optional<String> refusal() {
+            return Optional.empty();
+        }
+
+        @Override
+        public void close() {}
+    }
 }

@@ -42,13 +42,24 @@ public final class GitSource implements RepositorySource, AutoCloseable {
     private final HttpCaller http;
     private final URIish uri;
     private final GitClone clone;
+    private final boolean isLocal;
 
     /**
      * @throws dev.myriarch.lib.http.tls.TlsFileException when the file with authorities cannot be
      *     used
      */
     public GitSource(GitSettings settings, Outbound outbound) {
+        this(settings, outbound, false);
+    }
+
+    /** Reads a repository at a {@code file:} URL, which no setting can name. For the demo. */
+    public static GitSource local(GitSettings settings, Outbound outbound) {
+        return new GitSource(settings, outbound, true);
+    }
+
+    private GitSource(GitSettings settings, Outbound outbound, boolean isLocal) {
         GitLibrary.prepare();
+        this.isLocal = isLocal;
         this.settings = settings;
         this.outbound = outbound;
         this.http = outbound.http(HttpOptions.trusting(settings.access().caFile()));
@@ -104,7 +115,7 @@ public final class GitSource implements RepositorySource, AutoCloseable {
         if (!Repository.isValidRefName(Constants.R_HEADS + branch)) {
             return new Fetch.Failed("\"%s\" is not a valid branch name".formatted(branch));
         }
-        try (GitSource other = new GitSource(settings.ofBranch(branch), outbound)) {
+        try (GitSource other = new GitSource(settings.ofBranch(branch), outbound, isLocal)) {
             return other.fetch(Optional.empty());
         }
     }
@@ -172,6 +183,9 @@ public final class GitSource implements RepositorySource, AutoCloseable {
     }
 
     private GitAccess access() {
+        if (isLocal) {
+            return new GitAccess.Local();
+        }
         return "https".equals(uri.getScheme()) || "http".equals(uri.getScheme())
                 ? new GitHttp(http, settings)
                 : new GitSsh(outbound, settings, uri);
