@@ -3,7 +3,10 @@ package dev.myriarch.myrctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +23,8 @@ final class DiffMaskingTest {
                         "! linux-hosts: masking lost: logs: mask no longer finds secrets\n",
                         "\nlinux-hosts: masking gained: logs: mask now finds cards\n");
         assertThat(CommandRun.in(folder, "diff", "a/gitops", "b/gitops", "-o", "markdown").out())
-                .containsSubsequence("> ⚠️ linux", "mask no longer finds secrets", "<details>");
+                .containsSubsequence(
+                        "> ⚠️ linux", "mask no longer finds secrets", "masking gained");
         String json = CommandRun.in(folder, "diff", "a/gitops", "b/gitops", "-o", "json").out();
         assertThat(Json.read(json).at("maskingChanges").elementsOrEmpty().getFirst())
                 .isEqualTo(
@@ -29,6 +33,41 @@ final class DiffMaskingTest {
                                 {"kind": "lost", "signal": "logs", "processor": "transform/mask",
                                  "message": "logs: mask no longer finds secrets", "fleets": ["linux-hosts"]}
                                 """));
+    }
+
+    @Test
+    void terminalAndCommentBeginWithTheStepsAndScriptsGetTheWholeDiff() throws IOException {
+        starter("a", "secrets,cards");
+        starter("b", "cards");
+        String find = "-   find: [secrets, cards]\n+   find: [cards]\n";
+        String steps =
+                "changed steps in linux-hosts:\n  logs: mask@2\n"
+                        + find
+                        + "  traces: mask@2\n"
+                        + find;
+
+        assertThat(onTerminal("diff a/gitops b/gitops")).startsWith(steps).doesNotContain("@@");
+        assertThat(onTerminal("diff a/gitops b/gitops -o markdown"))
+                .containsSubsequence("###", steps, "⚠️")
+                .doesNotContain("<details>");
+        String whole = CommandRun.in(folder, "diff", "a/gitops", "b/gitops").out();
+        assertThat(whole).startsWith("--- base").contains("replace_pattern");
+        assertThat(onTerminal("diff a/gitops b/gitops --full")).isEqualTo(steps + "\n" + whole);
+        assertThat(CommandRun.in(folder, "diff", "a/gitops", "b/gitops", "-o", "json").err())
+                .startsWith("! linux-hosts: masking lost: logs: mask no longer finds secrets\n");
+
+        Path fleet = folder.resolve("b/gitops/fleets/linux-hosts.yaml");
+        Files.writeString(
+                fleet, Files.readString(fleet).replace("gateway.example", "other.example"));
+        for (String format : new String[] {"text", "markdown"}) {
+            assertThat(onTerminal("diff a/gitops b/gitops -o " + format))
+                    .containsSubsequence(steps, "endpoint: other.example")
+                    .doesNotContain("replace_pattern");
+        }
+    }
+
+    private String onTerminal(String command) {
+        return CommandRun.typing(folder, Map.of(), "", command.split(" ")).out();
     }
 
     private void starter(String name, String find) {

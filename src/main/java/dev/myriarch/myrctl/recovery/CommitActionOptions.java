@@ -6,6 +6,7 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.myrctl.view.PlanSteps;
 import dev.myriarch.platform.gen.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,6 +72,10 @@ public final class CommitActionOptions {
         }
     }
 
+    public boolean isDryRun() {
+        return isDryRun;
+    }
+
     public Outcome run(CliContext cli, RestClient server, Action action) {
         List<RestClient.Parameter> query = new ArrayList<>();
         Map<String, Value> body = new LinkedHashMap<>(action.fields());
@@ -89,15 +94,19 @@ public final class CommitActionOptions {
         boolean lacksConsent =
                 plan.at("needsConsent").equals(Value.of(true)) && !action.has("allowUnmasked");
         boolean isUndo = action.operation() == Operation.UNDO_COMMIT;
-        String text =
-                (isUndo ? ActionPlanText.beforeUndo(plan) : "") + ActionPlanText.ofCommit(plan);
+        String warnings = isUndo ? ActionPlanText.beforeUndo(plan) : "";
+        String text = PlanSteps.first(cli, ActionPlanText::ofCommit).apply(plan);
         if (isDryRun) {
             return new Outcome(
                     plan,
-                    text + (lacksConsent ? "! " + CONSENT + "\n" : "") + "would " + summary,
+                    (cli.hasPerson() ? warnings : "")
+                            + text
+                            + (lacksConsent ? "! " + CONSENT + "\n" : "")
+                            + "would "
+                            + summary,
                     isPossibleEverywhere(plan));
         }
-        cli.err().print(text);
+        cli.err().print(warnings + text);
         cli.err().flush();
         if (lacksConsent) {
             throw CommandException.negative(CONSENT);

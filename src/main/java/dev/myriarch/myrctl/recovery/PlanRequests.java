@@ -6,6 +6,7 @@ import dev.myriarch.myrctl.cli.CommandException;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.ResponseFields;
+import dev.myriarch.myrctl.view.PlanSteps;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -33,7 +34,7 @@ public final class PlanRequests {
             cli.err()
                     .print(
                             ResponseFields.text(plan, "refusal").isEmpty()
-                                    ? ActionPlanText.of(plan)
+                                    ? PlanSteps.first(cli, ActionPlanText::of).apply(plan)
                                     : "");
             return plan;
         } catch (RemoteException e) {

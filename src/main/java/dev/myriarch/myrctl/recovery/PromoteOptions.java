@@ -7,6 +7,7 @@ import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.myrctl.view.PlanSteps;
 import dev.myriarch.platform.gen.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,7 +82,7 @@ public final class PromoteOptions {
             plan.ifPresent(PlanRequests::requireAccepted);
             cli.err()
                     .print(
-                            plan.map(PromotionPlanText::of)
+                            plan.map(PlanSteps.first(cli, PromotionPlanText::of))
                                     .orElse("! the server has no preview of this promotion\n"));
             cli.err().flush();
             if (cli.hasPerson() && !isConfirmed) {

@@ -1,5 +1,6 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.delivery.rollout.graph.StepDiff;
 import dev.myriarch.fleet.blueprint.collector.ComponentSet;
 import dev.myriarch.fleet.gitops.model.SampleAgent;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -19,6 +20,7 @@ import dev.myriarch.myrctl.pipeline.SampleDirectories;
 import dev.myriarch.myrctl.view.StageText;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,14 +144,21 @@ public final class DiffCommand implements Callable<Integer> {
             case "markdown" ->
                     cli.out().print(RenderingChange.markdown(changes, summary, masking, isFull));
             default -> {
+                if (cli.hasPerson() && !stat) {
+                    cli.out().print(RenderingChange.stepsText(changes, isFull));
+                }
                 cli.out()
                         .print(
                                 RenderingChange.text(
                                         changes, summary, stat, isFull || !cli.hasPerson()));
-                // Last, because the statements of one mask fill many screens.
-                cli.out().flush();
-                masking.lines().forEach(cli.err()::println);
             }
+        }
+        if (!form.equals("markdown")) {
+            // Last, because the statements of one mask fill many screens.
+            cli.out().flush();
+            masking.lines().stream()
+                    .filter(line -> form.equals("text") || line.startsWith("! "))
+                    .forEach(cli.err()::println);
         }
         return changes.isEmpty() || !exitCode ? 0 : CommandException.NEGATIVE;
     }
@@ -206,6 +215,7 @@ public final class DiffCommand implements Callable<Integer> {
         checkNames(all, before, after);
         OutputRedaction redaction = new OutputRedaction(before, after);
         Map<RenderingChange.Kind, List<String>> grouped = new LinkedHashMap<>();
+        Map<RenderingChange.Kind, Optional<StepDiff>> steps = new HashMap<>();
         for (SampleAgent sample : all.values()) {
             if (!samples.isEmpty() && !samples.contains(sample.name())) {
                 continue;
@@ -218,17 +228,18 @@ public final class DiffCommand implements Callable<Integer> {
             }
             if (wanted && !old.text().equals(now.text())) {
                 masking.add(old, now);
-                grouped.computeIfAbsent(
-                                new RenderingChange.Kind(
-                                        old.fleet(),
-                                        now.fleet(),
-                                        redaction.hunks(old.text(), now.text())),
-                                _ -> new ArrayList<>())
-                        .add(sample.name());
+                var kind =
+                        new RenderingChange.Kind(
+                                old.fleet(), now.fleet(), redaction.hunks(old.text(), now.text()));
+                steps.computeIfAbsent(kind, _ -> redaction.steps(old, now));
+                grouped.computeIfAbsent(kind, _ -> new ArrayList<>()).add(sample.name());
             }
         }
         List<RenderingChange> changes = new ArrayList<>();
-        grouped.forEach((kind, names) -> changes.add(new RenderingChange(kind, names)));
+        grouped.forEach((kind, names) ->
+                changes.add(
+                        new RenderingChange(
+                                kind, names, steps.getOrDefault(kind, Optional.empty()))));
         return changes;
     }
 

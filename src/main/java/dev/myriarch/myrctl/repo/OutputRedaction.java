@@ -1,11 +1,14 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.delivery.rollout.graph.StepDiff;
 import dev.myriarch.fleet.blueprint.collector.SettingSecrets;
+import dev.myriarch.fleet.blueprint.render.ConfigSteps;
 import dev.myriarch.fleet.gitops.model.Snapshot;
 import dev.myriarch.lib.base.LineDiff;
 import dev.myriarch.lib.redaction.KnownSecrets;
 import dev.myriarch.lib.redaction.SecretRedactor;
 import dev.myriarch.myrctl.report.Report;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Keeps secrets out of output that pipelines post to merge requests or keep in job logs. */
@@ -49,6 +52,25 @@ public final class OutputRedaction {
     /** The diff of two {@link SampleRendering} texts. A changed secret is a changed line. */
     String hunks(String before, String after) {
         return SecretRedactor.withoutDigits(LineDiff.hunks(redact(before), redact(after)));
+    }
+
+    /** Empty if no step changes, or if a side has no configuration. */
+    Optional<StepDiff> steps(SampleRendering before, SampleRendering after) {
+        return side(before)
+                .flatMap(old ->
+                        side(after).flatMap(now -> StepDiff.of(old, now, redactor()::removeKnown)))
+                .map(diff ->
+                        new StepDiff(
+                                diff.changes(), SecretRedactor.withoutDigits(diff.foldedDiff())));
+    }
+
+    private Optional<StepDiff.Side> side(SampleRendering sample) {
+        return sample.rendered()
+                .map(each ->
+                        new StepDiff.Side(
+                                ConfigSteps.of(each.steps()),
+                                sample.text(),
+                                redact(sample.text())));
     }
 
     private String redact(String rendering) {

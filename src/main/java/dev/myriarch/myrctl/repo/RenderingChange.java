@@ -1,8 +1,10 @@
 package dev.myriarch.myrctl.repo;
 
+import dev.myriarch.delivery.rollout.graph.StepDiff;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.DiffText;
 import dev.myriarch.myrctl.report.Markdown;
+import dev.myriarch.myrctl.view.StepSummary;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +14,10 @@ import java.util.Optional;
  * A change of renderings, and the samples that have exactly this one.
  *
  * @param samples names
+ * @param steps empty if none changes
  */
-record RenderingChange(Kind kind, List<String> samples) {
+record RenderingChange(Kind kind, List<String> samples, Optional<StepDiff> steps) {
+    private static final String WHOLE = "myrctl diff --full";
     private static final String MARKDOWN_START = "<!-- myrctl:diff -->\n### ";
 
     RenderingChange {
@@ -42,7 +46,26 @@ record RenderingChange(Kind kind, List<String> samples) {
     }
 
     private String hunks(boolean isFull) {
-        return isFull ? kind.hunks() : DiffText.shortened(kind.hunks(), "myrctl diff --full");
+        return isFull
+                ? kind.hunks()
+                : DiffText.shortened(steps.map(StepDiff::foldedDiff).orElse(kind.hunks()), WHOLE);
+    }
+
+    private static StepSummary steps(List<RenderingChange> changes) {
+        var summary = new StepSummary();
+        changes.forEach(each ->
+                each.steps.ifPresent(diff -> summary.add(each.kind.fleets(), diff.changes())));
+        return summary;
+    }
+
+    /** What a terminal shows before {@link #text}. */
+    static String stepsText(List<RenderingChange> changes, boolean isFull) {
+        return steps(changes).text(isFull ? "" : WHOLE);
+    }
+
+    /** False if the list of steps shows all of it. */
+    private boolean hasLines(boolean isFull) {
+        return isFull || steps.filter(diff -> diff.foldedDiff().isEmpty()).isEmpty();
     }
 
     private String stat() {
@@ -55,7 +78,7 @@ record RenderingChange(Kind kind, List<String> samples) {
         for (RenderingChange each : changes) {
             if (stat) {
                 out.append("%s %s\n".formatted(each.title(), each.stat()));
-            } else {
+            } else if (each.hasLines(isFull)) {
                 out.append("--- base: %s\n+++ head: %s\n".formatted(each.title(), each.title()));
                 out.append(each.hunks(isFull));
             }
@@ -88,18 +111,26 @@ record RenderingChange(Kind kind, List<String> samples) {
             SampleMasking masking,
             boolean isFull) {
         StringBuilder out = new StringBuilder(MARKDOWN_START);
-        out.append(sum(changes)).append('\n').append(masking.markdown());
+        out.append(sum(changes))
+                .append('\n')
+                .append(steps(changes).markdown(isFull ? "" : WHOLE))
+                .append(masking.markdown());
         if (!changes.isEmpty()) {
             out.append('\n');
             summary.forEach(line -> out.append("- ").append(line).append('\n'));
         }
         for (int index = 0; index < changes.size(); index++) {
             RenderingChange each = changes.get(index);
+            if (!each.hasLines(isFull)) {
+                continue;
+            }
             String block =
                     "\n<details><summary>%s %s</summary>\n\n%s\n</details>\n"
                             .formatted(
                                     each.title(),
-                                    each.stat(),
+                                    isFull || each.steps.isEmpty()
+                                            ? each.stat()
+                                            : "besides the steps",
                                     Markdown.fenced("diff", each.hunks(isFull)));
             if (out.length() + block.length() > Markdown.COMMENT_LIMIT) {
                 out.append("\n… and %d more.\n".formatted(changes.size() - index));

@@ -6,6 +6,8 @@ import dev.myriarch.myrctl.cli.FormatOption;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
+import dev.myriarch.myrctl.view.MaskingText;
+import dev.myriarch.myrctl.view.PlanSteps;
 import dev.myriarch.platform.gen.Operation;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +58,22 @@ public final class ActionOptions {
     void print(CliContext cli, Value result, Function<Value, String> text) {
         cli.out()
                 .println(
-                        OutputText.structured(output, result)
+                        OutputText.structured(output, PlanSteps.without(result))
                                 .orElseGet(() -> text.apply(result).stripTrailing()));
         cli.out().flush();
+    }
+
+    /** For {@code --dry-run}. A script gets the lost masking on standard error. */
+    void printPlan(CliContext cli, Value plan, Function<Value, String> text) {
+        print(cli, plan, PlanSteps.first(cli, text));
+        warnOfLostMasking(cli, plan);
+    }
+
+    void warnOfLostMasking(CliContext cli, Value plan) {
+        if (!cli.hasPerson() || !isText()) {
+            MaskingText.warningsIn(plan).forEach(cli.err()::println);
+            cli.err().flush();
+        }
     }
 
     public boolean isText() {

@@ -98,6 +98,9 @@ public final class CommitCommand {
         try (RestClient server = options.connect(cli)) {
             CommitActionOptions.Outcome outcome = commit.run(cli, server, action);
             options.print(cli, outcome.response(), _ -> outcome.text());
+            if (commit.isDryRun()) {
+                options.warnOfLostMasking(cli, outcome.response());
+            }
             return outcome.isComplete() ? 0 : CommandException.NEGATIVE;
         }
     }

@@ -14,6 +14,7 @@ import dev.myriarch.myrctl.recovery.PromotionPlanText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.FailureFormatter;
+import dev.myriarch.myrctl.view.PlanSteps;
 import dev.myriarch.platform.gen.Operation;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ public final class FleetCommand {
                             path,
                             to.isEmpty() ? List.of() : List.of(new RestClient.Parameter("to", to)));
             if (dryRun) {
-                options.print(
+                options.printPlan(
                         cli,
                         plan,
                         each ->
@@ -84,7 +85,12 @@ public final class FleetCommand {
             PlanRequests.requireAccepted(plan);
             if (!dryRun) {
                 // With the prompt, so that the output is only the result.
-                cli.err().print(RevertFormatter.plan(fleet, plan, expedite));
+                cli.err()
+                        .print(
+                                PlanSteps.first(
+                                                cli,
+                                                each -> RevertFormatter.plan(fleet, each, expedite))
+                                        .apply(plan));
                 cli.err().flush();
                 confirmation.ask(
                         cli,
@@ -179,7 +185,10 @@ public final class FleetCommand {
         Function<RestClient, Value> plan =
                 server -> server.get(Operation.GET_FLEET_UNPIN_PLAN, path, List.of());
         if (dryRun) {
-            return options.run(cli, plan, ActionPlanText::of);
+            try (RestClient server = options.connect(cli)) {
+                options.printPlan(cli, plan.apply(server), ActionPlanText::of);
+                return 0;
+            }
         }
         return options.run(
                 cli,
@@ -208,7 +217,7 @@ public final class FleetCommand {
         try (RestClient server = options.connect(cli)) {
             if (promotion.isDryRun()) {
                 Value plan = promotion.plan(server, fleet);
-                options.print(cli, plan, PromotionPlanText::of);
+                options.printPlan(cli, plan, PromotionPlanText::of);
                 PlanRequests.requireAccepted(plan);
             } else {
                 options.print(

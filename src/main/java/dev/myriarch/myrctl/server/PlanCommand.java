@@ -14,7 +14,9 @@ import dev.myriarch.myrctl.remote.RemoteException;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.repo.DeclarationOptions;
 import dev.myriarch.myrctl.repo.RepositoryFiles;
+import dev.myriarch.myrctl.view.MaskingText;
 import dev.myriarch.myrctl.view.PlanDiffs;
+import dev.myriarch.myrctl.view.PlanSteps;
 import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.platform.gen.GitOpsPlanFileDto;
 import dev.myriarch.platform.gen.GitOpsPlanRequestDto;
@@ -110,12 +112,17 @@ public final class PlanCommand implements Callable<Integer> {
             cli.out()
                     .print(
                             switch (form) {
-                                case "json" -> OutputText.json(plan) + "\n";
+                                case "json" -> OutputText.json(PlanSteps.without(plan)) + "\n";
                                 case "markdown" -> PlanFormatter.markdown(plan, detail(isFull));
                                 default ->
-                                        PlanFormatter.text(
-                                                plan, detail(isFull || !cli.hasPerson()));
+                                        cli.hasPerson()
+                                                ? PlanFormatter.text(plan, detail(isFull))
+                                                : PlanFormatter.forScripts(plan, detail(true));
                             });
+            if (form.equals("json") || (form.equals("text") && !cli.hasPerson())) {
+                cli.out().flush();
+                MaskingText.warningsIn(plan).forEach(cli.err()::println);
+            }
             if (failsIfBlocking && PlanFormatter.isHeld(plan)) {
                 cli.out().flush();
                 throw CommandException.negative(

@@ -10,7 +10,9 @@ import dev.myriarch.myrctl.report.Markdown;
 import dev.myriarch.myrctl.view.Durations;
 import dev.myriarch.myrctl.view.MaskingText;
 import dev.myriarch.myrctl.view.PlanDiffs;
+import dev.myriarch.myrctl.view.PlanSteps;
 import dev.myriarch.myrctl.view.StageText;
+import dev.myriarch.myrctl.view.StepSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,15 +38,38 @@ final class PlanFormatter {
                 || !ResponseFields.list(plan, "moveApprovals").isEmpty();
     }
 
+    /** For a terminal. */
     static String text(Value plan, PlanDiffs.Detail detail) {
+        return steps(plan, detail).text(whole(detail)) + text(shown(plan, detail), detail, true);
+    }
+
+    /** As in release 0.6.0: without steps and masking. */
+    static String forScripts(Value plan, PlanDiffs.Detail detail) {
+        return text(plan, detail, false);
+    }
+
+    private static StepSummary steps(Value plan, PlanDiffs.Detail detail) {
+        return detail == PlanDiffs.Detail.NONE ? new StepSummary() : PlanSteps.summary(plan);
+    }
+
+    private static String whole(PlanDiffs.Detail detail) {
+        return detail == PlanDiffs.Detail.FULL ? "" : "myrctl plan --full";
+    }
+
+    private static Value shown(Value plan, PlanDiffs.Detail detail) {
+        return detail == PlanDiffs.Detail.FULL ? plan : PlanSteps.folded(plan);
+    }
+
+    private static String text(Value plan, PlanDiffs.Detail detail, boolean namesMasking) {
         PlanDiffs printer = new PlanDiffs(detail);
         StringBuilder out = new StringBuilder();
-        for (String line : warnings(plan)) {
+        for (String line : warnings(plan, namesMasking)) {
             out.append("! ").append(line).append('\n');
         }
         for (Value fleet : ResponseFields.list(plan, "fleets")) {
             out.append(title(fleet)).append('\n');
-            details(fleet).forEach(line -> out.append("    ").append(line).append('\n'));
+            details(fleet, namesMasking)
+                    .forEach(line -> out.append("    ").append(line).append('\n'));
             out.append(printer.text(fleet));
         }
         PlanDeclarations.blocks(plan, false).forEach(out::append);
@@ -58,9 +83,10 @@ final class PlanFormatter {
         PlanDiffs printer = new PlanDiffs(detail);
         StringBuilder out = new StringBuilder("<!-- myrctl:plan -->\n### ");
         out.append(Markdown.escaped(sum(plan))).append('\n');
+        out.append(steps(plan, detail).markdown(whole(detail)));
         out.append(
                 fitting(
-                        warnings(plan).stream()
+                        warnings(plan, true).stream()
                                 .map(line -> "\n> ⚠️ " + Markdown.escaped(line) + "\n")
                                 .toList(),
                         Markdown.COMMENT_LIMIT / 3,
@@ -84,7 +110,7 @@ final class PlanFormatter {
                         PlanDeclarations.blocks(plan, true),
                         Markdown.COMMENT_LIMIT / 6,
                         "declarations"));
-        List<Value> fleets = ResponseFields.list(plan, "fleets");
+        List<Value> fleets = ResponseFields.list(shown(plan, detail), "fleets");
         // Diffs get the room that is left when every fleet is named.
         int room = Markdown.COMMENT_LIMIT - out.length();
         int spare =
@@ -115,17 +141,17 @@ final class PlanFormatter {
     }
 
     private static String summary(Value fleet) {
-        return details(fleet).stream()
+        return details(fleet, true).stream()
                 .map(line -> "- " + Markdown.escaped(line) + "\n")
                 .collect(
                         Collectors.joining(
                                 "", "\n**" + Markdown.escaped(title(fleet)) + "**\n\n", ""));
     }
 
-    private static List<String> warnings(Value plan) {
+    private static List<String> warnings(Value plan, boolean namesMasking) {
         List<String> lines = new ArrayList<>();
         for (Value fleet : ResponseFields.list(plan, "fleets")) {
-            MaskingText.warnings(fleet.at("pipelines").at("masking"))
+            MaskingText.warnings(masking(fleet, namesMasking))
                     .forEach(each -> lines.add(plain(fleet, "name") + ": " + each));
         }
         ResponseFields.list(plan, "moves").forEach(move -> lines.add(plain(move, "text")));
@@ -291,7 +317,7 @@ final class PlanFormatter {
                         agents(fleet));
     }
 
-    private static List<String> details(Value fleet) {
+    private static List<String> details(Value fleet, boolean namesMasking) {
         List<String> lines = new ArrayList<>();
         long atOnce = ResponseFields.number(fleet, "atOnce");
         if (atOnce > 0) {
@@ -331,10 +357,14 @@ final class PlanFormatter {
                                     ResponseFields.number(fleet, "version.agents"),
                                     plain(fleet, "version.executor")));
         }
-        lines.addAll(MaskingText.gains(fleet.at("pipelines").at("masking")));
+        lines.addAll(MaskingText.gains(masking(fleet, namesMasking)));
         lines.addAll(pipelineChanges(fleet));
         lines.addAll(restartCosts(fleet));
         return lines;
+    }
+
+    private static Value masking(Value fleet, boolean isNamed) {
+        return isNamed ? fleet.at("pipelines").at("masking") : Value.ofNull();
     }
 
     /** Files that are sent again are among the restart costs. */

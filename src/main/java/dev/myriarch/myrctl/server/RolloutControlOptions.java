@@ -89,7 +89,7 @@ final class RolloutControlOptions {
             if (isDryRun) {
                 Value plan = request.get();
                 PlanRequests.requireAccepted(plan);
-                options.print(cli, plan, ActionPlanText::of);
+                options.printPlan(cli, plan, ActionPlanText::of);
             } else {
                 Value plan = PlanRequests.show(cli, request);
                 confirmation.ask(

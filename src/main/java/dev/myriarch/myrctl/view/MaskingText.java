@@ -3,6 +3,7 @@ package dev.myriarch.myrctl.view;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Lines for a list of the API's {@code MaskingChange}. Pure. */
@@ -16,6 +17,24 @@ public final class MaskingText {
 
     public static List<String> gains(Value changes) {
         return lines(changes, true);
+    }
+
+    /** The warnings of each {@code masking} in a plan, such as "! linux-hosts: masking lost: …". */
+    public static List<String> warningsIn(Value plan) {
+        List<String> lines = new ArrayList<>();
+        collect(plan, "", lines);
+        return lines.stream().distinct().toList();
+    }
+
+    private static void collect(Value value, String fleet, List<String> lines) {
+        String own =
+                value.at("fleet") instanceof Value.Text(String name)
+                        ? name
+                        : value.at("name") instanceof Value.Text(String name) ? name : fleet;
+        String prefix = own.isEmpty() ? "! " : "! " + OutputText.plain(own) + ": ";
+        warnings(value.at("masking")).forEach(each -> lines.add(prefix + each));
+        value.elementsOrEmpty().forEach(each -> collect(each, own, lines));
+        value.entriesOrEmpty().values().forEach(each -> collect(each, own, lines));
     }
 
     private static List<String> lines(Value changes, boolean areGains) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
-import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.platform.gen.CommitApprovalResultListDto;
 import dev.myriarch.platform.gen.CommitDetailDto;
 import dev.myriarch.platform.gen.CommitPageDto;
@@ -122,8 +121,7 @@ final class CommitServerTest {
         assertThat(ApiClient.text(api.get("/fleets"), "items.0.status.revisionStatus.text"))
                 .matches("runs [0-9a-f]{7}.*");
         assertThat(
-                        myrctl(
-                                        fleet,
+                        fleet.myrctl(
                                         "wait rollout linux-hosts --for=completed --timeout=1m --revision="
                                                 + rejected)
                                 .exitCode())
@@ -144,14 +142,14 @@ final class CommitServerTest {
             fleet.awaitApprovals(3);
             String later = fleet.commit("Release the shop");
 
-            assertThat(myrctl(fleet, "wait gitops --timeout=5s --for=" + change).exitCode())
+            assertThat(fleet.myrctl("wait gitops --timeout=5s --for=" + change).exitCode())
                     .isZero();
-            assertThat(myrctl(fleet, "wait gitops --timeout=1s --for=0123456789").exitCode())
+            assertThat(fleet.myrctl("wait gitops --timeout=1s --for=0123456789").exitCode())
                     .isEqualTo(3);
             String waitForRollout =
                     "wait rollout linux-hosts --for=waiting_approval --timeout=1m --revision=";
-            assertThat(myrctl(fleet, waitForRollout + change.substring(0, 7)).exitCode()).isZero();
-            assertThat(myrctl(fleet, waitForRollout + later).out())
+            assertThat(fleet.myrctl(waitForRollout + change.substring(0, 7)).exitCode()).isZero();
+            assertThat(fleet.myrctl(waitForRollout + later).out())
                     .contains("the commit changes nothing in the fleet");
             CommitDetailDto detail = CommitDetailDto.read(api.get("/commits/" + change));
             assertThat(detail.commit().sha()).isEqualTo(head);
@@ -175,7 +173,7 @@ final class CommitServerTest {
             String invalid = git.commit("Misspell the parent");
             git.commit("apps/after", "3");
             git.git("checkout", "--quiet", "-B", "main");
-            assertThat(myrctl(fleet, "wait gitops --timeout=1m --for=" + invalid).exitCode())
+            assertThat(fleet.myrctl("wait gitops --timeout=1m --for=" + invalid).exitCode())
                     .isEqualTo(1);
             assertThat(
                             CommitDetailDto.read(
@@ -195,8 +193,8 @@ final class CommitServerTest {
             fleet.edit("blueprints/linux-host.yaml", "[[ .params.metricsInterval ]]", "77s");
             String own = fleet.commit("Scrape less often");
             assertThat(
-                            myrctl(fleet, "get commits").out()
-                                    + myrctl(fleet, "describe commit " + own).out())
+                            fleet.myrctl("get commits").out()
+                                    + fleet.myrctl("describe commit " + own).out())
                     .containsSubsequence(
                             "BLOCKED BY", "fleets/fleets.yaml is invalid", "Blocked by:");
 
@@ -231,9 +229,9 @@ final class CommitServerTest {
                 Await.until(
                         command + " to show the waiting commit",
                         Duration.ofMinutes(1),
-                        () -> myrctl(fleet, command).out().contains("1 commit behind, because"));
+                        () -> fleet.myrctl(command).out().contains("1 commit behind, because"));
             }
-            assertThat(myrctl(fleet, "status linux").exitCode()).isOne();
+            assertThat(fleet.myrctl("status linux").exitCode()).isOne();
             fleet.api().answer("/commits/" + own + "/actions/approve", "{}");
             Await.until(
                     "the rollout to end",
@@ -243,7 +241,7 @@ final class CommitServerTest {
                                     .at("items")
                                     .elementsOrEmpty()
                                     .isEmpty());
-            assertThat(myrctl(fleet, "fleet revert linux-hosts --reason=bad --yes").out())
+            assertThat(fleet.myrctl("fleet revert linux-hosts --reason=bad --yes").out())
                     .contains(
                             "make Git agree: git revert --no-edit " + own.substring(0, 12) + "\n",
                             "which affects linux-hosts\n",
@@ -276,7 +274,7 @@ final class CommitServerTest {
             String sha = fleet.commit("Check memory less often\n\nAlso on Windows.");
             fleet.awaitApprovals(2);
             awaitHistory(fleet, sha);
-            assertThat(myrctl(fleet, "describe commit " + sha).out())
+            assertThat(fleet.myrctl("describe commit " + sha).out())
                     .contains(
                             "windows-hosts: it waits for the fleet's restart, which is paused",
                             restart.substring(restart.length() - 8))
@@ -298,7 +296,7 @@ final class CommitServerTest {
                     "the pin as the reason",
                     Duration.ofMinutes(1),
                     () ->
-                            myrctl(fleet, "describe commit " + held)
+                            fleet.myrctl("describe commit " + held)
                                     .out()
                                     .contains("linux-hosts: the fleet is pinned"));
         }
@@ -383,17 +381,6 @@ final class CommitServerTest {
 
     private static CommitSummaryDto latest(ApiClient api) {
         return CommitPageDto.read(api.get("/commits")).items().getFirst();
-    }
-
-    private CommandRun myrctl(QuickstartInGit fleet, String arguments) {
-        return CommandRun.in(
-                folder,
-                Map.of(
-                        "MYRCTL_SERVER",
-                        fleet.server().url().toString(),
-                        "MYRCTL_TOKEN",
-                        fleet.server().apiToken()),
-                arguments.split(" "));
     }
 
     private static List<String> subjects(ApiClient api, String query) {

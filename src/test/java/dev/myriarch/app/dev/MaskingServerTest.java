@@ -9,7 +9,7 @@ import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,20 +33,44 @@ final class MaskingServerTest {
         try (QuickstartInGit fleet = new QuickstartInGit(folder, MaskingServerTest.class)) {
             ApiClient api = fleet.api();
             fleet.edit(BLUEPRINT, "  fragments:\n", STEP + "  fragments:\n");
-            assertThat(myrctl(fleet, "plan served/fleet").lines())
+            String added =
+                    "changed steps in linux-hosts:\n+ logs: mask@1\n+   find: [cards, emails]\n";
+            String plan = fleet.myrctlOnTerminal("plan served/fleet").out();
+            assertThat(plan)
+                    .startsWith(added)
+                    .contains("+        - transform/mask\n")
+                    .doesNotContain("log_statements");
+            assertThat(myrctl(fleet, "plan served/fleet -o markdown"))
+                    .containsSubsequence(added, "<details>")
+                    .doesNotContain("log_statements");
+            assertThat(fleet.myrctlOnTerminal("plan served/fleet --full").out())
+                    .startsWith(added)
+                    .contains("log_statements");
+            for (String command : List.of("plan served/fleet", "plan served/fleet -o json")) {
+                assertThat(myrctl(fleet, command))
+                        .contains("log_statements")
+                        .doesNotContain(
+                                "changed steps", "masking gained", "foldedDiff", "\"steps\"");
+            }
+            assertThat(plan.lines())
                     .filteredOn(each -> each.contains("masking "))
                     .containsExactly("    masking gained: logs: mask now finds cards, emails");
-            fleet.commit("Mask cards and emails");
+            String commit = fleet.commit("Mask cards and emails");
             fleet.awaitApprovals(1);
             String rollout =
                     ApiClient.text(api.get("/rollouts?status=waiting_approval"), "items.0.id");
 
             fleet.edit(BLUEPRINT, "[cards, emails]", "[emails]");
             fleet.edit(FLEETS, FLEET, FLEET + SELF_TELEMETRY);
-            assertThat(myrctl(fleet, "plan served/fleet"))
-                    .contains(
-                            "! linux-hosts: masking lost: logs: mask no longer finds cards\n",
-                            "{processor: transform/mask, signal: logs, effect: leavesPath}");
+            String lost = "! linux-hosts: masking lost: logs: mask no longer finds cards\n";
+            assertThat(fleet.myrctlOnTerminal("plan served/fleet").out())
+                    .containsSubsequence("-   find: [cards, emails]\n+   find: [emails]\n", lost);
+            CommandRun scripted = fleet.myrctl("plan served/fleet");
+            assertThat(scripted.out())
+                    .contains("{processor: transform/mask, signal: logs, effect: leavesPath}")
+                    .doesNotContain(lost);
+            assertThat(scripted.err()).isEqualTo(lost);
+            assertThat(fleet.myrctl("plan served/fleet -o json").err()).isEqualTo(lost);
             fleet.edit(BLUEPRINT, "[emails]", "[cards, emails]");
             fleet.edit(FLEETS, SELF_TELEMETRY, "");
             assertThat(myrctl(fleet, "status")).doesNotContain("masking");
@@ -54,6 +78,29 @@ final class MaskingServerTest {
             assertThat(myrctl(fleet, "rollout rollback --dry-run " + rollout))
                     .contains(
                             "! logs: mask no longer finds cards, emails, so data may be exported unmasked");
+            for (String action :
+                    List.of(
+                            "rollout rollback " + rollout,
+                            "commit undo " + commit,
+                            "fleet revert linux-hosts")) {
+                String command = action + " --dry-run";
+                assertThat(fleet.myrctlOnTerminal(command).out())
+                        .as(command)
+                        .containsOnlyOnce("- logs: mask@1\n-   find: [cards, emails]\n")
+                        .doesNotContain("log_statements");
+                assertThat(myrctl(fleet, command))
+                        .as(command)
+                        .contains("log_statements")
+                        .doesNotContain("changed steps");
+                CommandRun json = fleet.myrctl(command + " -o json");
+                assertThat(json.out()).as(command).doesNotContain("foldedDiff");
+                assertThat(json.err()).as(command).containsOnlyOnce(LACKS);
+            }
+            assertThat(
+                            ApiClient.text(
+                                    api.get("/rollouts/" + rollout + "/changes"),
+                                    "items.0.steps.0.arguments.0.to"))
+                    .isEqualTo("[cards, emails]");
             myrctl(fleet, "rollout rollback --yes " + rollout);
             awaitStatus(fleet, "stopped_rollout");
             assertThat(myrctl(fleet, "status")).contains("! linux-hosts: " + LACKS);
@@ -86,16 +133,8 @@ final class MaskingServerTest {
                 });
     }
 
-    private String myrctl(QuickstartInGit fleet, String arguments) {
-        CommandRun run =
-                CommandRun.in(
-                        folder,
-                        Map.of(
-                                "MYRCTL_SERVER",
-                                fleet.server().url().toString(),
-                                "MYRCTL_TOKEN",
-                                fleet.server().apiToken()),
-                        arguments.split(" "));
+    private static String myrctl(QuickstartInGit fleet, String arguments) {
+        CommandRun run = fleet.myrctl(arguments);
         assertThat(run.exitCode()).as(run.transcript()).isZero();
         return run.out();
     }

@@ -1,6 +1,7 @@
 package dev.myriarch.app.dev;
 
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import dev.myriarch.testing.DevServer;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 
 /** A development server with simulated agents that polls the quickstart from a Git server. */
 final class QuickstartInGit implements AutoCloseable {
@@ -29,6 +31,7 @@ final class QuickstartInGit implements AutoCloseable {
               dataFlow: {enabled: false}
             """;
 
+    private final Path folder;
     private final QuickstartCopy files;
     private final GitRepository repository;
     private final GitHttpServer git;
@@ -40,6 +43,7 @@ final class QuickstartInGit implements AutoCloseable {
 
     /** With the quickstart in this directory of the repository {@code served/fleet}. */
     QuickstartInGit(Path folder, Class<?> test, String path) throws IOException {
+        this.folder = folder;
         Path root = folder.resolve("served/fleet");
         Files.createDirectories(root.resolve(path).getParent());
         files = QuickstartCopy.in(root.resolve(path));
@@ -88,6 +92,19 @@ final class QuickstartInGit implements AutoCloseable {
 
     ApiClient api() {
         return new ApiClient(server.url(), server.apiToken());
+    }
+
+    /** Runs myrctl against this server, as a script does. */
+    CommandRun myrctl(String arguments) {
+        return CommandRun.in(folder, environment(), arguments.split(" "));
+    }
+
+    CommandRun myrctlOnTerminal(String arguments) {
+        return CommandRun.typing(folder, environment(), "", arguments.split(" "));
+    }
+
+    private Map<String, String> environment() {
+        return Map.of("MYRCTL_SERVER", server.url().toString(), "MYRCTL_TOKEN", server.apiToken());
     }
 
     void edit(String file, String old, String replacement) {

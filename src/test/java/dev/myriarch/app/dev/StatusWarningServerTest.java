@@ -2,14 +2,12 @@ package dev.myriarch.app.dev;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.myrctl.CommandRun;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,31 +17,20 @@ final class StatusWarningServerTest {
 
     @TempDir Path folder;
 
-    private CommandRun myrctl(QuickstartInGit fleet, String arguments) {
-        return CommandRun.in(
-                folder,
-                Map.of(
-                        "MYRCTL_SERVER",
-                        fleet.server().url().toString(),
-                        "MYRCTL_TOKEN",
-                        fleet.server().apiToken()),
-                arguments.split(" "));
-    }
-
     @Test
     void everyStatusNamesAnUnreadableRepositoryUntilASyncSucceeds() throws Exception {
         try (QuickstartInGit fleet = new QuickstartInGit(folder, StatusWarningServerTest.class)) {
-            assertThat(myrctl(fleet, "status").err()).doesNotContain("warning");
+            assertThat(fleet.myrctl("status").err()).doesNotContain("warning");
 
             String token = Files.readString(folder.resolve("token"));
             Files.writeString(folder.resolve("token"), "expired-0123456789");
             sync(fleet, true);
 
-            assertThat(myrctl(fleet, "status").out())
+            assertThat(fleet.myrctl("status").out())
                     .startsWith("FLEET")
                     .doesNotContain("up to date\n");
             for (String command : List.of("status linux-hosts", "describe fleet linux-hosts")) {
-                assertThat(myrctl(fleet, command).out())
+                assertThat(fleet.myrctl(command).out())
                         .as(command)
                         .containsSubsequence("Warning:", UNREADABLE, "Git:");
             }
@@ -57,7 +44,7 @@ final class StatusWarningServerTest {
                             "gitops sync",
                             "wait gitops --for=0123456789 --timeout=1s",
                             "wait rollout linux-hosts --for=completed --revision=0123456789 --timeout=1s")) {
-                assertThat(myrctl(fleet, command).err())
+                assertThat(fleet.myrctl(command).err())
                         .as(command)
                         .containsOnlyOnce("warning: " + UNREADABLE);
             }
@@ -65,12 +52,12 @@ final class StatusWarningServerTest {
             Files.writeString(folder.resolve("token"), token);
             sync(fleet, false);
 
-            assertThat(myrctl(fleet, "get fleets").err()).isEmpty();
+            assertThat(fleet.myrctl("get fleets").err()).isEmpty();
         }
     }
 
     private void sync(QuickstartInGit fleet, boolean fails) {
-        assertThat(myrctl(fleet, "gitops sync").exitCode()).isZero();
+        assertThat(fleet.myrctl("gitops sync").exitCode()).isZero();
         Await.until(
                 "the sync to end",
                 Duration.ofMinutes(1),

@@ -2,7 +2,6 @@ package dev.myriarch.delivery.rollout.api;
 
 import dev.myriarch.delivery.rollout.graph.StepChange;
 import dev.myriarch.delivery.rollout.graph.StepDiff;
-import dev.myriarch.fleet.blueprint.Step;
 import dev.myriarch.platform.gen.StepArgumentChangeDto;
 import dev.myriarch.platform.gen.StepChangeDto;
 import java.util.List;
@@ -20,8 +19,8 @@ public final class StepBodies {
                 step.kind().text(),
                 step.pipeline(),
                 step.name(),
-                step.use().toString(),
-                step.previousUse().map(Step.Use::toString),
+                step.use(),
+                step.previousUse(),
                 step.arguments().stream()
                         .map(each -> new StepArgumentChangeDto(each.name(), each.from(), each.to()))
                         .toList());

@@ -1,6 +1,5 @@
 package dev.myriarch.delivery.rollout.graph;
 
-import dev.myriarch.fleet.blueprint.Step;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.Optional;
 /**
  * A step that a change adds, removes or edits.
  *
+ * @param use the entry and its version, such as {@code mask@2}
  * @param previousUse present if the step had another entry or version
  * @param arguments those that the blueprint sets; of an edited step only those that differ
  */
@@ -15,8 +15,8 @@ public record StepChange(
         Kind kind,
         String pipeline,
         String name,
-        Step.Use use,
-        Optional<Step.Use> previousUse,
+        String use,
+        Optional<String> previousUse,
         List<Argument> arguments) {
     public StepChange {
         arguments = List.copyOf(arguments);

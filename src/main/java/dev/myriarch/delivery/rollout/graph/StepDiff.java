@@ -69,8 +69,10 @@ public record StepDiff(List<StepChange> changes, String foldedDiff) {
                                     : next.isEmpty() ? Kind.REMOVED : Kind.CHANGED,
                             step.pipeline(),
                             step.name(),
-                            step.use(),
-                            old.map(Entry::use).filter(use -> !use.equals(step.use())),
+                            step.use().toString(),
+                            old.map(Entry::use)
+                                    .filter(use -> !use.equals(step.use()))
+                                    .map(Object::toString),
                             names.stream()
                                     .map(name ->
                                             new StepChange.Argument(
