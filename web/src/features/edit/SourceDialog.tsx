@@ -102,10 +102,10 @@ function TextSource({ fromFile, sources, onClose }: Form & { fromFile: boolean }
           `That is ${sizeText(size)}, and the limit is ${limit}. Load a part, such as the output of tail.`,
         );
       }
-      const text = file ? await textOf(file) : pasted;
+      const content = file ? await contentOf(file) : { text: pasted };
       await load.mutateAsync({
         kind: 'text',
-        text,
+        ...content,
         name: file?.name,
         receiver: receiver === DETECT ? undefined : receiver,
         format: FORMATS[format],
@@ -167,13 +167,17 @@ function focusWhenOpened(element: HTMLElement | null): void {
   element?.setAttribute('autofocus', '');
 }
 
+/** By the byte order mark. */
+const UTF_16: Record<string, string> = { '255,254': 'utf-16le', '254,255': 'utf-16be' };
+
 /** `File.text` would replace invalid bytes, and the preview would show records that no host has. */
-async function textOf(file: File): Promise<string> {
-  const bytes = await file.arrayBuffer();
+async function contentOf(file: File): Promise<{ text: string; encoding?: string }> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const encoding = UTF_16[bytes.slice(0, 2).join()];
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return { text: new TextDecoder(encoding, { fatal: true }).decode(bytes), encoding };
   } catch {
-    throw new Error(`${file.name} is not UTF-8 text. Decompress or convert it first.`);
+    throw new Error(`${file.name} is not UTF-8 or UTF-16 text. Decompress or convert it first.`);
   }
 }
 

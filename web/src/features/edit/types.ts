@@ -111,6 +111,7 @@ export type RecordsRequest =
   | ({
       kind: 'text';
       text: string;
+      encoding?: string;
       name?: string;
       receiver?: string;
       format?: 'lines' | 'otlp';

@@ -11,6 +11,7 @@ import dev.myriarch.myrctl.edit.preview.PipelineEffects;
 import dev.myriarch.myrctl.edit.preview.PodNames;
 import dev.myriarch.myrctl.edit.preview.PreviewSample;
 import dev.myriarch.myrctl.edit.preview.RecordRows;
+import dev.myriarch.myrctl.edit.preview.TextSamples;
 import dev.myriarch.myrctl.pipeline.FleetTraffic;
 import dev.myriarch.myrctl.pipeline.ReplayRecord;
 import java.time.Duration;
@@ -73,21 +74,23 @@ record EditRoutes(EditSession session, TapRecorder taps, FleetTraffic.Source tra
         };
     }
 
+    private static PreviewSample text(TextSamples texts, PageRequest request) {
+        return texts.withEncoding(
+                texts.parse(
+                        request.optional("name").orElse("the pasted text"),
+                        request.optional("text").orElse(""),
+                        request.choice("format", "lines", "otlp").map("otlp"::equals),
+                        request.optional("receiver"),
+                        new PodNames(
+                                request.optional("namespace"),
+                                request.optional("pod"),
+                                request.optional("container"))),
+                request.choice("encoding", "utf-16le", "utf-16be").orElse("utf-8"));
+    }
+
     private void load(PageRequest request) {
         switch (request.text("kind")) {
-            case "text" ->
-                    session.load(target ->
-                            target.texts()
-                                    .parse(
-                                            request.optional("name").orElse("the pasted text"),
-                                            request.optional("text").orElse(""),
-                                            request.choice("format", "lines", "otlp")
-                                                    .map("otlp"::equals),
-                                            request.optional("receiver"),
-                                            new PodNames(
-                                                    request.optional("namespace"),
-                                                    request.optional("pod"),
-                                                    request.optional("container"))));
+            case "text" -> session.load(target -> text(target.texts(), request));
             case "saved" ->
                     session.load(target ->
                             PreviewSample.saved(

@@ -28,6 +28,7 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -81,12 +82,35 @@ public record TextSamples(Value config, String pipeline) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes(PreviewSample.MAX_BYTES + 1);
             requireSize(name, content.length);
-            return parse(name, TextDecoder.decode(content), Optional.empty(), Optional.empty());
+            return withEncoding(
+                    parse(name, TextDecoder.decode(content), Optional.empty(), Optional.empty()),
+                    TextDecoder.charset(content).name().toLowerCase(Locale.ROOT));
         } catch (TextException e) {
             throw new PipelineException("%s, %s".formatted(file, e.located()));
         } catch (IOException e) {
             throw new PipelineException("%s cannot be read: %s".formatted(file, FileErrors.of(e)));
         }
+    }
+
+    /**
+     * The preview runs the decoded text, so it would show as masked what a host exports in UTF-16.
+     *
+     * @param encoding of the sample's file, as a receiver names it
+     */
+    public PreviewSample withEncoding(PreviewSample sample, String encoding) {
+        if (encoding.equals("utf-8")
+                || !(sample.test().inputs().getFirst() instanceof Input.Lines lines)
+                || lines.isSyslog()
+                || readsContainers(lines.receiver())
+                || (settings(lines.receiver()).at("encoding") instanceof Value.Text(String set)
+                        && set.equalsIgnoreCase(encoding))) {
+            return sample;
+        }
+        List<String> notes = new ArrayList<>(sample.notes());
+        notes.addFirst(
+                "the file is in %s, which %s is not set to read; if the hosts' files are too, their lines pass every mask, unlike here, until you set its encoding to %1$s"
+                        .formatted(encoding, lines.receiver()));
+        return new PreviewSample(sample.label(), sample.test(), notes, sample.traffic());
     }
 
     public PreviewSample parse(

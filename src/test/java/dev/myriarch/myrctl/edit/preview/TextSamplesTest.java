@@ -9,11 +9,16 @@ import dev.myriarch.lib.otlp.OtlpRecords;
 import dev.myriarch.myrctl.pipeline.PipelineCase.Input;
 import dev.myriarch.myrctl.pipeline.PipelineException;
 import dev.myriarch.testing.Seeds;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class TextSamplesTest {
     private static final Value CONFIG =
@@ -45,6 +50,33 @@ final class TextSamplesTest {
         assertThat(PreviewSample.records(parse("logs", OTLP + OTLP).test())).isEqualTo(2);
         assertThat(logs.parse("a.log", OTLP, Optional.of(false), Optional.empty()).label())
                 .contains("file_log/app");
+    }
+
+    @Test
+    void fileInUtf16GetsANoteUnlessItsReceiverReadsThat(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("a.log"), "\uFEFFtoken=a\r\n", StandardCharsets.UTF_16LE);
+        String config =
+                """
+                {"receivers": {"file_log": {"encoding": "%s"}},
+                 "service": {"pipelines": {"logs": {"receivers": ["file_log"], "exporters": ["debug"]}}}}
+                """;
+
+        assertThat(logs.read(file).notes())
+                .singleElement()
+                .asString()
+                .contains("pass every mask", "encoding to utf-16le");
+        assertThat(
+                        new TextSamples(Json.read(config.formatted("utf-16be")), "logs")
+                                .read(file)
+                                .notes())
+                .hasSize(1);
+        assertThat(
+                        new TextSamples(Json.read(config.formatted("utf-16le")), "logs")
+                                .read(file)
+                                .notes())
+                .isEmpty();
     }
 
     @Test
