@@ -113,7 +113,7 @@ final class EditReviewScenarioTest {
             }
 
             assertThat(exported(editor, ""))
-                    .contains("renewing lease ****")
+                    .contains("renewing **** for 1h")
                     .doesNotContain(
                             lines.stream()
                                     .map(each ->
