@@ -83,13 +83,24 @@ final class ViewInvariant implements Invariant {
 
     /**
      * A pipeline's {@code myrctl wait} succeeds only for a change that some host of the fleet has
-     * received.
+     * received. The server sees only whole syncs, so not a value that the same sync overwrites.
      */
     void checkWait(FleetId fleet, GitBranch.Entry commit) {
         Settings after = commit.tree().settings(fleet);
         List<String> keys =
                 after.keysThatDifferFrom(world.git.parent(commit).tree().settings(fleet));
+        boolean isOverwritten =
+                world.git.applied().stream()
+                        .filter(sync -> sync.index() >= commit.index())
+                        .findFirst()
+                        .filter(sync ->
+                                sync.tree()
+                                        .settings(fleet)
+                                        .keysThatDifferFrom(after)
+                                        .containsAll(keys))
+                        .isPresent();
         if (keys.isEmpty()
+                || isOverwritten
                 || received(fleet)
                         .anyMatch(each ->
                                 keys.stream()

@@ -328,7 +328,7 @@ final class GitQuestions {
     /**
      * Whether the latest waiting entry is blocked, so that no fix arrives until an operator acts.
      */
-    private static boolean isBlocked(List<HistoryEntry> waiting) {
+    static boolean isBlocked(List<HistoryEntry> waiting) {
         return waiting.getLast().status().reason().outlook() == HistoryReason.Outlook.BLOCKED;
     }
 

@@ -51,6 +51,22 @@ final class PromotionQuestions {
                                         at.onCommit(Kind.PROMOTE, revert).onlyIf("it is urgent"))));
     }
 
+    /** While a later commit is held, no fix that follows it reaches a stopped rollout. */
+    static Optional<NextAnswer> ofHeldFix(Situation at) {
+        List<HistoryEntry> waiting = at.commits().withReason(Code.PROMOTION);
+        if (waiting.isEmpty() || !GitQuestions.isBlocked(waiting)) {
+            return Optional.empty();
+        }
+        return skipWait(
+                new Situation(
+                        at.view(),
+                        at.scope(),
+                        at.fleet(),
+                        at.commits(),
+                        waiting.getLast().status().reason()),
+                "a later commit fixes it, and you know that the held commits are fine for this fleet");
+    }
+
     private static NextStep ofSoak(Situation at) {
         return ofDelayedRevert(at)
                 .orElseGet(() ->

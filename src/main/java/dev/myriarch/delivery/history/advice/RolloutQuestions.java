@@ -210,6 +210,7 @@ final class RolloutQuestions {
                                             ? "the remaining hosts can keep the undone change"
                                             : "the remaining hosts can stay as they are"));
         }
+        PromotionQuestions.ofHeldFix(at).ifPresent(answers::add);
         return ask(answers);
     }
 
