@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Invariant 2: a fault that staging has shown reaches production only if an operator promotes it or
- * a commit removes {@code after}.
+ * a commit removes {@code after}. If an earlier fault leaves staging without a baseline, the server
+ * finds no failure, and a cure in staging alone hides the next fault like an earlier override.
  */
 final class FaultInvariant implements Invariant {
     /** The analysis needs three reports for a finding. */
@@ -22,6 +23,8 @@ final class FaultInvariant implements Invariant {
     private final Set<FleetValue> shown = new HashSet<>();
     private final Set<FleetValue> allowed = new HashSet<>();
     private final Map<FleetValue, Integer> harmfulSince = new HashMap<>();
+    private final Set<FleetValue> followUps = new HashSet<>();
+    private final Map<FleetId, Integer> lastHarmfulTick = new HashMap<>();
 
     FaultInvariant(World world) {
         this.world = world;
@@ -66,6 +69,12 @@ final class FaultInvariant implements Invariant {
                 allow(host.fleet, world.declared(host.fleet));
             }
         }
+        harmful.stream()
+                .filter(each -> !harmfulSince.containsKey(each) && !shown.contains(each))
+                .filter(each -> lastHarmfulTick.getOrDefault(each.fleet(), -1) == world.ticks())
+                .forEach(followUps::add);
+        harmful.forEach(each -> lastHarmfulTick.put(each.fleet(), world.ticks()));
+        followUps.removeIf(each -> harmful.contains(each) && hasFailure(each.fleet().staging()));
         harmfulSince.keySet().retainAll(harmful);
         for (FleetValue fault : harmful) {
             int ticks = world.ticks() - harmfulSince.computeIfAbsent(fault, _ -> world.ticks());
@@ -98,6 +107,11 @@ final class FaultInvariant implements Invariant {
                 .anyMatch(finding -> text(finding, "code").equals(code));
     }
 
+    private boolean hasFailure(FleetId staging) {
+        return Set.of("regression", "rollout_paused")
+                .contains(text(Views.read(world.leader()).revisionStatus(staging), "reason.code"));
+    }
+
     private static boolean isObvious(String value) {
         return Stream.of(Fault.DROPS, Fault.CRASHES, Fault.REJECTED)
                 .anyMatch(fault -> fault.isIn(value));
@@ -114,7 +128,8 @@ final class FaultInvariant implements Invariant {
                 .forEach(value -> allowed.add(new FleetValue(delivery.host().fleet, value)));
         for (String value : delivery.offered().faulty()) {
             var fault = new FleetValue(delivery.host().fleet, value);
-            if (allowed.add(fault) && (shown.contains(fault) || isCertain(fault))) {
+            boolean isHidden = followUps.contains(fault) && wasCuredInStaging(fault);
+            if (allowed.add(fault) && !isHidden && (shown.contains(fault) || isCertain(fault))) {
                 throw new Violation(
                         2,
                         "fault reaches production",
@@ -132,8 +147,12 @@ final class FaultInvariant implements Invariant {
         return isObvious(fault.value())
                 && !Fault.isLate(fault.value())
                 && world.git.isShared(fault.fleet(), fault.value())
-                && world.git.applied().stream()
-                        .noneMatch(each ->
-                                each.tree().settings(fault.fleet().staging()).cures(fault.value()));
+                && !wasCuredInStaging(fault);
+    }
+
+    private boolean wasCuredInStaging(FleetValue fault) {
+        return world.git.applied().stream()
+                .anyMatch(
+                        each -> each.tree().settings(fault.fleet().staging()).cures(fault.value()));
     }
 }

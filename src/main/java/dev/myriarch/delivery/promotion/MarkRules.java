@@ -95,10 +95,7 @@ public final class MarkRules {
                         soak.notes().clearedAt().orElse(-1L) >= number
                                 ? soak
                                 : soak.clearedAt(
-                                        number,
-                                        index <= failed
-                                                && cleared > failed
-                                                && end.how() == Mark.How.PASSED));
+                                        number, cleared > failed && end.how() == Mark.How.PASSED));
     }
 
     /** A late fault of one change is found on the rollout of the next. */

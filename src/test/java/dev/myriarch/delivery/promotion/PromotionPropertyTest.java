@@ -191,6 +191,16 @@ final class PromotionPropertyTest {
                 run.clear(Mark.How.PASSED);
             }
             int reached = run.minutes(SOAK + 1);
+            // A commit of the time of a failure can stay held for a fix that only staging has. No
+            // later value ends that hold for what the commit removed; check() tests its remedy.
+            boolean awaitsCopiedFix =
+                    Stages.waiting(run.promotion).stream()
+                            .flatMap(stage -> stage.waits().stream())
+                            .anyMatch(each -> each.detail().contains("only that fleet has"));
+            if (awaitsCopiedFix) {
+                check(reached);
+                return;
+            }
 
             assertThat(reached)
                     .as("%s, %s", run.promotion.stages().getLast(), log)
