@@ -114,12 +114,13 @@ async function rollOut() {
   await page.getByText('Rollout of linux-hosts: awaiting approval').waitFor();
   await page.getByText('Rollout of windows-hosts: awaiting approval').waitFor();
   await picture('overview');
-  const strokes = await page
-    .locator('circle[data-tone]')
-    .evaluateAll((slices) => slices.map((slice) => getComputedStyle(slice).stroke));
+  const colours = await page
+    .getByRole('img', { name: / of all agents/ })
+    .locator('[data-tone]')
+    .evaluateAll((parts) => parts.map((part) => getComputedStyle(part).backgroundColor));
   assert.ok(
-    strokes.length > 2 && !strokes.includes('none'),
-    'every state has a colour in the ring',
+    colours.length > 2 && !colours.includes('rgba(0, 0, 0, 0)'),
+    'every state has a colour in the bars',
   );
   await page
     .getByRole('region', { name: 'Rollouts' })

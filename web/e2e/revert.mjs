@@ -13,7 +13,7 @@ const dialog = page.getByRole('dialog');
 const region = (name) => page.getByRole('region', { name, exact: true });
 const bad = region('Change history')
   .getByRole('listitem')
-  .filter({ has: page.getByRole('link', { name: process.env.BAD ?? '' }) })
+  .filter({ has: page.getByRole('link', { name: 'Take the gateway from the environment' }) })
   .first();
 
 await page.goto(settings.baseUrl);
@@ -47,7 +47,7 @@ await dialog.getByLabel(/^Reason/).fill('the gateway rejects the data');
 await examineVariants(page, 'undo-dialog');
 await button('Undo').click();
 
-await page.getByRole('heading', { level: 1, name: 'linux-hosts: Expedited revert' }).waitFor();
+await page.getByRole('heading', { level: 1, name: 'linux-hosts: Expedited undo' }).waitFor();
 await region('State')
   .getByText(/^Completed/)
   .waitFor();
@@ -57,7 +57,7 @@ await examineVariants(page, 'undo-rollout');
 await page.goto(`${settings.baseUrl}/fleets/linux-hosts`);
 await bad.getByText('Undone', { exact: true }).waitFor();
 await region('Revision')
-  .getByText(/^Running: .* Initial fleet/)
+  .getByText(/^Running: Initial fleet/)
   .waitFor();
 await examine(page, 'undo-fleet');
 await button('More').click();
@@ -68,7 +68,7 @@ await dialog.getByLabel(/^Bring back/).check();
 await examine(page, 'undo-unpin');
 await button('Unpin').click();
 await dialog.waitFor({ state: 'detached' });
-await page.getByText(/and pinned by/).waitFor({ state: 'detached' });
+await page.getByText(/^Pinned.* by /).waitFor({ state: 'detached' });
 
 await page.goto(`${settings.baseUrl}/fleets/windows-hosts`);
 await page.getByRole('region', { name: 'Rollout policy', exact: true }).waitFor();

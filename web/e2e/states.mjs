@@ -31,7 +31,7 @@ async function look({ name, path, text }) {
   await examine(page, `state-${name}-phone`);
   // The cause, the question and its first answer must fit. Further answers may need scrolling.
   const answers = state.getByRole('list', { name: 'Next step' }).getByRole('listitem');
-  const box = await ((await answers.count()) > 1 ? answers.first() : state).boundingBox();
+  const box = await ((await answers.count()) > 0 ? answers.first() : state).boundingBox();
   assert.ok(box && box.y + box.height <= PHONE.height, 'the state does not fit on one screen');
 }
 

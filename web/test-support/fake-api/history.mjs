@@ -26,6 +26,26 @@ export const QUESTION = {
   ],
 };
 
+/** @type {import('../../src/shared/api/types').NextStep} */
+export const STOPPED = {
+  ...QUESTION,
+  answers: QUESTION.answers.map((answer) =>
+    answer.kind === 'undo'
+      ? { ...answer, recommended: true, consequence: 'the hosts return' }
+      : answer,
+  ),
+  problem: {
+    key: 'stopped',
+    severity: 'failed',
+    title: `"${BAD.subject}" failed in fleet ${STAGING}`,
+    error: 'the backend answered 413',
+    fleet: STAGING,
+    hosts: ['k8s-node-fra-007'],
+    hostCount: 1,
+    commits: [BAD],
+  },
+};
+
 /** @type {HistoryReason} */
 const REGRESSION = {
   code: 'regression',

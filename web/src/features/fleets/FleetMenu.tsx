@@ -18,7 +18,7 @@ export function FleetMenu({ detail }: { detail: FleetDetail }) {
         {button({ kind: 'revert', fleet, revision: detail.status.pin?.revision })}
         {detail.status.pin && button({ kind: 'unpin', fleet })}
         {waiting.length > 0 && button({ kind: 'skip_soak', fleet, waiting })}
-        {button({ kind: 'accept_failures', fleet })}
+        {!detail.status.revisionStatus?.well && button({ kind: 'accept_failures', fleet })}
       </MoreMenu>
       {dialog}
     </>

@@ -9,14 +9,19 @@ import styles from './FleetsPage.module.css';
 export function FleetRevision({ status }: { status: RevisionStatus | undefined }) {
   if (!status) return null;
   const { running, reason } = status;
+  const warning = status.warnings?.[0];
   return (
     <div className={styles.revision}>
       {running && (
         <div>
-          Runs <code>{running.label}</code> {running.subject}
+          Runs {running.subject && `“${running.subject}” `}
+          <code className={styles.muted}>{running.label}</code>
         </div>
       )}
       <Status status={revisionWord(status)} variant="quiet" />
+      {!status.well && warning && (
+        <Status status={{ tone: 'attention', word: sentence(warning.title) }} variant="quiet" />
+      )}
       {reason && <div className={styles.muted}>{sentence(reason.text)}</div>}
       <MissingMasking changes={status.missingMasking} />
     </div>

@@ -8,7 +8,7 @@ import { ReasonDetails } from '../../shared/history/ReasonDetails';
 import { StatusWarnings } from '../../shared/history/StatusWarnings';
 import { findingOf, revisionWord } from '../../shared/lib/history';
 import { sentence } from '../../shared/lib/sentence';
-import { NextStepView } from '../../shared/recovery/NextStepView';
+import { NextStepView, ProblemCause } from '../../shared/recovery/NextStepView';
 import { PinNote } from '../../shared/recovery/PinNote';
 import { Countdown } from '../../shared/ui/Countdown';
 import { MissingMasking } from '../../shared/ui/MaskingChanges';
@@ -25,18 +25,33 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
   const suspectsAnother = reason?.next?.answers.some(
     ({ kind, commit }) => kind === 'undo' && commit?.sha !== latest?.commits[0]?.sha,
   );
-  const cause = pin || suspectsAnother ? undefined : latest?.title;
-  const finding = findingOf(reason);
+  const problem = reason?.next?.problem;
+  const cause = pin || problem || suspectsAnother ? undefined : latest?.title;
+  const finding = problem ? undefined : findingOf(reason);
   const named = cause ?? running;
+  const step = <NextStepView next={reason?.next} title={problem?.title} />;
+  const tone = problem?.severity ?? revisionWord(status).tone;
   return (
-    <section className={styles.banner} data-tone={revisionWord(status).tone} aria-label="Revision">
+    <section className={styles.banner} data-tone={tone} aria-label="Revision">
       <div className={styles.outcome}>
         <StatusWarnings status={status} />
-        <p>
-          <strong>{sentence(text)}</strong>
-          {finding && `: ${finding}`}
-        </p>
+        {problem ? (
+          <>
+            <h2>{sentence(problem.title)}</h2>
+            <ProblemCause problem={problem} />
+          </>
+        ) : (
+          <p>
+            <strong>{sentence(text)}</strong>
+            {finding && `: ${finding}`}
+          </p>
+        )}
         <MissingMasking changes={status.missingMasking} />
+        {pin && <PinNote pin={pin} />}
+        {problem && step}
+        {problem && problem.fleet !== detail.fleet.name && (
+          <p className={history.muted}>{sentence(text)}</p>
+        )}
         <div className={history.actions}>
           {named?.subject && (
             <p>
@@ -46,8 +61,7 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
           {reason?.rolloutId && <Link to={`/rollouts/${reason.rolloutId}`}>Open the rollout</Link>}
           {reason?.until && <Countdown until={reason.until} />}
         </div>
-        {pin && <PinNote pin={pin} />}
-        <NextStepView next={reason?.next} />
+        {!problem && step}
         {reason && (
           <ReasonDetails
             reason={{ ...reason, details: reason.details.filter((each) => each !== finding) }}

@@ -39,7 +39,7 @@ it('opens the reason of a cell at its own address, and keeps it when an inner di
   renderPage(<StatusPage />, '/status');
   fireEvent.click(await screen.findByRole('button', { name: /^Stopped 9f8e7d6/ }));
   fireEvent.click(await usableButton('Undo…'));
-  const undo = screen.getByRole('dialog', { name: /^Undo 9f8e7d6/ });
+  const undo = await screen.findByRole('dialog', { name: `Undo “${BAD.subject}”` });
   await within(undo).findByText('Loses 2 commits');
   fireEvent(undo, new Event('close'));
   expect(currentAddress()).toBe(`/status?fleet=${PRODUCTION}&revision=${BAD.sha}`);
@@ -107,6 +107,6 @@ it("names a pinned fleet's revision only by the fleet's own commit", async () =>
     body: { ...detail, status: { ...detail.status, pin } },
   });
   renderPage(<FleetPage />, `/fleets/${PRODUCTION}`, '/fleets/:name');
-  await screen.findByText(/pinned by ada .*bad mask/);
+  await screen.findByText(/^Pinned by ada .*bad mask.*A pinned fleet gets no new commits/);
   expect(document.body.textContent).not.toContain('eeeeeee');
 });

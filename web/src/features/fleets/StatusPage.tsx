@@ -111,7 +111,7 @@ export default function StatusPage() {
         }
       </QueryState>
       <Dialog
-        title={open ? `${open.title.label} in ${openRow?.fleet}` : 'Change'}
+        title={open ? `${open.title.subject || open.title.label} in ${openRow?.fleet}` : 'Change'}
         open={open !== undefined}
         wide
         onClose={() => change({ fleet: '', revision: '' })}

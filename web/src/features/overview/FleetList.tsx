@@ -22,7 +22,10 @@ export function FleetList({ fleets }: { fleets: readonly Fleet[] }) {
     );
   }
   const ordered = [...fleets].sort(
-    (a, b) => unsettled(b) - unsettled(a) || a.fleet.localeCompare(b.fleet),
+    (a, b) =>
+      unsettled(b) - unsettled(a) ||
+      Number(!a.total) - Number(!b.total) ||
+      a.fleet.localeCompare(b.fleet),
   );
   return (
     <ul className={styles.fleets}>
@@ -38,14 +41,18 @@ export function FleetList({ fleets }: { fleets: readonly Fleet[] }) {
             )}
             <span>{plural(fleet.total, 'agent')}</span>
           </div>
-          <div className={styles.bar}>
-            <span aria-hidden="true">Health</span>
-            <HealthBar counts={fleet} queued={fleet.queued} />
-          </div>
-          <div className={styles.bar}>
-            <span aria-hidden="true">Sync</span>
-            <SyncBar counts={fleet} revision={fleet.revision} />
-          </div>
+          {fleet.total > 0 && (
+            <>
+              <div className={styles.bar}>
+                <span aria-hidden="true">Health</span>
+                <HealthBar counts={fleet} queued={fleet.queued} />
+              </div>
+              <div className={styles.bar}>
+                <span aria-hidden="true">Sync</span>
+                <SyncBar counts={fleet} revision={fleet.revision} />
+              </div>
+            </>
+          )}
         </li>
       ))}
     </ul>

@@ -1,15 +1,16 @@
 import { Link } from 'react-router';
 import type { Stats } from '../../shared/api/types';
 import { useNow } from '../../shared/lib/clock';
-import { countText } from '../../shared/lib/numbers';
+import { countText, listText } from '../../shared/lib/numbers';
 import { mayFollowRestore } from '../../shared/lib/restore';
-import { NextStepView } from '../../shared/recovery/NextStepView';
+import { NextStepView, ProblemCause } from '../../shared/recovery/NextStepView';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Icon } from '../../shared/ui/Icon';
+import { MissingMasking } from '../../shared/ui/MaskingChanges';
 import { Panel } from '../../shared/ui/Panel';
 import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { toneIcon } from '../../shared/ui/Status';
-import { type Item, itemsOf } from './attention';
+import { type Item, itemsOf, worstFirst } from './attention';
 import styles from './NeedsYou.module.css';
 import { releaseItems } from './releaseItems';
 import { certificateItems, channelItems } from './serverItems';
@@ -17,13 +18,13 @@ import { tokenItems } from './tokenItems';
 
 export function NeedsYou({ stats }: { stats: Stats }) {
   const now = useNow();
-  const items = [
+  const items = worstFirst([
     ...certificateItems(stats.server.certificateExpiresAt, now),
     ...itemsOf(stats, mayFollowRestore(stats.server.readOnly)),
     ...channelItems(stats.failingChannels ?? []),
     ...releaseItems(stats.latestRelease),
     ...tokenItems(stats.expiringTokens, now),
-  ];
+  ]);
   return (
     <Panel title="Needs attention" note={items.length > 0 ? items.length : undefined} flush>
       {items.length === 0 ? (
@@ -40,7 +41,10 @@ export function NeedsYou({ stats }: { stats: Stats }) {
                 {item.details && <p className={styles.details}>{item.details}</p>}
                 {item.next && (
                   <div className={styles.next}>
-                    <NextStepView next={item.next} />
+                    {item.next.problem && <ProblemCause problem={item.next.problem} />}
+                    <MissingMasking changes={item.missingMasking} />
+                    <NextStepView next={item.next} title={item.text} />
+                    {item.waiting?.[0] && <p>Waiting for this: {listText(item.waiting)}</p>}
                   </div>
                 )}
                 {item.agents && <NamedAgents agents={item.agents} count={item.count ?? 0} />}

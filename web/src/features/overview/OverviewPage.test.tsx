@@ -27,13 +27,14 @@ describe('the overview', () => {
     ]);
   });
 
-  it('asks for rollouts that wait for a person before all else', async () => {
+  it('lists a failed rollout before one that awaits approval', async () => {
     await startApi();
     renderPage(<OverviewPage />, '/');
     await screen.findByText('Rollout of edge: awaiting approval');
     const panel = within(screen.getByRole('region', { name: 'Needs attention' }));
     const links = panel.getAllByRole('link').map((link) => link.textContent);
-    expect(links.slice(0, 2)).toEqual(['Review', 'Open']);
+    expect(links).toContain('Open');
+    expect(links.indexOf('Review')).toBeGreaterThan(links.indexOf('Open'));
     expect(screen.getByRole('region', { name: 'Rollouts' })).toBeDefined();
   });
 

@@ -79,7 +79,7 @@ function Dashboard({ stats }: { stats: Stats }) {
       </div>
       <div className={styles.column}>
         <NeedsYou stats={stats} />
-        <RolloutsPanel rollouts={stats.activeRollouts} />
+        <RolloutsPanel active={stats.activeRollouts} />
         <Throughput />
         <Panel title="Fleets" actions={<Link to="/status">Status by commit</Link>}>
           <FleetList fleets={fleets} />

@@ -1,8 +1,7 @@
 import { Link } from 'react-router';
 import { countText, percentText } from '../../shared/lib/numbers';
-import { Donut } from '../../shared/ui/Donut';
 import { Panel } from '../../shared/ui/Panel';
-import type { Segment } from '../../shared/ui/SplitBar';
+import { type Segment, SplitBar } from '../../shared/ui/SplitBar';
 import { Status } from '../../shared/ui/Status';
 import styles from './StatusPanel.module.css';
 
@@ -12,12 +11,8 @@ export function StatusPanel({ title, segments }: { title: string; segments: Segm
   return (
     <Panel title={title}>
       <div className={styles.health}>
-        <Donut
-          slices={segments}
-          label={`${title} of all agents`}
-          unit={total === 1 ? 'agent' : 'agents'}
-        />
-        <ul className={styles.legend}>
+        <SplitBar segments={segments} label={`${title} of all agents`} legend={false} />
+        <ul>
           {segments.map((segment) => (
             <li key={segment.word}>
               <Link to={segment.to ?? '/agents'} className={styles.row}>

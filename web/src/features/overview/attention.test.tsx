@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { startApi } from '../../../test-support/api';
-import { PRODUCTION, QUESTION, STAGING } from '../../../test-support/fake-api/history.mjs';
+import { PRODUCTION, QUESTION, STAGING, STOPPED } from '../../../test-support/fake-api/history.mjs';
 import { get } from '../../shared/api/client';
 import type { Stats } from '../../shared/api/types';
-import { itemsOf } from './attention';
+import { itemsOf, worstFirst } from './attention';
 
 const DOWN = 'Destination backend:4318 is down for edge and gateways';
 
@@ -43,4 +43,25 @@ it('lists a failed fleet and the fleet that it holds, with their question once',
   const items = itemsOf(await get('/stats/overview')).filter(({ id }) => id.startsWith('fleet '));
   expect(items.map(({ id }) => id).sort()).toEqual([`fleet ${STAGING}`, `fleet ${PRODUCTION}`]);
   expect(items.map(({ next }) => next)).toEqual([QUESTION, undefined]);
+});
+
+it('makes one item of a problem, its rollout, its agents and the fleet that waits', async () => {
+  await startApi();
+  const stats = await get('/stats/overview');
+  const paused = stats.activeRollouts.filter(({ status }) => status === 'paused').slice(0, 1);
+  const approvals = stats.activeRollouts.filter(({ status }) => status === 'waiting_approval');
+  const next = { ...STOPPED, problem: { ...STOPPED.problem, rolloutId: paused[0]?.id } };
+  const status = { reason: { next } };
+  const items = itemsOf({
+    ...stats,
+    facets: { ...stats.facets, states: [] },
+    gitopsStatus: { ...stats.gitopsStatus, issues: [], message: '' },
+    activeRollouts: [...approvals, ...paused],
+    troubles: stats.troubles.map((each) => ({ ...each, problemKey: 'stopped' })),
+    revisionStatuses: { [PRODUCTION]: status, [STAGING]: status },
+  } as unknown as Stats);
+  expect(worstFirst(items.toReversed())).toMatchObject([
+    { text: STOPPED.problem?.title, to: `/rollouts/${paused[0]?.id}`, waiting: [PRODUCTION] },
+    { text: 'Rollout of edge: awaiting approval' },
+  ]);
 });

@@ -1,6 +1,7 @@
 import type {
   DestinationOutage,
   GitopsStatus,
+  MaskingChange,
   NextStep,
   RolloutSummary,
   Stats,
@@ -30,6 +31,9 @@ export type Item = {
   link: string;
   details?: string | undefined;
   next?: NextStep | undefined;
+  /** The fleets that only wait for this problem to end. */
+  waiting?: string[];
+  missingMasking?: MaskingChange[] | undefined;
   runbook?: Runbook;
   /** Some of the agents that it is about, and how many there are. */
   agents?: Trouble['agents'];
@@ -75,12 +79,42 @@ export function rolloutItems(rollouts: readonly RolloutSummary[]): Item[] {
   });
 }
 
+/** One item for each problem, with the next step of the fleet that has it. */
+function problemItems(statuses: Stats['revisionStatuses'] = {}): Item[] {
+  const items = new Map<string, Item>();
+  for (const [fleet, { reason, missingMasking }] of Object.entries(statuses)) {
+    const problem = reason?.next?.problem;
+    if (!problem) continue;
+    const known = items.get(problem.key);
+    const isOwn = fleet === problem.fleet;
+    items.set(problem.key, {
+      id: problem.key,
+      tone: problem.severity,
+      text: sentence(problem.title),
+      to: `/fleets/${encodeURIComponent(problem.fleet)}`,
+      link: 'Open fleet',
+      ...(problem.rolloutId && { to: `/rollouts/${problem.rolloutId}`, link: 'Open rollout' }),
+      next: isOwn ? reason?.next : (known?.next ?? reason?.next),
+      waiting: [...(known?.waiting ?? []), ...(isOwn ? [] : [fleet])],
+      missingMasking: isOwn ? missingMasking : known?.missingMasking,
+    });
+  }
+  return [...items.values()];
+}
+
 /** The rollouts, the Git sync and the fleets that need an operator, with each next step once. */
 function changeItems(
   stats: Pick<Stats, 'activeRollouts' | 'regressions' | 'gitopsStatus' | 'revisionStatuses'>,
 ): Item[] {
   const rollouts = [...(stats.regressions ?? []), ...stats.activeRollouts];
-  const items = [...rolloutItems(rollouts), ...gitopsItem(stats.gitopsStatus)];
+  const problems = problemItems(stats.revisionStatuses);
+  const items = [
+    ...problems,
+    ...rolloutItems(rollouts).filter(
+      ({ id }) => !problems.some(({ next }) => next?.problem?.rolloutId === id),
+    ),
+    ...gitopsItem(stats.gitopsStatus),
+  ];
   for (const [fleet, status] of Object.entries(stats.revisionStatuses ?? {})) {
     const page = { to: `/fleets/${encodeURIComponent(fleet)}`, link: 'Open fleet' };
     for (const { code, title, text } of status.warnings ?? []) {
@@ -96,7 +130,7 @@ function changeItems(
     }
     const { next, rolloutId, code } = status.reason ?? {};
     // An approval is routine, and its item already links to the review.
-    if (!next || code === 'approval') continue;
+    if (!next || next.problem || code === 'approval') continue;
     const own = rollouts.some(({ id, fleetName }) => id === rolloutId && fleetName === fleet);
     const item = own && items.find(({ id }) => id === rolloutId);
     if (item) item.next = next;
@@ -108,12 +142,15 @@ function changeItems(
         text: `Fleet ${fleet}: ${word.toLowerCase()}`,
         details: status.reason && sentence(status.reason.text),
         next,
+        missingMasking: status.missingMasking,
         ...page,
       });
     }
   }
   const steps = withoutRepeats(items.map(({ next }) => next));
-  return items.map((item, index) => ({ ...item, next: steps[index] }));
+  return items.map((item, index) =>
+    problems.includes(item) ? item : { ...item, next: steps[index] },
+  );
 }
 
 /** What is wrong with agents, the useful half of the text first. */
@@ -211,7 +248,7 @@ function troubleItems({ troubles, flow }: Pick<Stats, 'troubles' | 'flow'>): Ite
   const covered =
     explained && (allQueued || outages.some((each) => each.agentsQueued < each.agents));
   return troubles
-    .filter(({ droppingData }) => !(droppingData && covered))
+    .filter(({ droppingData, problemKey }) => !problemKey && !(droppingData && covered))
     .map((trouble) => ({
       ...troubleItem(trouble),
       ...(trouble.droppingData &&
@@ -222,7 +259,16 @@ function troubleItems({ troubles, flow }: Pick<Stats, 'troubles' | 'flow'>): Ite
     }));
 }
 
-/** What somebody has to look at, most urgent first. */
+const URGENCY: Tone[] = ['failed', 'attention'];
+
+/** Failures, then what needs a decision, then the rest; otherwise the order stays. */
+export function worstFirst(items: readonly Item[]): Item[] {
+  const rank = ({ tone }: Item) =>
+    URGENCY.includes(tone) ? URGENCY.indexOf(tone) : URGENCY.length;
+  return items.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** What an operator has to look at. */
 export function itemsOf(
   stats: Pick<
     Stats,

@@ -40,3 +40,18 @@ it('has no link for the answer to wait', async () => {
   const step = await show({ kind: 'wait', text: 'wait for it to recover', rolloutId: PAUSED });
   expect(step.queryByRole('link')).toBeNull();
 });
+
+it('offers no Pause while paused, and no action that the state rules out', async () => {
+  await startApi();
+  const stored = await get('/rollouts/{id}', { path: { id: PAUSED } });
+  const actions = stored.actions.map((each) => ({ ...each, allowed: each.action === 'pause' }));
+  const next = { kind: 'wait' as const, text: 'wait', answers: [] };
+  renderPage(<Actions rollout={{ ...stored, actions, next }} finding={undefined} />, '/');
+  const buttons = [...document.querySelectorAll('button')].filter(
+    (each) => !each.closest('dialog'),
+  );
+  expect(buttons.map((each) => each.textContent?.trim())).toEqual([
+    'More',
+    'Keep paused after new commits',
+  ]);
+});

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { refusalOf } from '../../shared/api/permissions';
 import { asApiError } from '../../shared/api/problem';
 import { meQuery } from '../../shared/api/queries/session';
-import type { AnalysisFinding, NextAnswer, Rollout } from '../../shared/api/types';
+import type { AnalysisFinding, NextAnswer, Rollout, RolloutAction } from '../../shared/api/types';
 import { NextStepView } from '../../shared/recovery/NextStepView';
 import { RollbackDialog } from '../../shared/recovery/RollbackDialog';
 import { useActions } from '../../shared/recovery/useActions';
@@ -14,9 +14,9 @@ import { AcceptFindingDialog } from './AcceptFinding';
 import styles from './Actions.module.css';
 import { ApproveDialog } from './ApproveDialog';
 import { ConfirmDialog } from './ConfirmDialog';
-import { ACTIONS, type ActionName, LABELS, PERMISSION, useRolloutAction } from './rolloutActions';
+import { ACTIONS, LABELS, PERMISSION, useRolloutAction } from './rolloutActions';
 
-type Name = ActionName | 'accept-finding';
+type Name = RolloutAction['action'];
 
 const ANSWERS: Partial<Record<NextAnswer['kind'], Name>> = {
   approve: 'approve',
@@ -29,7 +29,7 @@ const ANSWERS: Partial<Record<NextAnswer['kind'], Name>> = {
   override_backlog: 'override-backlog',
 };
 
-/** The server's next step, and Pause. The other actions are in a menu, with the reason if unavailable. */
+/** The server's next step, and Pause. A menu has the other actions that the rollout's state permits. */
 export function Actions({
   rollout,
   finding,
@@ -47,26 +47,33 @@ export function Actions({
     refusalOf(me, PERMISSION, { allowed: false, ...offer(name), fleet });
   const nameOf = (answer: NextAnswer) =>
     answer.rolloutId === id ? ANSWERS[answer.kind] : undefined;
-  const applies: Partial<Record<Name, boolean>> = {
-    'accept-finding': finding?.severity === 'pause',
-    'accept-volume-drop': rollout.waves.some((wave) => wave.dataFlow),
-    'override-backlog': offer('override-backlog') !== undefined,
-  };
-  const names = [...ACTIONS, 'accept-finding' as const].filter(
-    (name) => applies[name] !== false && !next?.answers.map(nameOf).includes(name),
+  const answered = (next?.answers ?? []).flatMap((answer) =>
+    // Accepting the commit accepts its findings.
+    answer.kind === 'accept' ? ['accept-finding', 'accept-volume-drop'] : nameOf(answer),
   );
-  const allowed = names.filter((name) => !refusal(name));
-  const shown: Name[] = allowed.filter((name) => name === 'approve' || name === 'pause');
-  const button = (name: Name) => (
+  const names = [
+    ...ACTIONS,
+    ...(finding?.severity === 'pause' ? ['accept-finding' as const] : []),
+  ].filter((name) => offer(name)?.allowed && !answered.includes(name));
+  // Only an operator's pause passes on to the rollout of a later commit.
+  const isPaused = rollout.status === 'paused';
+  const shown: Name[] = names.filter(
+    (name) => name === 'approve' || (name === 'pause' && !isPaused),
+  );
+  const button = (name: Name, isPrimary = false) => (
     <Button
       key={name}
+      variant={isPrimary ? 'primary' : 'normal'}
       refused={refusal(name)}
       pending={name === 'pause' && pause.isPending}
       onClick={() => (name === 'pause' ? pause.mutate('') : setAsking(name))}
     >
-      {name === 'accept-finding' ? 'Accept finding…' : LABELS[name]}
+      {name === 'pause' && isPaused ? 'Keep paused after new commits' : LABELS[name]}
     </Button>
   );
+  const more = names.filter((name) => !shown.includes(name)).map((name) => button(name));
+  if (rollout.finishedAt && previousRevision)
+    more.unshift(planned.button({ kind: 'revert', fleet, revision: previousRevision }));
   const close = () => setAsking(undefined);
   const dialog = () => {
     switch (asking) {
@@ -86,19 +93,15 @@ export function Actions({
     <div className={styles.area}>
       <NextStepView
         next={next}
+        about={rollout.causedBy?.sha}
         rolloutButton={(answer) => {
           const name = nameOf(answer);
-          return name && button(name);
+          return name && button(name, answer.recommended);
         }}
       />
       <div className={styles.buttons}>
-        {shown.map(button)}
-        <MoreMenu>
-          {rollout.finishedAt &&
-            previousRevision &&
-            planned.button({ kind: 'revert', fleet, revision: previousRevision })}
-          {[...new Set([...allowed, ...names])].filter((name) => !shown.includes(name)).map(button)}
-        </MoreMenu>
+        {shown.map((name) => button(name))}
+        {more.length > 0 && <MoreMenu>{more}</MoreMenu>}
       </div>
       {pause.isError && <ErrorNotice error={asApiError(pause.error)} />}
       <ApproveDialog id={id} open={asking === 'approve'} onClose={close} />

@@ -1,24 +1,41 @@
 import type { CommitDetail } from '../../shared/api/types';
 import { useActions } from '../../shared/recovery/useActions';
 
-/** For a commit that is bad, fine or urgent. Each plan says what applies in which fleet. */
+/**
+ * Undo while a fleet has the commit or will get it, and Promote while it waits and has not failed.
+ * Accept needs a failure, so the next step of that fleet has it.
+ */
 export function CommitActions({ sha, detail }: { sha: string; detail: CommitDetail }) {
   const { button, dialog } = useActions();
   const { commit, stages = [], fleetStates = [] } = detail;
-  const fleets = [...new Set([...fleetStates.map((each) => each.fleetName), ...commit.fleets])];
+  const fleets = [
+    ...new Set([...fleetStates.map((each) => each.fleetName), ...commit.fleets]),
+  ].filter(
+    (fleet) =>
+      !fleetStates.some((each) => each.fleetName === fleet && each.commitState === 'undone'),
+  );
   const waiting = stages
     .filter(({ visible, state }) => visible && (state === 'waiting_promotion' || state === 'held'))
-    .map((each) => each.fleetName);
+    .map((each) => each.fleetName)
+    .filter((fleet) => fleets.includes(fleet));
+  const isOffered = fleetStates.some(({ next }) =>
+    next.answers.some((answer) => answer.kind === 'undo' && answer.commit?.sha === sha),
+  );
+  const isSuspect = fleetStates.some(
+    ({ next: { problem } }) =>
+      problem?.severity === 'failed' && problem.commits.some((each) => each.sha === sha),
+  );
   return (
     <>
-      {button({ kind: 'undo', sha, fleets })}
-      {button({ kind: 'accept', sha, fleets })}
-      {button({
-        kind: 'promote',
-        sha,
-        fleets: waiting.length > 0 ? waiting : fleets,
-        fleet: waiting.length === 1 ? waiting[0] : undefined,
-      })}
+      {fleets.length > 0 && !isOffered && button({ kind: 'undo', sha, fleets })}
+      {waiting.length > 0 &&
+        !isSuspect &&
+        button({
+          kind: 'promote',
+          sha,
+          fleets: waiting,
+          fleet: waiting.length === 1 ? waiting[0] : undefined,
+        })}
       {dialog}
     </>
   );

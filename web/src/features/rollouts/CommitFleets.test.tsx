@@ -54,7 +54,7 @@ it('calls a commit in effect although its rollout was superseded, and undoes tha
   }));
   screen.getByText('In effect');
   screen.getByText('The diff includes 1 other commit');
-  expect(screen.queryByText(/Superseded/)).toBeNull();
+  expect(screen.queryByText(/Superseded|Accept|Promote…/)).toBeNull();
   fireEvent.click(await usableButton('Undo…'));
   await screen.findAllByText('Loses 2 commits');
   expect(api.requests).toContain(`GET /commits/${BAD.sha}/undo-plan`);
@@ -67,9 +67,23 @@ it('asks the question of two fleets once, and links no fleet that the user canno
   }));
   expect(screen.getAllByText('Is 9f8e7d6 the cause?')).toHaveLength(1);
   expect(screen.getByLabelText(STAGING).querySelector('[data-tone=ok]')).toBeNull();
+  expect(screen.getAllByText('Undo…')).toHaveLength(1);
   const hidden = within(screen.getByRole('region', { name: 'hidden' }));
   hidden.getByText('Failed');
   expect(hidden.queryByRole('link')).toBeNull();
+});
+
+it('offers no action on a commit that is undone everywhere', async () => {
+  const next = { kind: 'wait' as const, text: 'nothing to do', answers: [] };
+  await show(({ commit }) => ({
+    commit: {
+      ...commit,
+      fleets: [STAGING],
+      commits: [URGENT, BAD].map((one) => ({ ...one, revision: URGENT.sha, fleets: [STAGING] })),
+    },
+    fleetStates: [{ ...state(STAGING, 'undone'), next }],
+  }));
+  expect(screen.queryByText(/…$/)).toBeNull();
 });
 
 it.each([

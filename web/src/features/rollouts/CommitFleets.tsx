@@ -1,4 +1,6 @@
+import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
+import { statsQuery } from '../../shared/api/queries/system';
 import type {
   CommitDetail,
   CommitFleetState,
@@ -14,7 +16,7 @@ import { sentence } from '../../shared/lib/sentence';
 import { stageStatus } from '../../shared/lib/stages';
 import type { StatusWord } from '../../shared/lib/status';
 import { withoutRepeats } from '../../shared/recovery/action';
-import { NextStepView } from '../../shared/recovery/NextStepView';
+import { NextStepView, ProblemCause } from '../../shared/recovery/NextStepView';
 import { Countdown } from '../../shared/ui/Countdown';
 import { Panel } from '../../shared/ui/Panel';
 import { Status } from '../../shared/ui/Status';
@@ -37,7 +39,8 @@ type Row = {
 export function CommitFleets({ sha, detail }: { sha: string; detail: CommitDetail }) {
   const { stages = [], fleetStates = [], rollouts } = detail;
   const names = new Set([...stages, ...fleetStates].map((each) => each.fleetName));
-  const rows = [...names].map((name): Row => {
+  const counts = useQuery(statsQuery).data?.fleets;
+  const all = [...names].map((name): Row => {
     const ofFleet = ({ fleetName }: { fleetName: string }) => fleetName === name;
     return {
       name,
@@ -46,7 +49,15 @@ export function CommitFleets({ sha, detail }: { sha: string; detail: CommitDetai
       rollouts: rollouts.filter(ofFleet),
     };
   });
-  if (rows.length === 0) return null;
+  if (all.length === 0) return null;
+  const empty = all.filter(
+    ({ name, state, stage, rollouts }) =>
+      !stage &&
+      rollouts.length === 0 &&
+      state?.next.kind === 'wait' &&
+      counts?.some(({ fleet, total }) => fleet === name && total === 0),
+  );
+  const rows = all.filter((row) => !empty.includes(row));
   // The page's header has the approval, for all fleets at once.
   const approves = ({ rolloutId, kind }: NextAnswer) =>
     kind === 'approve' && rollouts.some(({ id }) => id === rolloutId);
@@ -74,6 +85,9 @@ export function CommitFleets({ sha, detail }: { sha: string; detail: CommitDetai
           </li>
         ))}
       </ol>
+      {empty.length > 0 && (
+        <p className={styles.empty}>No agents: {listText(empty.map(({ name }) => name))}</p>
+      )}
     </Panel>
   );
 }
@@ -118,7 +132,8 @@ function Fleet({
       {state && state.commit.sha !== sha && <Commits commits={[state.commit]} />}
       {text && <p>{sentence(text)}</p>}
       {rollouts.map((each) => live.includes(each) && <CanaryResult key={each.id} id={each.id} />)}
-      <NextStepView next={next} />
+      {next?.problem && <ProblemCause problem={next.problem} />}
+      <NextStepView next={next} about={sha} />
       {promotion?.skippedBy && (
         <p>
           {promotion.skippedBy} skipped the wait: “{promotion.skipReason}”

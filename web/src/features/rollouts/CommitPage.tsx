@@ -85,6 +85,9 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
   const { author } = earlier ?? commit;
   const { fresh, old } = splitIssues(issues);
   const applied = commit.result === 'applied';
+  // The page begins with what was committed, unless it has to say what went wrong.
+  const fleetsFirst =
+    !applied || (detail.stages && detail.fleetStates?.some(({ next }) => next.problem));
   const body = commit.message.slice(commit.subject.length).trim();
   return (
     <>
@@ -92,7 +95,7 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
         title={commitName(earlier ?? commit)}
         marks={
           <>
-            <Status status={commitStatus(commit)} variant="pill" />
+            {!applied && <Status status={commitStatus(commit)} variant="pill" />}
             {failed && (
               <Status
                 status={{
@@ -152,7 +155,7 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
             <IssueList issues={fresh} revision={commit.sha} />
           </Panel>
         )}
-        {(detail.stages || !applied) && fleets}
+        {fleetsFirst && fleets}
         {applied && (
           <div className={detail.stages ? styles.stack : styles.review}>
             <Panel title="Changes" note={commit.changedObjects.join(', ') || 'no objects changed'}>
@@ -166,7 +169,7 @@ function View({ detail, sha }: { detail: CommitDetail; sha: string }) {
               )}
             </Panel>
             <div className={styles.stack}>
-              {!detail.stages && fleets}
+              {!fleetsFirst && fleets}
               <OtherFleets {...listed} />
             </div>
           </div>

@@ -1,6 +1,6 @@
 import type { Rollout } from '../../shared/api/types';
 import { rateText } from '../../shared/flow/text';
-import { countText, plural } from '../../shared/lib/numbers';
+import { countText, hostsText, plural } from '../../shared/lib/numbers';
 import { waveLabel } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
 import { Panel } from '../../shared/ui/Panel';
@@ -16,7 +16,7 @@ import {
   type FlowComponent,
   OUTCOMES,
 } from './flowCheck';
-import { hostsText, openFindings } from './verdict';
+import { openFindings } from './verdict';
 
 /**
  * The data flow check of every wave that has a result. The latest one and problems are open, unless

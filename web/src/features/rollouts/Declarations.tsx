@@ -20,7 +20,7 @@ export function Declarations({
   if (!declarations?.length) return null;
   return (
     <div>
-      <strong>Declared effects in {fleet}</strong>
+      <strong>Declared effects in {fleet}</strong>: what a Change object in Git says is intended
       <ul>
         {declarations.map((entry) => (
           <li key={JSON.stringify(entry)}>

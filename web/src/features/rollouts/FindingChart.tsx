@@ -15,6 +15,22 @@ const SHOWN_BY_EXPORTS: readonly string[] = [
   'pipeline_changed',
 ];
 
+const MEASURES: Record<NonNullable<AnalysisFinding['unit']>, string> = {
+  items_per_second: 'Items per second',
+  bytes_per_second: 'Bytes per second',
+  percent: 'Share of items that do not get through',
+  queue_size: 'Queue size',
+  bytes: 'Memory',
+  cores: 'CPU',
+};
+
+function measureOf({ code, unit }: AnalysisFinding) {
+  if (SHOWN_BY_EXPORTS.includes(code)) return 'Exported items per second';
+  if (unit === 'percent' && /^(volume|output)_/.test(code))
+    return 'Share of items that the processor passes on';
+  return unit && MEASURES[unit];
+}
+
 function lineNames({ code, hosts }: AnalysisFinding) {
   return code === 'senders_failing'
     ? { changed: hosts[0] ?? 'Sender', control: 'Other senders', peer: 'other sender' }
@@ -31,8 +47,7 @@ export function FindingChart({ finding }: { finding: AnalysisFinding }) {
   const plot = findingPlot(finding);
   const control = controlMean(finding);
   const scale = plot.controlMax ? ` (own scale, 0 to ${valueText(plot.controlMax, unit)})` : '';
-  const what = SHOWN_BY_EXPORTS.includes(finding.code) ? ', exported items' : '';
-  const changedText = `${names.changed}${what}: ${valueText(finding.after ?? last.changed, unit)}`;
+  const changedText = `${names.changed}: ${valueText(finding.after ?? last.changed, unit)}`;
   const controlText =
     control === undefined
       ? `No ${names.peer} to compare with`
@@ -40,6 +55,7 @@ export function FindingChart({ finding }: { finding: AnalysisFinding }) {
   const clock = (at: number) => absoluteText(at, zone).slice(11, 19);
   return (
     <div className={styles.chart} data-severity={finding.severity}>
+      <strong>{measureOf(finding)}</strong>
       <p className={styles.legend}>
         <span data-line="changed">{changedText}</span>
         <span data-line={control === undefined ? undefined : 'control'}>{controlText}</span>

@@ -1,4 +1,5 @@
 import type { AnalysisFinding, Rollout } from '../../shared/api/types';
+import { hostsText } from '../../shared/lib/numbers';
 import { waveLabel } from '../../shared/lib/rollouts';
 import type { StatusWord } from '../../shared/lib/status';
 import { Panel } from '../../shared/ui/Panel';
@@ -8,7 +9,7 @@ import { AcceptFindingButton } from './AcceptFinding';
 import { CheckChart } from './CheckChart';
 import { FindingChart } from './FindingChart';
 import styles from './FindingsPanel.module.css';
-import { findingText, hostsText, leadingFinding } from './verdict';
+import { findingText, isOnlyIdle, leadingFinding } from './verdict';
 
 const SEVERITIES: Record<AnalysisFinding['severity'], StatusWord> = {
   fail: { tone: 'failed', word: 'Failure' },
@@ -23,7 +24,10 @@ export function FindingsPanel({ rollout }: { rollout: Rollout }) {
   const leading = leadingFinding(rollout);
   const findings = (rollout.analysis?.findings ?? []).filter((each) => each !== leading);
   // While agents are being changed, a part may only be waiting for its first report.
-  const unproven = rollout.analysis?.result === 'pending' ? [] : (rollout.analysis?.unproven ?? []);
+  const unproven =
+    rollout.analysis?.result === 'pending' || isOnlyIdle(rollout)
+      ? []
+      : (rollout.analysis?.unproven ?? []);
   if (findings.length + unproven.length === 0) return null;
   return (
     <Panel title={leading ? 'Other findings' : 'Findings'} flush>

@@ -118,19 +118,19 @@ describe('the page of a rollout', () => {
     await screen.findByRole('alert');
   });
 
-  it('tells a viewer and everybody after the end why nothing can be done', async () => {
+  it('tells a viewer why nothing can be done', async () => {
     await startApi({ user: 'viewer' });
     show(APPROVAL);
     const reasons = await screen.findAllByText("Your role doesn't include rollouts:operate.");
-    expect(reasons).toHaveLength(7);
+    expect(reasons).toHaveLength(4);
   });
 
-  it('gives the reason of each action that is not possible', async () => {
+  it('offers no action that is not possible', async () => {
     await startApi();
     await signIn();
     show(COMPLETED);
-    const reason = 'Not possible while the rollout is completed';
-    expect(await screen.findAllByText(reason)).toHaveLength(7);
+    const state = within(await screen.findByRole('region', { name: 'State' }));
+    expect(state.queryByText(/^(Pause|Resume|Abort|Approve)$/)).toBeNull();
   });
 
   it('lists the agents of a wave and the steps of one of them', async () => {

@@ -149,7 +149,7 @@ function View({ rollout }: { rollout: Rollout }) {
           <OldWarnings issues={warnings.old} revision={rollout.gitCommit} />
         </Panel>
         {!hasRegression && waves}
-        {hasVerdict ? (
+        {hasVerdict || (rollout.status === 'paused' && !rollout.failures) ? (
           <Collapsed summary="Agents, timeline and other details">
             <div className={styles.stack}>
               {hasRegression && waves}

@@ -229,6 +229,17 @@ it('does not show a rollout as good when it left a part unproven', async () => {
   screen.getByText('otlp had no traces');
 });
 
+it('shows a rollout as good when only idle pipelines are unproven', async () => {
+  const idle = {
+    result: 'inconclusive' as const,
+    onlyIdle: true,
+    unproven: ['otlp had no traces'],
+  };
+  const { state } = await show(COMPLETED, () => ({ analysis: { ...analysis([]), ...idle } }));
+  expect(state.getAttribute('data-tone')).toBe('ok');
+  expect(screen.queryByText('Unproven')).toBeNull();
+});
+
 it('names the commit before a regression and shows the server’s question', async () => {
   const { state } = await show(COMPLETED, () => ({
     kind: 'config',
@@ -238,7 +249,7 @@ it('names the commit before a regression and shows the server’s question', asy
   }));
   await usableButton('Undo…');
   expect(state.getAttribute('data-tone')).toBe('failed');
-  expect(state.textContent).toMatch(/Regression after commit a1b2c3d.*“Rotate the key”/);
+  expect(state.textContent).toMatch(/Regression after Rotate the key by ops a1b2c3d/);
   expect(primaryButtons()).toEqual([]);
 });
 

@@ -1,6 +1,6 @@
 import { useRefusal } from '../../shared/api/permissions';
 import type { Rollout } from '../../shared/api/types';
-import { CommitLink } from '../../shared/ui/CommitLink';
+import { CommitName } from '../../shared/history/Commits';
 import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { Time } from '../../shared/ui/Time';
 import { Actions } from './Actions';
@@ -62,14 +62,13 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
   );
 }
 
-function PrecedingChange({ rollout: { causedBy, finishedAt } }: { rollout: Rollout }) {
+function PrecedingChange({ rollout: { causedBy, finishedAt, next } }: { rollout: Rollout }) {
   return (
     <p>
       Regression after{' '}
-      {causedBy ? (
+      {causedBy && !next?.problem ? (
         <>
-          commit <CommitLink sha={causedBy.sha} />
-          {causedBy.subject && ` “${causedBy.subject}”`}, whose rollout
+          <CommitName commit={causedBy} />, whose rollout
         </>
       ) : (
         'this rollout, which'

@@ -21,7 +21,8 @@ export type ActionName = Exclude<RolloutAction['action'], 'accept-finding'>;
 /** Of everything that can be done with a rollout. */
 export const PERMISSION = 'rollouts:operate';
 
-export const LABELS: Record<ActionName, string> = {
+export const LABELS: Record<RolloutAction['action'], string> = {
+  'accept-finding': 'Accept finding…',
   approve: 'Approve',
   'accept-volume-drop': 'Accept volume drop',
   pause: 'Pause',

@@ -1,5 +1,5 @@
 import type { AnalysisFinding, Rollout } from '../../shared/api/types';
-import { plural } from '../../shared/lib/numbers';
+import { hostsText, plural } from '../../shared/lib/numbers';
 import { type Headline, headlineOf, isStoppedByFailures } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
 
@@ -21,15 +21,14 @@ export function leadingFinding(rollout: Rollout): AnalysisFinding | undefined {
   return openFindings(rollout).find(({ severity }) => leads[severity]);
 }
 
+/** Whether everything with traffic has passed, and only idle pipelines are unproven. */
+export function isOnlyIdle({ analysis }: Pick<Rollout, 'analysis'>): boolean {
+  return analysis !== undefined && 'onlyIdle' in analysis && analysis.onlyIdle === true;
+}
+
 /** The name of a component keeps its case. */
 export function findingText({ component, text }: AnalysisFinding): string {
   return component && text.startsWith(component) ? text : sentence(text);
-}
-
-/** `web-1, web-2 and 3 more`. */
-export function hostsText({ hosts, agents }: { hosts: readonly string[]; agents: number }): string {
-  if (hosts.length === 0) return plural(agents, 'agent');
-  return hosts.join(', ') + (agents > hosts.length ? ` and ${agents - hosts.length} more` : '');
 }
 
 export function droppedText(dropped: NonNullable<Rollout['droppedByRestarts']>): string {
@@ -39,12 +38,14 @@ export function droppedText(dropped: NonNullable<Rollout['droppedByRestarts']>):
 /** Which agents still have the change. Of a rollout that has not stopped, only the failed ones. */
 export function stillChangedText(
   changed: NonNullable<Rollout['stillChanged']>,
-  { status, purpose }: Rollout,
+  { status, purpose, counts }: Rollout,
 ): string {
   const { agents, failedAgents, hosts } = changed;
   // In a revert, "the change" would be read as the one that it undoes.
   const isRevert = purpose === 'revert';
   const what = isRevert ? 'the earlier revision' : 'the change';
+  // Agents can have the same change from an earlier rollout.
+  if (counts.pending === counts.total) return 'This rollout has changed no agent yet.';
   if (agents === 0) return `No agent has ${what} ${isRevert ? 'from this revert' : 'now'}.`;
   const failed = failedAgents > 0 && failedAgents < agents ? ` (${failedAgents} failed)` : '';
   const names = hostsText({ agents, hosts: hosts.slice(0, 3) });
@@ -79,13 +80,17 @@ export function verdictHeadline(rollout: Rollout): Headline {
     return {
       tone: finding.severity === 'pause' ? 'attention' : 'failed',
       text,
-      ...(advice && { verdict: sentence(advice) }),
+      ...(advice && {
+        verdict: `${sentence(advice)}. A declaration goes into a Change object in Git, and marks the effect as intended.`,
+      }),
       error,
     };
   }
-  if (status === 'completed' && analysis?.result === 'inconclusive') {
+  if (status === 'completed' && analysis?.result === 'inconclusive' && !isOnlyIdle(rollout)) {
     return { ...state, error, tone: 'unknown', detail: sentence(analysis.text) };
   }
-  const hasVerdict = analysis?.result === 'passed' || analysis?.result === 'inconclusive';
+  const hasVerdict =
+    rollout.counts.pending < rollout.counts.total &&
+    (analysis?.result === 'passed' || analysis?.result === 'inconclusive');
   return { ...state, error, ...(hasVerdict && { verdict: sentence(analysis.text) }) };
 }

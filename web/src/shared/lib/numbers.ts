@@ -22,3 +22,9 @@ export function listText(names: readonly string[]): string {
   const last = names.at(-1) ?? '';
   return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
 }
+
+/** `web-1, web-2 and 3 more`. */
+export function hostsText({ hosts, agents }: { hosts: readonly string[]; agents: number }): string {
+  if (hosts.length === 0) return plural(agents, 'agent');
+  return hosts.join(', ') + (agents > hosts.length ? ` and ${agents - hosts.length} more` : '');
+}

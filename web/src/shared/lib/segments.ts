@@ -43,9 +43,9 @@ function inSyncStatus(fleet: RevisionStatus | undefined): StatusWord | undefined
   // The hosts that have to catch up are not among those in sync.
   if (!fleet || fleet.well || fleet.reason?.code === 'catch_up') return undefined;
   if (fleet.reason?.code === 'regression') return { tone: 'failed', word: 'With a regression' };
-  return fleet.upToDate || fleet.reason?.code === 'unavailable'
+  return fleet.upToDate || fleet.commitsBehind === 0 || fleet.reason?.code === 'unavailable'
     ? { tone: 'attention', word: 'Unconfirmed' }
-    : { tone: 'waiting', word: 'In a fleet behind Git' };
+    : { tone: 'waiting', word: 'Without the latest commit' };
 }
 
 /** Takes parts out of one segment. The total stays, even if the parts were counted at another time. */

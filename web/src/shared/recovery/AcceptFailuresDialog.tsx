@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { post } from '../api/client';
 import { failuresQuery } from '../api/queries/plans';
-import { shortRevision } from '../lib/gitops';
+import { commitName, shortRevision } from '../lib/gitops';
 import { listText } from '../lib/numbers';
 import { sentence } from '../lib/sentence';
 import styles from '../ui/Revert.module.css';
@@ -40,9 +40,7 @@ export function AcceptFailuresDialog({ name, onClose }: { name: string; onClose:
                 {sentence(text)}
                 <span className={styles.note}>
                   {commits
-                    ? listText(
-                        commits.map(({ sha, subject }) => `${shortRevision(sha)} (${subject})`),
-                      )
+                    ? listText(commits.map(commitName))
                     : `Revision ${shortRevision(revision)}`}
                   {hosts.length > 0 && ` on ${listText(hosts)}`}, <Time at={foundAt} />
                 </span>

@@ -1,16 +1,17 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import { Link } from 'react-router';
 import { post } from '../api/client';
 import { type CommitVerb, commitPlanQuery } from '../api/queries/plans';
 import type { CommitActionPlan, CommitActionResult } from '../api/types';
-import { plural } from '../lib/numbers';
+import { listText, plural } from '../lib/numbers';
 import { sentence } from '../lib/sentence';
 import { Button } from '../ui/Button';
 import styles from '../ui/Revert.module.css';
 import { ACTION_LABELS, type CommitAction } from './action';
 import { ExpediteField, SelectField } from './fields';
 import { GitRevertAdvice } from './GitRevertAdvice';
+import { PIN } from './PinNote';
 import { PlanDialog } from './PlanDialog';
 import { PlanView, unmaskedConsent, Warnings } from './PlanView';
 import { RollbackDialog } from './RollbackDialog';
@@ -29,6 +30,7 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
     enabled: kind !== 'promote' || fleet !== '',
   });
   if (rollback) return <RollbackDialog id={rollback} onClose={onClose} />;
+  const subject = query.data?.commit.subject;
   const delayed = kind === 'undo' && query.data?.fleets.some(({ plan }) => plan?.delays.length);
   const send = async ({ planId, needsConsent }: CommitActionPlan, reason: string) => {
     const body = {
@@ -46,13 +48,12 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
   };
   return (
     <PlanDialog
-      title={`${ACTION_LABELS[kind]} ${sha.slice(0, 7)} ${query.data?.commit.subject ?? ''}`}
+      title={`${ACTION_LABELS[kind]} ${subject ? `“${subject}”` : sha.slice(0, 7)}`}
       submit={ACTION_LABELS[kind]}
       query={query}
       possible={query.data?.planId !== undefined}
       consent={query.data && consentOf(kind, query.data)}
       needsReason
-      placesFields={kind === 'undo'}
       selector={
         <SelectField label="Fleet" value={fleet} onChange={setFleet}>
           <option value="">
@@ -66,9 +67,9 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
       send={send}
       onClose={onClose}
     >
-      {(plan, fields) => (
+      {(plan) => (
         <>
-          <CommitPlan plan={plan} fields={fields} onRollback={setRollback} />
+          <CommitPlan plan={plan} onRollback={setRollback} />
           {(delayed || expedite) && <ExpediteField checked={expedite} onChange={setExpedite} />}
         </>
       )}
@@ -89,54 +90,54 @@ function consentOf(kind: CommitVerb, { fleets }: CommitActionPlan) {
   }
 }
 
+const TAKES_OTHERS = 'This also takes back other commits';
+
 function CommitPlan({
   plan: { commit, summary, fleets, otherFleets, gitRevert },
-  fields,
   onRollback,
 }: {
   plan: CommitActionPlan;
-  fields: ReactNode;
   onRollback: (rolloutId: string) => void;
 }) {
   // The summaries name the later fleets that an acceptance covers.
   const later = new Set(fleets.flatMap(({ laterFleets }) => laterFleets));
   for (const { fleet } of fleets) later.delete(fleet);
   const takesOthers = fleets.some(({ plan }) => plan?.loses.some(({ sha }) => sha !== commit.sha));
+  const reverted = fleets.filter(({ method }) => method === 'revert').map(({ fleet }) => fleet);
   return (
     <>
       {fleets.length === 0 && <p>{sentence(summary)}</p>}
       <PlanView
-        decision={
-          <>
-            {gitRevert && takesOthers && (
+        fleets={fleets}
+        outcome={
+          reverted.length > 0
+            ? `${reverted.length > 1 ? 'Fleets' : 'Fleet'} ${listText(reverted)} will return to a revision before this commit and be pinned. ${PIN}`
+            : undefined
+        }
+      >
+        <Warnings texts={fleets.flatMap(({ failures }) => failures)} />
+        {takesOthers && (
+          <div className={styles.warning}>
+            {gitRevert ? (
               <GitRevertAdvice
                 revert={gitRevert}
-                title="An undo also takes back other commits. To keep them, use Git instead"
+                title={`${TAKES_OTHERS}. To keep them, use Git instead`}
               />
+            ) : (
+              TAKES_OTHERS
             )}
-            {fields}
-          </>
-        }
-        fleets={fleets.map(({ failures, rollbackRolloutId, ...fleet }) => ({
-          ...fleet,
-          // The server's summary repeats the commits and delays, which PlanView lists.
-          summary:
-            fleet.method === 'revert' && fleet.plan?.toLabel
-              ? `fleet ${fleet.fleet} gets ${fleet.plan.toLabel}`
-              : fleet.summary,
-          more: (
-            <>
-              <Warnings texts={failures} />
-              {rollbackRolloutId && (
-                <p>
-                  Its rollout hasn't finished, so a rollback is faster.{' '}
-                  <Button onClick={() => onRollback(rollbackRolloutId)}>Roll back instead…</Button>
-                </p>
-              )}
-            </>
+          </div>
+        )}
+      </PlanView>
+      {fleets.map(
+        ({ fleet, rollbackRolloutId }) =>
+          rollbackRolloutId && (
+            <p key={fleet} className={styles.note}>
+              The rollout in {fleet} hasn't finished, so a rollback is faster.{' '}
+              <Button onClick={() => onRollback(rollbackRolloutId)}>Roll back instead…</Button>
+            </p>
           ),
-        }))}
-      />
+      )}
       {otherFleets > later.size && (
         <p className={styles.note}>
           The commit also changes {plural(otherFleets - later.size, 'other fleet')}.

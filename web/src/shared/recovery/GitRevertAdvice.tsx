@@ -2,7 +2,6 @@ import type { GitRevert } from '../api/types';
 import { Command } from '../history/Command';
 import { sentence } from '../lib/sentence';
 import styles from '../ui/Revert.module.css';
-import { Warnings } from './PlanView';
 
 /** What a `git revert` undoes and which fleets it changes, before the command. */
 export function GitRevertAdvice({
@@ -15,8 +14,7 @@ export function GitRevertAdvice({
   return (
     <div className={styles.outcome}>
       <h3>{title}</h3>
-      <p>{sentence(text)}</p>
-      <Warnings texts={warnings} />
+      <p>{[text, ...warnings].map(sentence).join('. ')}.</p>
       {command && <Command text={command} />}
     </div>
   );

@@ -1,8 +1,12 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import type { NextAnswer, NextStep } from '../api/types';
+import type { ChangeProblem, NextAnswer, NextStep } from '../api/types';
 import { Command } from '../history/Command';
+import { Commits } from '../history/Commits';
+import history from '../history/History.module.css';
+import { hostsText } from '../lib/numbers';
 import { sentence } from '../lib/sentence';
+import { CommitLink } from '../ui/CommitLink';
 import { actionOf } from './action';
 import styles from './NextStepView.module.css';
 import { useActions } from './useActions';
@@ -10,47 +14,128 @@ import { useActions } from './useActions';
 /** These answers can name a rollout, but its page has no button for them. */
 const ELSEWHERE: NextAnswer['kind'][] = ['wait', 'fix', 'git_revert'];
 
+/** What the page has said already. */
+type Context = {
+  /** The problem's title, which can have the suspect's subject. */
+  title?: string | undefined;
+  /** The commit that the whole page is about. */
+  about?: string | undefined;
+};
+
+/** What failed and on which hosts, below the title of a problem. */
+export function ProblemCause({ problem: { error, hosts, hostCount } }: { problem: ChangeProblem }) {
+  const where = hosts.length > 0 && hostsText({ hosts: hosts.slice(0, 3), agents: hostCount });
+  return (
+    (error || where) && (
+      <p>
+        {where && <strong>On {where}</strong>}
+        {where && error && ': '}
+        {where ? error : sentence(error ?? '')}
+      </p>
+    )
+  );
+}
+
 /**
- * The server's next step: to wait, one command, or a question. No answer is highlighted, because
- * only the operator knows which one applies. The UI adds no advice of its own.
+ * The server's next step: to wait, one command, or a question. A problem's suspects replace the
+ * question, and its recommended answer leads. The UI adds no advice of its own.
  */
 export function NextStepView({
   next,
   rolloutButton,
-}: {
+  ...context
+}: Context & {
   next: NextStep | undefined;
   /** On a rollout's page, its button for an answer. Other pages link to the rollout. */
   rolloutButton?: (answer: NextAnswer) => ReactNode;
 }) {
   const { button, dialog } = useActions();
+  const { problem, answers = [] } = next ?? {};
+  const hasFailed = problem?.severity === 'failed';
   const control = (answer: NextAnswer) => {
     const action = actionOf(answer);
-    if (action) return button(action);
+    if (action) return button(action, answer.recommended);
     if (!answer.rolloutId || ELSEWHERE.includes(answer.kind))
       return answer.command && <Command text={answer.command} />;
     return (
       rolloutButton?.(answer) ?? <Link to={`/rollouts/${answer.rolloutId}`}>Open the rollout</Link>
     );
   };
+  const list = (label: string, items: NextAnswer[]) => (
+    <ul className={styles.step} aria-label={label}>
+      {items.map((answer) => (
+        <li key={`${answer.when} ${answer.text}`} className={styles.answer}>
+          <AnswerText answer={answer} hasFailed={hasFailed} {...context} />
+          {control(answer)}
+        </li>
+      ))}
+    </ul>
+  );
+  const first = answers.find(({ recommended }) => recommended);
+  const others = first ? answers.filter((answer) => answer !== first) : [];
   return (
     <>
       {next?.kind === 'wait' && <p>Next: {next.text}</p>}
       {next && next.kind !== 'wait' && (
         <div className={styles.step}>
-          {next.kind === 'question' && next.text && <strong>{sentence(next.text)}</strong>}
-          <ul className={styles.step} aria-label="Next step">
-            {next.answers.map((answer) => (
-              <li key={`${answer.when} ${answer.text}`} className={styles.answer}>
-                <span>
-                  <strong>{answer.when ? `If ${answer.when}` : 'Next'}:</strong> {answer.text}
-                </span>
-                {control(answer)}
-              </li>
-            ))}
-          </ul>
+          {problem && <Suspects problem={problem} {...context} />}
+          {!problem && next.kind === 'question' && next.text && (
+            <strong>{sentence(next.text)}</strong>
+          )}
+          {list('Next step', first ? [first] : answers)}
+          {others.length > 0 && (
+            // Without a failure, the change may well be intended.
+            <details
+              className={history.more}
+              open={!hasFailed && others.some(({ kind }) => kind === 'accept' || kind === 'resume')}
+            >
+              <summary>Other options</summary>
+              {list('Other options', others)}
+            </details>
+          )}
         </div>
       )}
       {dialog}
     </>
+  );
+}
+
+function Suspects({ problem, title, about }: Context & { problem: ChangeProblem }) {
+  const { commits, evidence } = problem;
+  const only = commits.length === 1 ? commits[0] : undefined;
+  return (
+    <>
+      {only && title?.includes(only.subject) ? (
+        <p>
+          Commit <CommitLink sha={only.sha} />
+          {only.author && ` by ${only.author}`}
+        </p>
+      ) : (
+        commits.some(({ sha }) => sha !== about) && <Commits commits={commits} />
+      )}
+      {evidence && <p>{sentence(evidence)}</p>}
+    </>
+  );
+}
+
+function AnswerText({
+  answer,
+  hasFailed,
+  title,
+  about,
+}: Context & { answer: NextAnswer; hasFailed: boolean }) {
+  const { kind, when, text, consequence, commit } = answer;
+  if (!consequence)
+    return (
+      <span>
+        <strong>{when ? `If ${when}` : 'Next'}:</strong> {text}
+      </span>
+    );
+  const isNamed = commit && (commit.sha === about || title?.includes(commit.subject));
+  return (
+    <span>
+      <strong>Recommended{when && !(hasFailed && kind === 'undo') && ` if ${when}`}:</strong>{' '}
+      {kind === 'undo' && isNamed ? 'undo this commit' : text}. {sentence(consequence)}.
+    </span>
   );
 }

@@ -11,6 +11,7 @@ import { sentence } from '../lib/sentence';
 import { Dialog } from '../ui/Dialog';
 import { DialogForm, ReasonField } from '../ui/FormDialog';
 import { QueryState, Skeleton } from '../ui/QueryState';
+import styles from '../ui/Revert.module.css';
 import { CheckField } from './fields';
 
 type Result = {
@@ -30,15 +31,13 @@ type Props<T> = {
   /** The label of a checkbox that the operator must select first. */
   consent?: string | undefined;
   needsReason?: boolean;
-  /** `children` places the consent and the reason; otherwise they follow the plan. */
-  placesFields?: boolean;
   /** A field that selects another plan. */
   selector?: ReactNode;
   send: (plan: T, reason: string) => Promise<Result>;
   /** For an action that has to work even if its plan cannot be loaded. */
   sendWithoutPlan?: (reason: string) => Promise<Result>;
   onClose: () => void;
-  children: (plan: T, fields: ReactNode) => ReactNode;
+  children: (plan: T) => ReactNode;
 };
 
 /** Confirms an action once its plan is on screen. After a conflict, it shows the new plan. */
@@ -70,18 +69,15 @@ export function PlanDialog<T>(props: Props<T>) {
   });
   const loading = query.isFetching || query.isPlaceholderData;
   const ready = send !== undefined && !loading && possible && (!consent || consented === shown);
-  const fields = possible && (
-    <>
-      {consent && (
-        <CheckField
-          checked={consented === shown}
-          onChange={(checked) => setConsented(checked ? shown : undefined)}
-        >
-          <strong>{consent}</strong>
-        </CheckField>
-      )}
-      <ReasonField required={needsReason} value={reason} onChange={setReason} />
-    </>
+  const checkbox = possible && consent && (
+    <div className={styles.warning}>
+      <CheckField
+        checked={consented === shown}
+        onChange={(checked) => setConsented(checked ? shown : undefined)}
+      >
+        <strong>{consent}</strong>
+      </CheckField>
+    </div>
   );
   return (
     <Dialog title={props.title} open wide onClose={onClose}>
@@ -92,14 +88,15 @@ export function PlanDialog<T>(props: Props<T>) {
           onSubmit={() => ready && run.mutate(send)}
           run={run}
           incomplete={!ready}
+          consent={checkbox}
         >
           {props.selector}
           {query.isEnabled && (
             <QueryState query={query} what="the plan" skeleton={<Skeleton lines={8} />}>
-              {(plan) => props.children(plan, props.placesFields && fields)}
+              {props.children}
             </QueryState>
           )}
-          {!props.placesFields && fields}
+          {possible && <ReasonField required={needsReason} value={reason} onChange={setReason} />}
         </DialogForm>
       )}
     </Dialog>

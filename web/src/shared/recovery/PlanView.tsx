@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { ActionPlan } from '../api/types';
+import type { ActionPlan, RolloutChange } from '../api/types';
 import { Commits } from '../history/Commits';
 import { groupChanges } from '../lib/changes';
 import { listText, plural } from '../lib/numbers';
@@ -13,17 +13,32 @@ export type FleetPlan = {
   /** Replaces the summary of `plan`, or says why there is none. */
   summary?: string | undefined;
   plan?: ActionPlan | undefined;
-  more?: ReactNode;
 };
 
-/** What an action changes: its masking, each fleet's commits, warnings and delays, then each diff once. */
+/** A longer diff starts closed, so that it does not bury the rest of a dialog. */
+const MAX_OPEN_LINES = 24;
+
+/** These warnings say what the list of commits shows. */
+const REPEATS_COMMITS = /^this (also takes back|brings back what was undone)/;
+
+function isShort({ steps, diff = '' }: RolloutChange): boolean {
+  return steps !== undefined || diff.split('\n').length <= MAX_OPEN_LINES;
+}
+
+/**
+ * What an action changes in all its fleets, each fact once. The server's warnings include good news,
+ * so only lost masking, failures and the consent have a colour.
+ */
 export function PlanView({
   fleets,
-  decision,
+  outcome,
+  children,
 }: {
   fleets: readonly FleetPlan[];
-  /** What the operator has to see right after the masking, because the rest can be several screens long. */
-  decision?: ReactNode;
+  /** What the action does. It replaces the plans' summaries, which repeat their commits and delays. */
+  outcome?: string | undefined;
+  /** An alternative to the action. */
+  children?: ReactNode;
 }) {
   const plans = fleets.flatMap(({ plan }) => (plan && !plan.refusal ? [plan] : []));
   const changes = groupChanges(
@@ -32,17 +47,26 @@ export function PlanView({
   const omitted =
     plans.reduce((sum, { changed }) => sum + changed, 0) -
     changes.reduce((sum, { agents }) => sum + agents, 0);
+  const masking = plans.flatMap(({ masking = [] }) => masking);
+  const summaries = fleets.flatMap(({ plan, summary }) =>
+    outcome && plan && plans.includes(plan)
+      ? []
+      : (summary ?? plan?.refusal ?? plan?.summary ?? []),
+  );
+  const warnings = new Set(plans.flatMap(({ warnings }) => withoutMasking(warnings, masking)));
+  const notes = [...warnings]
+    .filter((text) => !REPEATS_COMMITS.test(text))
+    .map((text) => text + onlyIn(plans, ({ warnings }) => warnings.includes(text)));
+  const delays = new Set(plans.flatMap(({ delays }) => delays));
   return (
     <>
-      <MaskingChanges changes={plans.flatMap(({ masking = [] }) => masking)} />
-      {decision}
-      {fleets.map(({ fleet, plan, summary = plan?.refusal ?? plan?.summary, more }) => (
-        <section key={fleet} className={styles.outcome} aria-label={`Plan for ${fleet}`}>
-          {fleets.length > 1 && <h3>{fleet}</h3>}
-          {summary && <p>{sentence(summary)}</p>}
-          {plan && !plan.refusal && <Consequences plan={plan} />}
-          {more}
-        </section>
+      <MaskingChanges changes={masking} />
+      {outcome && plans.length > 0 && <p>{outcome}</p>}
+      {children}
+      {summaries.map((summary) => (
+        <p key={summary} className={outcome && plans.length > 0 ? styles.note : undefined}>
+          {sentence(summary)}
+        </p>
       ))}
       {changes.length > 0 && (
         <div className={styles.outcome}>
@@ -50,39 +74,52 @@ export function PlanView({
             <ConfigChange
               key={`${change.fromRef} ${change.toRef}`}
               change={change}
-              open={index === 0}
+              open={index === 0 && isShort(change)}
               where={listText(change.fleets)}
             />
           ))}
           {omitted > 0 && <p className={styles.note}>{plural(omitted, 'more agent')} not shown</p>}
         </div>
       )}
+      <PlanCommits plans={plans} side="loses" />
+      <PlanCommits plans={plans} side="gains" />
+      {notes.length > 0 && (
+        <div className={styles.outcome}>
+          <strong>Before you confirm</strong>
+          {notes.map((note) => (
+            <p key={note}>{sentence(note)}</p>
+          ))}
+        </div>
+      )}
+      {delays.size > 0 && <p className={styles.note}>Can wait for: {[...delays].join('; ')}</p>}
     </>
   );
 }
 
-function Consequences({ plan }: { plan: ActionPlan }) {
-  const { loses, gains, warnings, delays, masking } = plan;
+/** Names the fleets of a fact, unless it holds in all. */
+function onlyIn(plans: readonly ActionPlan[], holds: (plan: ActionPlan) => boolean): string {
+  const fleets = plans.filter(holds).map(({ fleet }) => fleet);
+  return fleets.length < plans.length ? ` (only in ${listText(fleets)})` : '';
+}
+
+function PlanCommits({ plans, side }: { plans: readonly ActionPlan[]; side: 'loses' | 'gains' }) {
+  const commits = new Map(plans.flatMap((plan) => plan[side]).map((each) => [each.sha, each]));
+  if (commits.size === 0) return null;
   return (
-    <>
-      {Object.entries({ Loses: loses, Gains: gains }).map(
-        ([verb, commits]) =>
-          commits.length > 0 && (
-            <div key={verb}>
-              <strong>
-                {verb} {plural(commits.length, 'commit')}
-              </strong>
-              <Commits commits={commits} />
-            </div>
-          ),
-      )}
-      <Warnings texts={withoutMasking(warnings, masking)} />
-      {delays.map((delay) => (
-        <p key={delay}>
-          <strong>Can wait for:</strong> {delay}
-        </p>
-      ))}
-    </>
+    <div className={styles.outcome}>
+      <strong>
+        {sentence(side)} {plural(commits.size, 'commit')}
+      </strong>
+      <Commits
+        commits={[...commits.values()]}
+        note={({ sha, undone }) => (
+          <>
+            {onlyIn(plans, (plan) => plan[side].some((each) => each.sha === sha))}
+            {undone && <strong> was undone, and comes back</strong>}
+          </>
+        )}
+      />
+    </div>
   );
 }
 
@@ -97,9 +134,9 @@ export function Warnings({ texts }: { texts: readonly string[] }) {
 /** The consent that a plan needs if it brings back an undone commit, or loses masking. */
 export function planConsent(plan: ActionPlan | undefined): string | undefined {
   if (!plan) return undefined;
-  const undone = plan.gains.filter((commit) => commit.undone).map(({ sha }) => sha.slice(0, 7));
+  const undone = plan.gains.filter((commit) => commit.undone).length;
   return joinConsents(
-    undone.length > 0 && `Bring back ${listText(undone)}, which the fleet had undone`,
+    undone > 0 && `Bring back ${plural(undone, 'undone commit')}`,
     unmaskedConsent([plan]),
   );
 }

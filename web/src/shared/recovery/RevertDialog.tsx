@@ -4,8 +4,8 @@ import { post } from '../api/client';
 import { revertPlanQuery } from '../api/queries/plans';
 import { commitTitle, shortRevision } from '../lib/gitops';
 import { plural } from '../lib/numbers';
-import styles from '../ui/Revert.module.css';
 import { ExpediteField, SelectField } from './fields';
+import { PIN } from './PinNote';
 import { PlanDialog } from './PlanDialog';
 import { PlanView, planConsent } from './PlanView';
 
@@ -48,10 +48,11 @@ export function RevertDialog({
           )}
           {revisions.map(({ commit, label, replacedBy, replacedByLabel }) => (
             <option key={commit.sha} value={commit.sha}>
-              {label ?? shortRevision(commit.sha)}, before{' '}
+              Before{' '}
               {replacedBy.message
                 ? `“${commitTitle(replacedBy)}”`
-                : (replacedByLabel ?? shortRevision(replacedBy.sha))}
+                : (replacedByLabel ?? shortRevision(replacedBy.sha))}{' '}
+              ({label ?? shortRevision(commit.sha)})
             </option>
           ))}
         </SelectField>
@@ -67,13 +68,10 @@ export function RevertDialog({
     >
       {({ hasApprovals, hasWindows }) => (
         <>
-          <PlanView fleets={[{ fleet: name, summary: refusal, plan }]} />
-          {possible && (
-            <p className={styles.note}>
-              The fleet stays pinned, also for new agents, until a commit removes the change or an
-              operator unpins it.
-            </p>
-          )}
+          <PlanView
+            fleets={[{ fleet: name, summary: refusal, plan }]}
+            outcome={`Fleet ${name} will return to this revision and be pinned. ${PIN}`}
+          />
           {possible && (expedite || hasApprovals || hasWindows) && (
             <ExpediteField checked={expedite} onChange={setExpedite} />
           )}

@@ -25,8 +25,8 @@ export function SkipSoakDialog({
   const failures = revisions.filter(({ failed }) => failed).map(({ message }) => message);
   return (
     <PlanDialog
-      title={`Promote to ${name} now`}
-      submit="Promote now"
+      title={`Promote waiting commits to ${name}`}
+      submit="Promote"
       query={query}
       possible={plan !== undefined && !refusal}
       consent={joinConsents(
@@ -38,7 +38,7 @@ export function SkipSoakDialog({
         <SelectField label="All commits up to" value={revision} onChange={setRevision}>
           {waiting.map((title) => (
             <option key={title.revision} value={title.revision}>
-              {title.label} {title.subject}
+              {title.subject ? `${title.subject} (${title.label})` : title.label}
             </option>
           ))}
         </SelectField>

@@ -22,7 +22,12 @@ export function UnpinDialog({ name, onClose }: { name: string; onClose: () => vo
       }
       onClose={onClose}
     >
-      {(plan) => <PlanView fleets={[{ fleet: name, plan }]} />}
+      {(plan) => (
+        <PlanView
+          fleets={[{ fleet: name, plan }]}
+          outcome={`Fleet ${name} is pinned to an earlier revision. It will follow Git again.`}
+        />
+      )}
     </PlanDialog>
   );
 }

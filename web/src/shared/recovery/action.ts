@@ -67,7 +67,7 @@ export function withoutRepeats(steps: readonly (NextStep | undefined)[]): (NextS
       const answers = step.answers.filter((answer) => !earlier.has(keyOf(answer)));
       if (answers.length === 0) return undefined;
       if (earlier.size > 1 && step.answers.length - answers.length === earlier.size)
-        return { ...step, text: '', answers };
+        return { kind: step.kind, text: '', answers };
     }
     return step;
   });

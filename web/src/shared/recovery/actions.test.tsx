@@ -9,6 +9,7 @@ import {
   PRODUCTION,
   QUESTION,
   STAGING,
+  STOPPED,
   URGENT,
 } from '../../../test-support/fake-api/history.mjs';
 import {
@@ -93,7 +94,7 @@ it.each<[Action, string, RegExp | undefined, object]>([
   [
     { kind: 'unpin', fleet: STAGING },
     'Gains',
-    /^Bring back 9f8e7d6,/,
+    /^Bring back 1 undone commit$/,
     { planId: `plan of ${STAGING}` },
   ],
   [SKIP, 'Gains', /^Ship the failed/, { revision: URGENT.sha, planId: `plan of ${PRODUCTION}` }],
@@ -107,7 +108,7 @@ it.each<[Action, string, RegExp | undefined, object]>([
       BAD.subject,
       URGENT.subject,
       'One agent is offline',
-      /^wave 2 needs/,
+      /^Can wait for: wave 2 needs/,
       /^\+compression/,
     ])
       screen.getByText(text);
@@ -134,21 +135,34 @@ it('shows an equal diff once, and names the fleet in which the undo failed', asy
   );
 });
 
-it('asks for the reason of an undo above the diff, and lists the lost commits once', async () => {
-  const plan = commitPlan('undo', [STAGING]);
-  const fleets = plan.fleets.map((fleet) => ({
+it('lists the commits of two fleets once, and asks for the reason after them', async () => {
+  const plan = commitPlan('undo', [STAGING, PRODUCTION]);
+  const fleets = plan.fleets.map((fleet, index) => ({
     ...fleet,
-    summary: `any wording that names ${BAD.subject}`,
-    plan: { ...fleet.plan, toLabel: 'd539ee3' },
+    summary: `any wording that names ${URGENT.subject}`,
+    plan: { ...fleet.plan, loses: [BAD, URGENT].slice(0, index + 1) },
   }));
   await open({ kind: 'undo', ...COMMIT }, { [UNDO_PLAN]: { ...plan, fleets } });
-  const diff = await screen.findByText('+compression: gzip');
-  expect
-    .soft(screen.getByLabelText(/^Reason/).compareDocumentPosition(diff))
-    .toBe(Node.DOCUMENT_POSITION_FOLLOWING);
-  const text = screen.getByRole('region', { name: `Plan for ${STAGING}` }).textContent;
-  expect(text).toContain('gets d539ee3');
-  expect(text.split(BAD.subject)).toHaveLength(2);
+  await screen.findByText('Loses 2 commits');
+  const text = screen.getByRole('dialog', { name: `Undo “${BAD.subject}”` }).textContent;
+  expect(text).toMatch(/A pinned fleet gets no.*Payments a1b2c3d \(only in windows-hosts.*Reason/s);
+  expect(text.split(URGENT.subject)).toHaveLength(2);
+});
+
+it('shows the changed steps, and folds what they generate', async () => {
+  const plan = actionPlan(STAGING, 'gains');
+  const values = [{ name: 'find', from: '[secrets]', to: '[secrets, emails]' }];
+  const steps = [
+    { kind: 'changed', pipeline: 'logs', name: 'mask', use: 'mask@2', arguments: values },
+  ];
+  const changes = plan.changes.map((change) => ({ ...change, steps, foldedDiff: '' }));
+  await open(
+    { kind: 'unpin', fleet: STAGING },
+    { [`/fleets/${STAGING}/unpin-plan`]: { ...plan, changes } },
+  );
+  const step = await screen.findByText('find: [secrets] → [secrets, emails]');
+  expect(step.closest('details')?.open).toBe(true);
+  expect(screen.getByText('+compression: none').closest('details')?.open).toBe(false);
 });
 
 it('begins an undo with the lost masking and the git revert, and loses masking only with consent', async () => {
@@ -168,7 +182,7 @@ it('begins an undo with the lost masking and the git revert, and loses masking o
   await screen.findByText(message);
   const text = screen.getByRole('dialog').textContent;
   expect(text).toMatch(
-    /finds secrets.*use Git instead.*git revert.*Send data.*Reason.*Loses 2 commits/,
+    /finds secrets.*use Git instead.*git revert.*Loses 2 commits.*Reason.*Send data/s,
   );
   expect(text.split('finds secrets')).toHaveLength(2);
   await consent(/less or altered masking/);
@@ -306,12 +320,12 @@ it.each<[string, Action, object]>([
   ],
 ])('reloads %s when the operator expedites', async (path, action, body) => {
   const api = await open(action);
-  await screen.findByText(/^wave 2 needs/);
+  await screen.findByText(/wave 2 needs/);
   api.override(path, { status: 200, body });
   const box = screen.getByLabelText(/^Expedite/);
   fireEvent.click(box);
   expect(submitButton().disabled).toBe(true);
-  await waitFor(() => expect(screen.queryByText(/^wave 2 needs/)).toBeNull());
+  await waitFor(() => expect(screen.queryByText(/wave 2 needs/)).toBeNull());
   expect(api.requests.filter((each) => each.includes(path)).at(-1)).toContain('expedite=true');
   expect(screen.getByLabelText(/^Expedite/)).toBe(box);
   await submit();
@@ -350,6 +364,16 @@ it('keeps the plan of an answer open when a live update replaces the question', 
   await screen.findByText('filter/debug passes 60% of logs');
   expect(screen.getAllByText(/also accepted in/i)).toHaveLength(1);
   expect(screen.queryByText(/other fleet/)).toBeNull();
+});
+
+it('leads with the recommended answer and its consequence, and folds the others', async () => {
+  await startApi();
+  renderPage(<NextStepView next={STOPPED} />, '/');
+  expect((await usableButton('Undo…')).className).toContain('primary');
+  expect(screen.getByRole('list', { name: 'Next step' }).textContent).toContain('The hosts return');
+  screen.getByRole('link', { name: BAD.subject });
+  expect(screen.getByText('Accept…').closest('details')?.open).toBe(false);
+  expect(screen.queryByText('Is 9f8e7d6 the cause?')).toBeNull();
 });
 
 it("links a revision to the fleet's own commit, and not to its sync", async () => {

@@ -19,9 +19,10 @@ export function useActions() {
   const me = useQuery(meQuery).data;
   const [chosen, setChosen] = useState<Action>();
   return {
-    button: (action: Action) => (
+    button: (action: Action, isPrimary = false) => (
       <Button
         key={action.kind}
+        variant={isPrimary ? 'primary' : 'normal'}
         refused={refusalOf(me, 'rollouts:operate', {
           allowed: true,
           fleet: action.fleet,

@@ -3,8 +3,9 @@ import type { RolloutChange } from '../api/types';
 import { plural } from '../lib/numbers';
 import styles from './ConfigChange.module.css';
 import { ScrollArea } from './ScrollArea';
+import { StepChanges } from './StepChanges';
 
-/** What agents go from and to, line by line; `open` shows the lines at once. */
+/** What agents go from and to: steps first, with their generated statements folded. */
 export function ConfigChange({
   change,
   open,
@@ -14,7 +15,8 @@ export function ConfigChange({
   open: boolean;
   where?: string | undefined;
 }) {
-  const { fromRef, agents, exampleAgentId, diff, diffLeftOut } = change;
+  const { fromRef, agents, exampleAgentId, diff, diffLeftOut, steps, foldedDiff } = change;
+  const label = `Change ${change.toRef.slice(0, 7)} for ${plural(agents, 'agent')}`;
   const lines = (diff ?? '').replace(/\n$/, '').split('\n');
   const count = (sign: string) => lines.filter((line) => line.startsWith(sign)).length;
   return (
@@ -23,12 +25,13 @@ export function ConfigChange({
         <strong>{plural(agents, 'agent')}</strong>
         {where && ` in ${where}`}
         {!fromRef && ': first configuration'}
-        {diff !== undefined && (
+        {diff !== undefined && !steps && (
           <span className={styles.note}>
             {count('+')} added, {count('-')} removed
           </span>
         )}
       </summary>
+      {steps && <StepChanges steps={steps} />}
       {diff === undefined ? (
         <p className={styles.note}>
           {diffLeftOut
@@ -36,11 +39,16 @@ export function ConfigChange({
             : 'The server no longer has both configurations.'}{' '}
           See <Link to={`/agents/${exampleAgentId}?tab=config`}>an agent's configuration</Link>.
         </p>
+      ) : steps ? (
+        <>
+          {foldedDiff && <DiffLines diff={foldedDiff} label={`${label}, without its steps`} />}
+          <details className={styles.note}>
+            <summary>Generated configuration</summary>
+            <DiffLines diff={diff} label={label} />
+          </details>
+        </>
       ) : (
-        <DiffLines
-          diff={diff}
-          label={`Change ${change.toRef.slice(0, 7)} for ${plural(agents, 'agent')}`}
-        />
+        <DiffLines diff={diff} label={label} />
       )}
     </details>
   );

@@ -17,6 +17,8 @@ type Form = {
   failure?: ReactNode;
   /** Whether something has to be chosen first. */
   incomplete?: boolean;
+  /** A checkbox that enables the button. It stays in sight with it. */
+  consent?: ReactNode;
   /** Buttons before "Cancel". */
   more?: ReactNode;
   children: ReactNode;
@@ -44,6 +46,7 @@ export function DialogForm({
   run,
   failure,
   incomplete = false,
+  consent,
   more,
   children,
 }: Form) {
@@ -58,6 +61,7 @@ export function DialogForm({
       {children}
       <div className={styles.footer}>
         {run.error && (failure ?? <ErrorNotice error={asApiError(run.error)} />)}
+        {consent}
         <div className={styles.choice}>
           {more}
           <Button onClick={onClose}>Cancel</Button>

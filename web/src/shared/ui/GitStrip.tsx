@@ -20,8 +20,8 @@ export function GitStrip({ status, link = true }: { status: GitopsStatus; link?:
           <span className={styles.node} data-tone={problems > 0 ? 'failed' : 'progressing'}>
             <Icon name={problems > 0 ? 'crossCircle' : 'progress'} size={15} />
             <span>Latest</span>
-            <Hash value={status.latestCommit?.sha ?? ''} what="latest revision" />
             {status.latestCommit && <Commit commit={status.latestCommit} />}
+            <Hash value={status.latestCommit?.sha ?? ''} what="latest revision" />
             <span className={styles.state}>{stateOf(status, problems)}</span>
           </span>
         </>
@@ -79,8 +79,8 @@ function ActiveRevision({ status }: { status: GitopsStatus }) {
     <span className={styles.node} data-tone="unknown">
       <Icon name="commit" size={15} />
       <span>Active</span>
-      <Hash value={status.appliedCommit.sha} what="active revision" />
       <Commit commit={status.appliedCommit} />
+      <Hash value={status.appliedCommit.sha} what="active revision" />
       <span className={styles.state}>
         <Time at={status.appliedAt} absent="" />
       </span>

@@ -27,7 +27,7 @@ final class RevertBrowserScenarioTest {
                     "fleets/fleets.yaml",
                     gateway + "gateway.example.com",
                     gateway + "${env:GATEWAY}");
-            String bad = fleet.commit("Take the gateway from the environment");
+            fleet.commit("Take the gateway from the environment");
             String id = completeRollout(fleet);
             fleet.edit("fleets/fleets.yaml", "${env:GATEWAY}:4317", "${env:GATEWAY}:14317");
             fleet.commit("Use another port");
@@ -47,10 +47,7 @@ final class RevertBrowserScenarioTest {
 
             Browser.skipUnlessAvailable(getClass());
             Browser.run(
-                    fleet.server(),
-                    "revert.mjs",
-                    Map.of("FINISHED", id, "BAD", bad.substring(0, 7)),
-                    Duration.ofMinutes(6));
+                    fleet.server(), "revert.mjs", Map.of("FINISHED", id), Duration.ofMinutes(6));
         }
     }
 
