@@ -8691,6 +8691,7 @@ components:
           type: string
           format: date-time
           description: Until when a new regression of the completed rollout is reported
+        onlyIdle: {type: boolean, description: "True if the result is inconclusive only because whole pipelines had no traffic, while another part of the change is proven; absent otherwise"}
     AnalysisCheck:
       type: object
       required: [name, kind, result]

@@ -4,10 +4,18 @@ import static dev.myriarch.myrctl.remote.ResponseFields.list;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.myriarch.delivery.history.HistoryReader;
+import dev.myriarch.delivery.history.pg.HistoryStorePg;
+import dev.myriarch.delivery.notify.Notification;
+import dev.myriarch.delivery.notify.PromotionNotices;
+import dev.myriarch.delivery.promotion.PromotionEvent;
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.db.PooledDatabase;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.myrctl.CommandRun;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,12 +27,14 @@ final class ChangeProblemPgTest {
     private static final WeekDatabase DATABASE = WeekDatabase.create();
 
     @TempDir private Path directory;
+    private PooledDatabase database;
     private World world;
     private Week week;
 
     @BeforeEach
     void start() {
-        world = new World(directory, DATABASE.emptied(), _ -> {});
+        database = DATABASE.emptied();
+        world = new World(directory, database, _ -> {});
         week = new Week(world, "");
     }
 
@@ -70,6 +80,9 @@ final class ChangeProblemPgTest {
         Value next = next("web-staging");
         assertThat(suspects(next)).as(Json.write(next)).containsExactly(bad);
         assertThat(text(recommended(next), "commit.sha")).startsWith(bad);
+        assertThat(text(next, "text")).isEqualTo("is \"web.retry=v1-drops\" (%s) bad?", bad);
+        assertThat(list(next, "answers").getFirst()).isEqualTo(recommended(next));
+        assertThat(list(next, "answers")).extracting(each -> text(each, "kind")).contains("fix");
     }
 
     @Test
@@ -106,9 +119,60 @@ final class ChangeProblemPgTest {
                         "\"pay-staging.queue=v1\" is undone in fleet pay-staging, but not in Git");
         assertThat(text(next, "problem.severity")).isEqualTo("attention");
         assertThat(text(recommended(next), "kind")).isEqualTo("git_revert");
+        assertThat(status("pay-staging"))
+                .contains(
+                        "an operator undid \"pay-staging.queue=v1\" (",
+                        "the fleet is pinned: it gets no new configuration")
+                .doesNotContain("reverted the fleet", "reason of the revert");
 
         run("git-revert v1; wait 3");
         assertThat(text(next("pay-staging"), "problem.key")).isEmpty();
+    }
+
+    @Test
+    void unpinIsNotSaidToBringBackAValueThatALaterCommitReplaces() {
+        String good = run("push pay-staging.retry=v1; wait 3");
+        run("push pay-staging.queue=v2; wait 3; push pay-staging.queue=v3; wait 3");
+        myrctl("fleet revert pay-staging --reason test --to " + good);
+        run("wait 3");
+
+        assertThat(myrctl("fleet unpin pay-staging --dry-run"))
+                .contains("it may get back the undone")
+                .doesNotContain("it gets back");
+    }
+
+    @Test
+    void notificationOfAHoldSaysThatTheFleetHasRunTheCommit() {
+        run("push pay.queue=v1; until pay-production.queue=v1; wait 3");
+        String ran = world.git.head().sha();
+        run("push pay.batch=v2");
+        var view = new HistoryReader.View(Optional.empty(), new HistoryStorePg(database).all());
+
+        assertThat(notice(PromotionEvent.Type.HELD, ran, view).title())
+                .startsWith("Revision \"pay.queue=v1\"")
+                .endsWith("which has already run it");
+        assertThat(notice(PromotionEvent.Type.HELD, world.git.head().sha(), view).title())
+                .endsWith("is held for pay-production");
+        assertThat(notice(PromotionEvent.Type.PROMOTED, ran, view).summary())
+                .doesNotContain("will roll out");
+    }
+
+    private Notification notice(PromotionEvent.Type type, String sha, HistoryReader.View view) {
+        return PromotionNotices.of(
+                new PromotionEvent(type, "pay-production", sha, "text"),
+                sha.substring(0, 7),
+                view,
+                world.now());
+    }
+
+    private String status(String fleet) {
+        return myrctl("status " + fleet);
+    }
+
+    private String myrctl(String arguments) {
+        CommandRun run = world.leader().myrctl(List.of(arguments.split(" ", -1)));
+        assertThat(run.exitCode()).as(run.transcript()).isZero();
+        return run.transcript();
     }
 
     /** Returns the latest commit. */

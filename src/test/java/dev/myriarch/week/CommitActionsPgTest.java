@@ -319,12 +319,14 @@ final class CommitActionsPgTest {
         String viewer = token("--role viewer");
         run(
                 "push pay-staging.retry=v1; wait 2; undo v1; wait 2; push pay-production.retry=v2; wait 1");
-        assertThat(history(viewer)).contains("its own value").doesNotContain("change was reverted");
+        assertThat(history(viewer))
+                .contains("its own value")
+                .doesNotContain("change was reverted", "change was undone");
 
         run("git-revert v1; wait 1");
         assertThat(history(viewer))
                 .contains("its own value", "has soaked the key again")
-                .doesNotContain("change was reverted");
+                .doesNotContain("change was reverted", "change was undone");
         run("push pay-staging.retry=v3; until pay-production.retry=v2");
     }
 
@@ -335,7 +337,7 @@ final class CommitActionsPgTest {
                 "push pay.batch=v1; until pay-production.batch=v1; wait 3; revert pay-production; wait 3");
         run("push pay.batch=v2; until pay-production.batch=v2; wait 3; undo v2; wait 4");
         assertThat(history(viewer))
-                .contains("an operator reverted the fleet")
+                .contains("an operator undid")
                 .doesNotContain("a later commit awaits", "the later commit waits");
 
         run("push pay.batch=v3; wait 1");
@@ -405,7 +407,7 @@ final class CommitActionsPgTest {
     @CsvSource({"pay-staging.batch, fix", "pay.batch, git_revert"})
     void nextStepAfterAnUndoBeginsWithTheUndoneCommit(String laterKey, String kind) {
         String bad = run("push pay-staging.queue=v1; wait 6");
-        String later = run("push %s=v2; wait 6".formatted(laterKey));
+        run("push %s=v2; wait 6".formatted(laterKey));
 
         myrctl(0, "commit undo %s --reason test", bad);
         run("wait 6");
@@ -415,12 +417,12 @@ final class CommitActionsPgTest {
         assertThat(first.commit()).startsWith(bad);
         assertThat(first.kind()).isEqualTo(kind);
         assertThat(myrctl(0, "status pay-staging"))
-                .contains("operator undid " + bad + ", which also took back 1 other commit")
+                .contains(bad + ") in fleet pay-staging also took back 1 other commit there")
                 .contains(
                         kind.equals("fix")
                                 ? "by hand, keeping the later commits; if it added masking"
                                 : "git revert")
-                .doesNotContain("only " + later, "after its promotion");
+                .doesNotContain("only \"" + laterKey, "after its promotion");
     }
 
     @Test
@@ -694,9 +696,9 @@ final class CommitActionsPgTest {
     @Test
     void revertWithTheReasonOfAnUndoNamesNoUndoneCommit() {
         String good = world.git.head().shortSha();
-        String first = run("push pay-staging.queue=v1; wait 6");
+        run("push pay-staging.queue=v1; wait 6");
         String reason = UndoReason.of(world.git.head().sha(), "copied");
-        String later = run("push pay.batch=v2");
+        run("push pay.batch=v2");
 
         output(
                 0,
@@ -713,7 +715,7 @@ final class CommitActionsPgTest {
         run("wait 6");
 
         assertThat(myrctl(0, "status pay-staging"))
-                .contains(reason, "only " + first, "only " + later)
+                .contains(reason, "only \"pay-staging.queue=v1\"", "only \"pay.batch=v2\"")
                 .doesNotContain("operator undid");
     }
 
@@ -759,7 +761,7 @@ final class CommitActionsPgTest {
         String team = token("--role operator --fleet pay-production");
 
         assertThat(nextStep(team, bad))
-                .contains("is %s bad, or another waiting commit (%s)?".formatted(harmless, bad));
+                .contains(harmless + ") bad, or another waiting commit (", bad + "))?");
     }
 
     @Test

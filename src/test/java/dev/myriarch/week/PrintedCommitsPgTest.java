@@ -210,7 +210,8 @@ final class PrintedCommitsPgTest {
         run("push web-staging.queue=v1; wait 5; push web-staging.batch=v2; wait 5");
         run("git-revert v2; wait 5; push web-staging.retry=v3; wait 5; undo v1; wait 4");
 
-        assertThat(myrctl("status web-staging")).contains("also took back 1 other commit;");
+        assertThat(myrctl("status web-staging"))
+                .contains("in fleet web-staging also took back 1 other commit there;");
     }
 
     @Test
@@ -331,7 +332,7 @@ final class PrintedCommitsPgTest {
         String bad = run("push web.queue=v1; wait 1");
         assertThat(myrctl("status web-production")).doesNotContain("myrctl");
         run("until web-production.queue=v1; wait 5");
-        String good = run("push web-production.retry=v2; wait 5");
+        run("push web-production.retry=v2; wait 5");
         assertThat(myrctl("describe commit " + bad))
                 .containsPattern("web-production +" + bad + " +in effect");
 
@@ -340,17 +341,20 @@ final class PrintedCommitsPgTest {
                         + world.git.commits().getFirst().sha());
         run("wait 5");
         assertThat(myrctl("status web-production"))
-                .contains(bad + ", undone", "If only " + bad, "If only " + good)
+                .contains(
+                        bad + ", undone",
+                        "If only \"web.queue=v1\"",
+                        "If only \"web-production.retry=v2\"")
                 .doesNotContain("myrctl");
 
         String fix = run("push web.queue=v3");
         assertThat(myrctl("status web-production"))
-                .contains(fix + " fixes the fault: wait for its promotion")
+                .contains(fix + ") fixes the fault: wait for its promotion")
                 .doesNotContain("myrctl", "Git still has");
 
         run("wait 16");
         assertThat(myrctl("status web-production"))
-                .contains(fix + " fixes the fault: unpin")
+                .contains(fix + ") fixes the fault: unpin")
                 .containsOnlyOnce("myrctl fleet unpin");
     }
 

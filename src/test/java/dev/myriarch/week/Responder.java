@@ -3,6 +3,7 @@ package dev.myriarch.week;
 import static dev.myriarch.myrctl.remote.ResponseFields.text;
 
 import dev.myriarch.week.NextStep.Answer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -62,12 +63,27 @@ final class Responder {
             return take(answer.get(), views);
         }
         return pushIf(fixFaults(fleet))
-                || inOrder(next, LAST_RESORTS).anyMatch(each -> take(each, views));
+                || inOrder(next, LAST_RESORTS)
+                        .filter(each -> !isBesideUndo(each, next))
+                        .anyMatch(each -> take(each, views));
     }
 
-    private static Stream<Answer> inOrder(NextStep next, List<String> kinds) {
+    /** An operator who knows of no fault has nothing to correct, and takes the undo instead. */
+    private static boolean isBesideUndo(Answer answer, NextStep next) {
+        return answer.advice().text().equals("commit a fix, and push") && next.offers("undo");
+    }
+
+    private Stream<Answer> inOrder(NextStep next, List<String> kinds) {
         return kinds.stream()
-                .flatMap(kind -> next.answers().stream().filter(each -> each.kind().equals(kind)));
+                .flatMap(kind ->
+                        next.answers().stream()
+                                .filter(each -> each.kind().equals(kind))
+                                .sorted(Comparator.comparingInt(this::rank)));
+    }
+
+    /** Of several undos, that of the newest commit takes back the least. */
+    private int rank(Answer answer) {
+        return answer.kind().equals("undo") ? -world.newestCommit(answer.commit()) : 0;
     }
 
     private boolean isTrue(Answer answer, boolean mayWait) {

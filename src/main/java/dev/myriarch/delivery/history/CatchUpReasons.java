@@ -12,6 +12,7 @@ import dev.myriarch.delivery.rollout.TargetStatus;
 import dev.myriarch.delivery.rollout.Waiting;
 import dev.myriarch.delivery.rollout.plan.CatchUpWait;
 import dev.myriarch.lib.base.Plural;
+import dev.myriarch.platform.domain.AgentId;
 import java.util.List;
 import java.util.Optional;
 
@@ -152,6 +153,22 @@ final class CatchUpReasons {
                                 .because("the rollout did not succeed on it")
                                 .withActions(List.of(RolloutReasons.retry(rollout))))
                 : Optional.empty();
+    }
+
+    /** Waiting does not help: the server has already repeated its offer. */
+    static HistoryReason configDiffers(AgentId agent) {
+        return Code.NOT_APPLIED
+                .because("it runs another configuration than the one that it reports as applied")
+                .withActions(
+                        List.of(
+                                new HistoryAction(
+                                        Kind.OTHER,
+                                        "send the configuration again; if it still differs, remove the local file or setting that overrides it on the host",
+                                        "myrctl agent resync " + agent,
+                                        List.of(),
+                                        "",
+                                        "",
+                                        Optional.empty())));
     }
 
     static HistoryReason ofHost(Lack lack) {

@@ -7,6 +7,7 @@ import dev.myriarch.fleet.assignment.FleetChange.Program;
 import dev.myriarch.fleet.assignment.FleetRenderer;
 import dev.myriarch.fleet.assignment.FleetSource;
 import dev.myriarch.fleet.blueprint.render.RenderResult;
+import dev.myriarch.fleet.gitops.model.BlueprintObject;
 import dev.myriarch.fleet.gitops.model.PromotionOrder;
 import dev.myriarch.fleet.gitops.model.RevisionImpact;
 import dev.myriarch.fleet.gitops.model.Snapshot;
@@ -73,10 +74,27 @@ final class EntryComparison {
                         && renderer.members(fleet).findAny().isEmpty())) {
             kinds.add(RolloutKind.CONFIG);
         }
+        boolean isComparable =
+                changed.isPresent()
+                        || !kinds.contains(RolloutKind.CONFIG)
+                        || blueprints(before).equals(blueprints(after));
         return new Difference(
                 kinds,
-                ChangeSample.between(
-                        changed.map(Agent::id), values(before, changed), values(after, changed)));
+                isComparable
+                        ? ChangeSample.between(
+                                changed.map(Agent::id),
+                                values(before, changed),
+                                values(after, changed))
+                        : ChangeSample.NONE);
+    }
+
+    private static List<Value> blueprints(FleetSource source) {
+        Map<String, Value> declared =
+                PromotionOrder.declarations(source.revision(), source.fleet());
+        return source.revision().objects().stream()
+                .filter(BlueprintObject.class::isInstance)
+                .flatMap(each -> Stream.ofNullable(declared.get(each.meta().key())))
+                .toList();
     }
 
     /** Another member stands in for a sample's agent that is gone. */
@@ -104,7 +122,10 @@ final class EntryComparison {
                         : each);
     }
 
-    /** The versions, with the agent's configuration or else the declarations. */
+    /**
+     * The versions, with the agent's configuration or else the declarations. A blueprint is
+     * declared only by its hash, which cannot show whether a later edit keeps an earlier one.
+     */
     private Value values(FleetSource source, Optional<Agent> agent) {
         Map<String, Value> values = new HashMap<>();
         Stream.of(Program.values())

@@ -127,11 +127,25 @@ final class FleetReasons {
         String warning =
                 facts.whyPinned().map(why -> "; the pin stays because " + why).orElse("")
                         + unenforcedWarning(facts);
+        Optional<String> undone = UndoReason.commitIn(pin.request().reason());
+        String action =
+                undone.map(prefix ->
+                                "undid "
+                                        + history.entries().stream()
+                                                .flatMap(each -> each.commits().stream())
+                                                .filter(each -> each.sha().startsWith(prefix))
+                                                .findFirst()
+                                                .map(HistoryEntry.OwnCommit::title)
+                                                .orElse(ShortRevision.compact(prefix)))
+                        .orElse("reverted the fleet");
         HistoryReason reason =
                 index <= last
                         ? Code.REVERTED.because(
-                                "an operator reverted the fleet, and " + git + warning)
-                        : Code.PINNED.because("the fleet is pinned after a revert" + warning);
+                                "an operator %s, and %s%s".formatted(action, git, warning))
+                        : Code.PINNED.because(
+                                "the fleet is pinned after "
+                                        + (undone.isPresent() ? "an undo" : "a revert")
+                                        + warning);
         List<HistoryAction> partialUndos =
                 first == last || last - first >= MAX_PARTIAL_UNDOS
                         ? List.of()
@@ -144,7 +158,12 @@ final class FleetReasons {
                                 .filter(each -> each.kind() == Kind.GIT_REVERT)
                                 .toList();
         List<String> details =
-                new ArrayList<>(List.of("reason of the revert: " + pin.request().reason()));
+                new ArrayList<>(
+                        undone.isPresent()
+                                ? List.of(
+                                        pin.request().reason(),
+                                        "the fleet is pinned: it gets no new configuration until Git has a fix, or an operator unpins it")
+                                : List.of("reason of the revert: " + pin.request().reason()));
         facts.revisions().revertedBefore(pin).stream()
                 .map(each -> history.indexOf(each.revision(), Instant.MAX, facts.syncs()))
                 .flatMap(each -> history.at(each).stream())
@@ -167,11 +186,7 @@ final class FleetReasons {
         return reason.with(Outlook.BLOCKED)
                 .with(Cause.of(pin.reverted().revision()))
                 .with(
-                        new Circumstances(
-                                        Set.of(),
-                                        partialUndos,
-                                        UndoReason.commitIn(pin.request().reason()),
-                                        HostFault.NONE)
+                        new Circumstances(Set.of(), partialUndos, undone, HostFault.NONE)
                                 .plus(
                                         Circumstances.Fact.MOVE_AWAITS_PIN,
                                         facts.catchUps().stream().anyMatch(CatchUpWait::isForPin))

@@ -87,6 +87,11 @@ public record HistoryEntry(
                     : '"' + Ellipsis.inMiddle(subject, MAX_SUBJECT) + '"';
         }
 
+        /** For a sentence, such as {@code "Add a filter" (a1b2c3d)}. */
+        public String title() {
+            return headline().equals(label()) ? label() : "%s (%s)".formatted(headline(), label());
+        }
+
         public String subjectFor(FleetScope scope) {
             return headSubject
                     .map(head -> scope.seesAll() ? head : "(a force push, or several commits)")

@@ -99,11 +99,13 @@ public record RevisionStatus(
                     State.WAITING,
                     history.summary().catchUp().orElse(CatchUpReasons.ofHost(Lack.NOT_OFFERED)));
         }
-        if (index < 0
-                || agent.reported()
-                        .proofOf(agent.assignment().desired())
-                        .filter(each -> each.result() == ConfigProof.Result.DIFFERS)
-                        .isPresent()) {
+        if (agent.reported()
+                .proofOf(agent.assignment().desired())
+                .filter(each -> each.result() == ConfigProof.Result.DIFFERS)
+                .isPresent()) {
+            return behind(history, -1, State.WAITING, CatchUpReasons.configDiffers(agent.id()));
+        }
+        if (index < 0) {
             return behind(
                     history,
                     -1,

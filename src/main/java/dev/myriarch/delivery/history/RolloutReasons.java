@@ -165,6 +165,10 @@ public final class RolloutReasons {
         if (kind.isVersioned()) {
             return "rollout of %s %s".formatted(kind.text(), rollout.change().to());
         }
+        if (rollout.purpose() == RolloutPurpose.REVERT
+                && UndoReason.commitIn(rollout.request().reason()).isPresent()) {
+            return "undo";
+        }
         return rollout.purpose() == RolloutPurpose.CHANGE ? "rollout" : rollout.purpose().text();
     }
 

@@ -113,7 +113,7 @@ final class InstallCommandText {
         f() { echo "ERROR $2" >&2; exit $1; }; \
         command -v curl >/dev/null || f 11 "[tool_missing] install curl"; \
         s=$(curl -fsSg --retry 3 -m 60 --proto "$4"%s "$1/api/v1/install/bundles/bootstrap.sh" | head -c 99999); \
-        [ -n "$s" ] || f 30 "[download_failed] no script from $1"; \
+        [ -n "$s" ] || f 30 "[download_failed] no script from $1; 503 can be a restore hold"; \
         [ "$(printf %%s "$s" | sha256sum)" = "%s  -" ] || f 31 "[checksum_mismatch] copy the command again"; \
         eval "$s"\
         """

@@ -4,6 +4,7 @@ import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.lib.base.Ellipsis;
 import dev.myriarch.lib.base.names.ShortRevision;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Adds a rollout's own commits to its notification. */
@@ -11,7 +12,26 @@ public final class CommitNotices {
     private static final int MAX_COMMITS = 3;
     private static final int MAX_SUBJECT_LENGTH = 72;
 
+    /** Leaves room for the rest of a title. */
+    private static final int MAX_HEADLINE_LENGTH = 50;
+
     private CommitNotices() {}
+
+    /** Names the commits in a title after the newest one; empty if that has no subject. */
+    static Optional<String> headline(List<FleetCommit> commits) {
+        return commits.stream()
+                .findFirst()
+                .filter(FleetCommit::hasTitle)
+                .map(FleetCommit::subject)
+                .filter(each -> !each.isEmpty())
+                .map(subject ->
+                        '"'
+                                + Ellipsis.inMiddle(subject, MAX_HEADLINE_LENGTH)
+                                + '"'
+                                + (commits.size() > 1
+                                        ? " and %d more".formatted(commits.size() - 1)
+                                        : ""));
+    }
 
     /**
      * @param commits the newest first

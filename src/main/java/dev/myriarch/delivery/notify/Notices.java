@@ -6,6 +6,7 @@ import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.StatusWarning;
 import dev.myriarch.delivery.history.advice.NextStep;
 import dev.myriarch.delivery.history.advice.NextSteps;
+import dev.myriarch.delivery.rollout.OperatorPause;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutFailures;
 import dev.myriarch.delivery.rollout.RolloutKind;
@@ -95,11 +96,13 @@ public final class Notices {
                         new Notification(
                                 event,
                                 key,
-                                title(event, rollout, target),
+                                title(event, rollout, target, commits),
                                 sentence(
                                                 isConfig(rollout)
                                                         ? withOwnCommit(
-                                                                text, rollout.change().to(), target)
+                                                                OperatorPause.shown(rollout, text),
+                                                                rollout.change().to(),
+                                                                target)
                                                         : text)
                                         + next(event, rollout, histories),
                                 facts(event, rollout, target, failures),
@@ -107,19 +110,26 @@ public final class Notices {
                                 now));
     }
 
-    private static String title(NotificationEvent event, Rollout rollout, String target) {
+    private static String title(
+            NotificationEvent event, Rollout rollout, String target, List<FleetCommit> commits) {
         String fleet = rollout.change().fleet();
+        Optional<String> change =
+                CommitNotices.headline(commits)
+                        .filter(_ ->
+                                isConfig(rollout) && rollout.purpose() == RolloutPurpose.CHANGE);
+        String name = "rollout" + change.map(each -> " of " + each).orElse("");
         return switch (event) {
-            case ROLLOUT_STARTED -> "A rollout started in " + fleet;
+            case ROLLOUT_STARTED -> "A %s started in %s".formatted(name, fleet);
             case ROLLOUT_WAITING_APPROVAL ->
-                    "A rollout in %s is waiting for approval".formatted(fleet);
-            case ROLLOUT_PAUSED -> "The rollout in %s is paused".formatted(fleet);
-            case ROLLOUT_FAILED -> "The rollout in %s failed".formatted(fleet);
-            case ROLLOUT_COMPLETED -> "The rollout in %s is complete".formatted(fleet);
-            case ROLLOUT_ROLLED_BACK -> "The rollout in %s was rolled back".formatted(fleet);
+                    "A %s in %s is waiting for approval".formatted(name, fleet);
+            case ROLLOUT_PAUSED -> "The %s in %s is paused".formatted(name, fleet);
+            case ROLLOUT_FAILED -> "The %s in %s failed".formatted(name, fleet);
+            case ROLLOUT_COMPLETED -> "The %s in %s is complete".formatted(name, fleet);
+            case ROLLOUT_ROLLED_BACK -> "The %s in %s was rolled back".formatted(name, fleet);
             case ROLLOUT_REGRESSION ->
-                    "Regression in %s after %s".formatted(fleet, cause(rollout, target));
-            case ROLLOUT_STUCK -> "The rollout in %s is stalled".formatted(fleet);
+                    "Regression in %s after %s"
+                            .formatted(fleet, change.orElse(cause(rollout, target)));
+            case ROLLOUT_STUCK -> "The %s in %s is stalled".formatted(name, fleet);
             case RELEASE_NEW,
                     RELEASE_BREAKING,
                     PROMOTION_PROMOTED,

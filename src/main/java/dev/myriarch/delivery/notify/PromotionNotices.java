@@ -1,5 +1,7 @@
 package dev.myriarch.delivery.notify;
 
+import dev.myriarch.delivery.history.CommitStates;
+import dev.myriarch.delivery.history.HistoryEntry;
 import dev.myriarch.delivery.history.HistoryReader;
 import dev.myriarch.delivery.history.RevisionLabels;
 import dev.myriarch.delivery.promotion.PromotionEvent;
@@ -10,6 +12,7 @@ import dev.myriarch.fleet.gitops.model.Fleet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The words of notifications about fleets that wait for other fleets. */
@@ -30,13 +33,27 @@ public final class PromotionNotices {
         String key = String.join(" ", event.fleet(), event.revision(), event.text());
         Map<String, String> facts = Notices.revisionFacts(event.revision(), revision);
         String path = "commits/" + event.revision();
+        Optional<HistoryEntry> entry =
+                new CommitStates(histories.of(event.fleet())).entryOfRevision(event.revision());
+        String name =
+                entry.flatMap(each -> each.commits().stream().findFirst())
+                        .filter(each -> each.label().equals(revision))
+                        .map(HistoryEntry.OwnCommit::title)
+                        .orElse(revision);
+        // An undo in an upstream fleet can withdraw a promotion that has already rolled out.
+        String held =
+                entry.filter(each -> each.status().ran()).isPresent()
+                        ? "is held again for %s, which has already run it"
+                        : "is held for %s";
         return switch (event.type()) {
             case PROMOTED ->
                     new Notification(
                             NotificationEvent.PROMOTION_PROMOTED,
                             key,
-                            "Revision %s was promoted to %s".formatted(revision, event.fleet()),
-                            Notices.sentence(text) + " It will roll out under the fleet's policy.",
+                            "Revision %s was promoted to %s".formatted(name, event.fleet()),
+                            Notices.sentence(text)
+                                    + " To see when its hosts get it, run: myrctl status "
+                                    + event.fleet(),
                             facts,
                             path,
                             now);
@@ -44,7 +61,7 @@ public final class PromotionNotices {
                     new Notification(
                             NotificationEvent.PROMOTION_HELD,
                             key,
-                            "Revision %s is held before %s".formatted(revision, event.fleet()),
+                            "Revision %s %s".formatted(name, held.formatted(event.fleet())),
                             Notices.sentence(text) + Notices.seeStatus(event.fleet()),
                             facts,
                             path,

@@ -67,15 +67,13 @@ public record Stage(
                 "the checks in fleet %s could confirm no part of the change during the whole soak",
                 "of which the checks in fleet %s could confirm no part during the whole soak"),
         FAILING(
-                "fleet %s is failing, and the soak cannot restart until that is resolved",
-                "with which fleet %s is failing"),
+                "fleet %s has an open failure or finding, and nothing soaks there until that ends",
+                "which has an open failure or finding in fleet %s"),
         /** The change came after the revert, so nothing is known against it. */
         PINNED(
                 "fleet %s is pinned after the revert of an earlier change",
                 "which cannot soak, because fleet %s is pinned"),
-        REVERTED(
-                "the change was reverted in fleet %s",
-                "which fleet %s lost when it or another commit was reverted"),
+        REVERTED("the change was reverted in fleet %s", "which was undone or edited in fleet %s"),
         FAILED("the change failed in fleet %s", "which failed in fleet %s");
 
         private final String ofItself;
@@ -160,8 +158,12 @@ public record Stage(
         }
 
         private String ofItself() {
-            return qualifier == Qualifier.OTHER_VALUE
-                    ? "the change " + ofOtherValue()
+            if (qualifier == Qualifier.OTHER_VALUE) {
+                return "the change " + ofOtherValue();
+            }
+            // Replicas of 0.6.0 could read neither a new reason nor a new qualifier.
+            return detail.equals(UpstreamBlockers.EDITED)
+                    ? "the change was undone or edited in fleet " + upstream
                     : reason.ofItself.formatted(upstream);
         }
 

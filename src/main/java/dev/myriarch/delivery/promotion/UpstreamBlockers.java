@@ -17,6 +17,8 @@ import java.util.Set;
  * to that pass.
  */
 final class UpstreamBlockers {
+    static final String EDITED =
+            "a later commit changes the same setting there, and the server cannot confirm that it does the same here";
     private static final String OTHER_VALUE =
             "the values differ between the fleets, but may have the same fault";
     private static final String END_OF_HOLD =
@@ -140,11 +142,7 @@ final class UpstreamBlockers {
     private Wait waitFor(Requirement worst) {
         String revision = revision(worst.index());
         return switch (worst.kind()) {
-            case DROPPED ->
-                    untimed(
-                            Reason.REVERTED,
-                            revision,
-                            "a later commit undoes or replaces it there, but not here");
+            case DROPPED -> untimed(Reason.REVERTED, revision, EDITED);
             case FIXED_UPSTREAM ->
                     untimed(
                             Reason.FAILED,

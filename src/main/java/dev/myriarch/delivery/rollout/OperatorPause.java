@@ -47,7 +47,11 @@ public record OperatorPause(RolloutId rollout, String fleet, RolloutId origin, S
 
     /** The rollout's status reason for a reader. Earlier releases need the ID in the stored one. */
     public static String shownReason(Rollout rollout) {
-        String reason = rollout.state().reason();
+        return shown(rollout, rollout.state().reason());
+    }
+
+    /** The same for another text that quotes the status reason. */
+    public static String shown(Rollout rollout, String reason) {
         return rollout.annotations().at(ORIGIN) instanceof Value.Text(String origin)
                 ? reason.replace("the change of rollout " + origin, "an earlier change")
                 : reason;

@@ -38,7 +38,7 @@ public record GitRevertGuard(RevisionStore.State state, Function<Set<String>, Co
     private GitRevert checked(GitRevert revert, CommitLog log) {
         return restoresFailure(revert, log)
                 ? GitRevert.withoutCommand(
-                        "reverting the commits could restore a change that has failed or was undone; undo them by editing the files, except for what they fix",
+                        "git revert could restore a change that has failed or was undone, because these commits may be its fix; edit the files instead, and keep that fix",
                         revert.commits())
                 : revert;
     }

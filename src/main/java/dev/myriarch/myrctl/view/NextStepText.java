@@ -40,6 +40,10 @@ public final class NextStepText {
         if (!command.isEmpty()) {
             lines.add(when.isEmpty() ? command : "  " + command);
         }
+        String consequence = ResponseFields.text(answer, "consequence");
+        if (!when.isEmpty() && !consequence.isEmpty()) {
+            lines.add(OutputText.plain("  Recommended; " + consequence));
+        }
         return lines;
     }
 }

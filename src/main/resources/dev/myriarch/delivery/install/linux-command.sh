@@ -73,6 +73,7 @@ status=$(printf "header = \"Authorization: Bearer %s\"\n" "$token" |
 case $status in
   200) ;;
   401) fail 30 download_failed "the server rejected the enrollment token: create a new one" ;;
+  503) fail 30 download_failed "the server is unavailable (status 503), as it is until a restore has been reviewed: see its log" ;;
   *) fail 30 download_failed "the installer could not be downloaded from $server (status $status)" ;;
 esac
 printf "%s  %s\n" "$sha256" "$dir/$bundle" | sha256sum -c - >/dev/null 2>&1 ||

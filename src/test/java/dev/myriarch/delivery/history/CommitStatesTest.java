@@ -10,6 +10,7 @@ import dev.myriarch.delivery.history.advice.NextStep;
 import dev.myriarch.delivery.history.advice.NextSteps;
 import dev.myriarch.delivery.rollout.RolloutId;
 import dev.myriarch.delivery.rollout.RolloutKind;
+import dev.myriarch.platform.domain.AgentId;
 import dev.myriarch.platform.domain.FleetScope;
 import dev.myriarch.testing.Seeds;
 import java.time.Instant;
@@ -119,7 +120,7 @@ final class CommitStatesTest {
 
         assertThat(step.text()).isEqualTo("is the destination down?");
         assertThat(kinds(step)).startsWith(NextAnswer.Kind.WAIT, NextAnswer.Kind.UNDO);
-        assertThat(step.answers().get(1).when()).isEqualTo("it is up, and c1 is bad");
+        assertThat(step.answers().get(1).when()).isEqualTo("it is up, and \"second\" is bad");
         NextStep paused =
                 choose(
                         Code.ROLLOUT_PAUSED,
@@ -176,7 +177,7 @@ final class CommitStatesTest {
         assertThat(NextSteps.urgentFailure(view, FleetScope.EVERYTHING, "f", status))
                 .contains(failure);
         assertThat(NextSteps.choose(view, FleetScope.EVERYTHING, "f", failure).text())
-                .isEqualTo("is c1 bad?");
+                .isEqualTo("is \"second\" (c1) bad?");
         assertThat(waits.withFindingOf(failure).details())
                 .startsWith("the running revision has failed: why");
     }
@@ -225,6 +226,22 @@ final class CommitStatesTest {
                 FleetScope.EVERYTHING,
                 "f",
                 Code.PROMOTION.because("why").with(cause).withActions(List.of(promote)));
+    }
+
+    @Test
+    void anAgentThatRunsSomethingElseThanItReportsIsResynced() {
+        var agent = new AgentId(new UUID(0, 1));
+
+        NextStep step =
+                NextSteps.choose(
+                        new HistoryReader.View(Optional.empty(), Map.of()),
+                        FleetScope.EVERYTHING,
+                        "f",
+                        CatchUpReasons.configDiffers(agent));
+
+        assertThat(step.answers())
+                .extracting(NextAnswer::command)
+                .containsExactly("myrctl agent resync " + agent);
     }
 
     @Test

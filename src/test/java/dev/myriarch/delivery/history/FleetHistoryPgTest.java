@@ -101,6 +101,16 @@ final class FleetHistoryPgTest {
     }
 
     @Test
+    void aLaterEditOfTheBlueprintUndoesNothingInAFleetWithoutAgents() {
+        spec = FLEET.replace("production", "none");
+        commit("r2", "");
+        commit("r3", PPROF);
+        commit("r4", BOTH);
+
+        assertThat(outcome("r3")).isEqualTo("NEVER LATER_COMMIT");
+    }
+
+    @Test
     void aCommitHasNotRunUntilItRendersForEveryHost() {
         String needsPort =
                 "extensions: {pprof: {endpoint: 'localhost:[[ required `a port` .agent.attributes.port ]]'}}\n";

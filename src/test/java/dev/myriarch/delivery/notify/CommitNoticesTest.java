@@ -34,5 +34,6 @@ final class CommitNoticesTest {
                         "0123456 Edit web; 0123456 Edit db; 0123456 Edit web; and 1 more")
                 .containsEntry("Authors", "web, db, ops");
         assertThat(CommitNotices.withCommits(notice, List.of())).isEqualTo(notice);
+        assertThat(CommitNotices.headline(commits)).contains("\"Edit web\" and 3 more");
     }
 }

@@ -92,12 +92,13 @@ final class FailedChangePromotionTest {
     }
 
     @Test
-    void aCopyOfARevertedValueIsSaidToBeReverted() {
+    void aCopyOfAReplacedValueIsNotSaidToBeReverted() {
         run.commit(run.staging, "plain", "bad");
         run.commit(run.staging, "plain", "first");
         run.commit(run.production, "plain", "bad");
 
-        assertThat(run.stage(3).sentence()).isEqualTo("the change was reverted in fleet staging");
+        assertThat(run.stage(3).sentence())
+                .isEqualTo("the change was undone or edited in fleet staging");
     }
 
     @Test

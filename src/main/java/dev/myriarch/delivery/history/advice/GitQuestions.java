@@ -129,7 +129,7 @@ final class GitQuestions {
                                         .onlyIf(
                                                 unfixed
                                                         + "only %s is bad"
-                                                                .formatted(suspect.label())))
+                                                                .formatted(suspect.headline())))
                         .ifPresent(answers::add);
             }
         }
@@ -146,9 +146,10 @@ final class GitQuestions {
         return NextStep.ask(
                 chosen.filter(_ -> others > 0)
                         .map(each ->
-                                "an operator undid %s, which also took back %s; %s"
+                                "the undo of %s in fleet %s also took back %s there; %s"
                                         .formatted(
-                                                each.label(),
+                                                each.title(),
+                                                at.fleet(),
                                                 Plural.of(others, "other commit"),
                                                 question))
                         .orElse(question),
@@ -356,7 +357,7 @@ final class GitQuestions {
 
     static String allBad(List<OwnCommit> commits) {
         return commits.size() == 1
-                ? commits.getFirst().label() + " is bad"
+                ? commits.getFirst().headline() + " is bad"
                 : "all %d commits are bad".formatted(commits.size());
     }
 

@@ -45,7 +45,7 @@ final class PromotionQuestions {
                 .map(revert ->
                         NextStep.ask(
                                 "can the revert %s wait for the commits before it?"
-                                        .formatted(revert.label()),
+                                        .formatted(revert.title()),
                                 List.of(
                                         at.plain(Kind.WAIT, "wait for the soak").onlyIf("it can"),
                                         at.onCommit(Kind.PROMOTE, revert).onlyIf("it is urgent"))));
@@ -281,7 +281,7 @@ final class PromotionQuestions {
         return promote(at, HistoryAction.Kind.HOTFIX)
                 .map(each ->
                         each.onlyIf(
-                                each.arguments().commit().orElseThrow().label() + " is urgent"));
+                                each.arguments().commit().orElseThrow().headline() + " is urgent"));
     }
 
     /**

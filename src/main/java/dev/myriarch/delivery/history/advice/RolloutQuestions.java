@@ -182,7 +182,7 @@ final class RolloutQuestions {
             answers.add(
                     at.onRollout(Kind.RETRY, "try the failed hosts again")
                             .onlyIf(
-                                    reason.has(Fact.RETRYABLE_EXPORT)
+                                    mayBeOutage()
                                             ? "it was down and has recovered, or you have repaired the hosts"
                                             : "you have repaired the hosts or the destination"));
         } else if (hasFailedCheck) {
@@ -263,50 +263,46 @@ final class RolloutQuestions {
                 && at.fault().evidence() == HostFault.Evidence.NONE;
     }
 
+    /** False if only an operator or a guard has paused the rollout. */
+    private boolean hasFinding() {
+        return isFailure() || reason.has(Fact.PAUSING_FINDING);
+    }
+
+    private boolean isFailure() {
+        return isOver
+                || reason.code() == Code.STOPPED_ROLLOUT
+                || Stream.of(Fact.FAILED_HOSTS, Fact.FAILED_WAVE_CHECK, Fact.RETRYABLE_EXPORT)
+                        .anyMatch(reason::has);
+    }
+
     private NextStep ask(List<NextAnswer> answers) {
-        NextStep step =
-                NextStep.ask(
-                        reason.has(Fact.RETRYABLE_EXPORT)
-                                ? "is the destination down?"
-                                : "is %s bad?".formatted(subject()),
-                        answers);
         if (mayBeOutage()) {
-            return step.about(
-                    at.problem(
-                            "exports are failing in fleet %2$s, and the destination may be down",
-                            true, List.of()),
-                    each -> each.kind() == Kind.WAIT);
+            return NextStep.ask("is the destination down?", answers)
+                    .about(
+                            at.problem(
+                                    "exports are failing in fleet %2$s, and the destination may be down",
+                                    true, List.of()),
+                            each -> each.kind() == Kind.WAIT);
         }
-        boolean isFailure =
-                isOver
-                        || Stream.of(
-                                        Fact.FAILED_HOSTS,
-                                        Fact.FAILED_WAVE_CHECK,
-                                        Fact.RETRYABLE_EXPORT)
-                                .anyMatch(reason::has)
-                        || reason.code() == Code.STOPPED_ROLLOUT;
-        boolean hasFinding = isFailure || reason.has(Fact.PAUSING_FINDING);
         String state =
                 isOver
-                        ? " is failing"
-                        : isFailure
-                                ? " failed"
-                                : hasFinding ? " was paused by a check" : " is paused";
-        // The undo of the oldest suspect takes the later ones back too.
-        Optional<NextAnswer> undo =
-                blamed.reversed().stream()
-                        .flatMap(commit ->
-                                answers.stream()
-                                        .filter(each ->
-                                                each.kind() == Kind.UNDO
-                                                        && each.arguments()
-                                                                .commit()
-                                                                .equals(Optional.of(commit))))
-                        .findFirst()
-                        .filter(_ -> !reason.has(Fact.MOVED_HOSTS));
-        return step.about(
-                at.problem("%s" + state + " in fleet %s", isFailure, blamed),
-                each -> hasFinding && undo.map(each::equals).orElse(each.isRepair()));
+                        ? "is failing"
+                        : isFailure()
+                                ? "failed"
+                                : hasFinding() ? "was paused by a check" : "is paused";
+        NextAnswer repair = answers.getFirst();
+        for (NextAnswer each : answers) {
+            // The undo of the oldest suspect takes the later ones back too.
+            if (repair.kind() == Kind.UNDO
+                    && each.kind() == Kind.UNDO
+                    && blamed.contains(each.arguments().commit().orElseThrow())) {
+                repair = each;
+            }
+        }
+        return NextStep.ask("is %s bad?".formatted(subject()), answers)
+                .about(
+                        at.problem("%s " + state + " in fleet %s", isFailure(), blamed),
+                        hasFinding() ? repair::equals : _ -> false);
     }
 
     private String subject() {
@@ -321,33 +317,41 @@ final class RolloutQuestions {
             return (others.isEmpty() ? "" : Situation.names(others) + " or ")
                     + "the move of hosts into the fleet";
         }
-        return reason.has(Fact.REVERT) ? "the earlier revision" : Situation.names(suspects);
+        return reason.has(Fact.REVERT) ? "the earlier revision" : Situation.names(blamed);
     }
 
     private Optional<NextAnswer> accept() {
         return suspects.stream().findFirst().map(each -> at.onCommit(Kind.ACCEPT, each));
     }
 
+    /** Begins with the repair, unless an outage is as likely. */
     private List<NextAnswer> ifOutageOrBad() {
-        if (!reason.has(Fact.RETRYABLE_EXPORT)) {
-            return ifBad();
+        List<NextAnswer> answers = new ArrayList<>(ifBad());
+        if (hasFinding() && answers.stream().allMatch(each -> each.kind() == Kind.UNDO)) {
+            answers.add(
+                    at.plain(Kind.FIX, "commit a fix, and push")
+                            .about(blamed.getFirst())
+                            .onlyIf("you can correct the fault"));
         }
         boolean needsRetry = !isOver && reason.has(Fact.FAILED_HOSTS);
-        String then = needsRetry ? ", then try the failed hosts again" : "";
-        return Stream.concat(
-                        Stream.of(
-                                at.plain(
-                                                Kind.WAIT,
-                                                "wait for %s to recover%s; changing the collectors would not help"
-                                                        .formatted(
-                                                                isOver ? "the exports" : "it",
-                                                                then))
-                                        .onlyIf(
-                                                needsRetry
-                                                        ? "it is down"
-                                                        : "it is down, or has only just come back")),
-                        ifBad().stream().map(each -> each.onlyIf("it is up, and " + each.when())))
-                .toList();
+        String wait =
+                "wait for the exports to recover"
+                        + (needsRetry ? ", then try the failed hosts again" : "");
+        if (mayBeOutage()) {
+            answers.replaceAll(each -> each.onlyIf("it is up, and " + each.when()));
+            answers.addFirst(
+                    at.plain(Kind.WAIT, wait + "; changing the collectors would not help")
+                            .onlyIf(
+                                    needsRetry
+                                            ? "it is down"
+                                            : "it is down, or has only just come back"));
+        } else if (reason.has(Fact.RETRYABLE_EXPORT)) {
+            answers.add(
+                    at.plain(Kind.WAIT, wait)
+                            .onlyIf(
+                                    "the change is fine, and only the failed hosts cannot reach their destination"));
+        }
+        return answers;
     }
 
     /** Never empty. */
@@ -364,10 +368,11 @@ final class RolloutQuestions {
                 !suspects.isEmpty() && at.commits().canReturnToBefore(entries.getFirst());
         if (canReturn && reason.has(Fact.CONFIGURATION)) {
             List<NextAnswer> undos =
-                    suspects.stream()
+                    Stream.concat(blamed.stream(), suspects.stream())
+                            .distinct()
                             .filter(each -> !at.commits().isUndo(each))
                             .limit(MAX_UNDOS)
-                            .map(each -> undo(each).onlyIf(each.label() + " is bad"))
+                            .map(each -> undo(each).onlyIf(each.headline() + " is bad"))
                             .toList();
             if (!undos.isEmpty()) {
                 boolean lacksMove =

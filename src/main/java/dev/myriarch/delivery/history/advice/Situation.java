@@ -145,7 +145,7 @@ record Situation(
                 ? "the change"
                 : commits.stream()
                                 .limit(MAX_NAMED)
-                                .map(OwnCommit::label)
+                                .map(OwnCommit::title)
                                 .collect(Collectors.joining(" or "))
                         + (commits.size() > MAX_NAMED ? " or an earlier commit" : "");
     }

@@ -48,11 +48,12 @@ final class ActionDelays {
         context.rollouts()
                 .findLive(fleet.name(), RolloutKind.CONFIG)
                 .ifPresent(_ -> delays.add("its unfinished rollout"));
+        fleet.selfTelemetry().ifPresent(_ -> delays.add("exporter backlogs"));
         if (context.rollouts().openPauses(fleet.name(), RolloutKind.CONFIG).stream()
                 .anyMatch(pause -> pause.fleet().equals(fleet.name()))) {
-            delays.add("a resume, if it has the change that an operator paused or rolled back");
+            delays.add(
+                    "an operator to resume it, because an earlier change was paused or rolled back");
         }
-        fleet.selfTelemetry().ifPresent(_ -> delays.add("exporter backlogs"));
         return delays;
     }
 }

@@ -54,11 +54,11 @@ public record ActionPlan(
                                         .filter(each -> !commits.restored().contains(each))
                                         .toList()))
                 + clause(
-                        commits.restored().containsAll(commits.gains())
+                        commits.restoresForCertain()
                                 ? "it gets back the undone"
                                 : "it may get back the undone",
                         CommitDelta.titles(commits.restored()))
-                + clause("it can wait for", String.join(", ", delays));
+                + clause("it can wait for", String.join(", for ", delays));
     }
 
     private static String clause(String start, String rest) {

@@ -93,9 +93,9 @@ public record ActionPlanner(
             warnings.add(
                     "this brings back what was undone: "
                             + CommitDelta.titles(commits.restored())
-                            + (commits.restored().containsAll(commits.gains())
+                            + (commits.restoresForCertain()
                                     ? ""
-                                    : "; check in the diff whether the other commits fix it"));
+                                    : "; check in the diff whether a later commit fixes it"));
         }
         List<FleetCommit> reverts = commits.unmatchedReverts();
         if (!reverts.isEmpty()) {

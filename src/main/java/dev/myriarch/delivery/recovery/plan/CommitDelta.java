@@ -39,6 +39,11 @@ public record CommitDelta(
         return new CommitDelta(loses, List.copyOf(left), restored, isKnown);
     }
 
+    /** False if another of the gained commits may replace the values of a restored one. */
+    boolean restoresForCertain() {
+        return gains.size() <= 1 && restored.containsAll(gains);
+    }
+
     CommitDelta withRestored(List<FleetCommit> others) {
         return new CommitDelta(loses, gains, others, isKnown);
     }

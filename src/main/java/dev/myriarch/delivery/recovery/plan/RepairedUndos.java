@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether Git has repaired an undo that also took back later commits, so that its pin ends
@@ -28,7 +29,7 @@ public final class RepairedUndos {
     /** By fleet; it only saves work. */
     private final Map<String, Explained> explained = new ConcurrentHashMap<>();
 
-    private record Explained(Pin pin, String followed, Optional<String> obstacle) {}
+    private record Explained(List<?> inputs, Optional<String> obstacle) {}
 
     public RepairedUndos(PinPlanner pins) {
         this.pins = pins;
@@ -56,17 +57,31 @@ public final class RepairedUndos {
     public Optional<String> obstacle(Pin pin, Snapshot active) {
         Optional<String> undone = UndoReason.commitIn(pin.request().reason());
         Optional<Fleet> fleet = active.fleet(pin.fleet());
-        String followed = active.revisionOf(pin.fleet());
         explained.keySet().removeIf(name -> active.fleet(name).isEmpty());
         if (undone.isEmpty() || fleet.isEmpty() || !followsLaterCommit(pin, active)) {
             return Optional.empty();
         }
         Explained last = explained.get(pin.fleet());
-        if (last == null || !last.pin().equals(pin) || !last.followed().equals(followed)) {
-            last = new Explained(pin, followed, obstacle(undone.get(), pin, active, fleet.get()));
+        List<?> inputs = inputs(pin, active);
+        if (last == null || !last.inputs().equals(inputs)) {
+            last = new Explained(inputs, obstacle(undone.get(), pin, active, fleet.get()));
             explained.put(pin.fleet(), last);
         }
         return last.obstacle();
+    }
+
+    /** What the obstacle depends on. Agents that render alike have the same assigned hash. */
+    private List<?> inputs(Pin pin, Snapshot active) {
+        FleetContext context = pins.planner().context();
+        return List.of(
+                pin,
+                active.revision(),
+                active.revisionOf(pin.fleet()),
+                context.revisions().store().read().of(pin.fleet()),
+                context.renderer()
+                        .members(pin.fleet())
+                        .map(each -> each.assignment().assigned())
+                        .collect(Collectors.toSet()));
     }
 
     private boolean followsLaterCommit(Pin pin, Snapshot active) {

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.analysis;
 import dev.myriarch.delivery.rollout.analysis.series.Figures;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
 import dev.myriarch.delivery.rollout.analysis.series.StepSum;
+import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Measurement;
@@ -26,7 +27,6 @@ final class NoisySteps {
     private static final int MAX_SERIES = 20;
     private static final int MAX_NOTES = 10;
     private static final int PERCENT_STEP = 5;
-    private static final String TOO_NOISY = ": too noisy to see a step ";
 
     /** Orders the notes about one series by the size of the step that they name. */
     private static final Comparator<String> BY_STEP =
@@ -149,10 +149,10 @@ final class NoisySteps {
         hidden.forEach((series, share) -> all.add(note(series, share)));
         Map<String, String> bySeries = new TreeMap<>();
         all.stream()
-                .filter(each -> each.contains(TOO_NOISY))
+                .filter(each -> each.contains(Analysis.TOO_NOISY))
                 .forEach(each ->
                         bySeries.merge(
-                                each.substring(0, each.lastIndexOf(TOO_NOISY)),
+                                each.substring(0, each.lastIndexOf(Analysis.TOO_NOISY)),
                                 each,
                                 BinaryOperator.maxBy(BY_STEP)));
         findings.stream()
@@ -183,7 +183,7 @@ final class NoisySteps {
         return "%s%s%s on at least one host"
                 .formatted(
                         name(series),
-                        TOO_NOISY,
+                        Analysis.TOO_NOISY,
                         share > 1
                                 ? "within the policy's limits"
                                 : "below "

@@ -448,7 +448,7 @@ record TrialHosts(
         }
         return hasFailed(change, targets)
                 ? "the changed agents have failed, or had no traffic for it"
-                : "no changed agent had traffic for it";
+                : Analysis.NO_TRAFFIC;
     }
 
     /** A version touches every part, also those that a fleet does not use: they are left out. */

@@ -56,7 +56,8 @@ final class AnalysisBodies {
                         .toList();
         List<String> unproven = rollout.analysis().map(Analysis::unproven).orElse(List.of());
         List<String> uncovered =
-                new ArrayList<>(rollout.analysis().map(Analysis::notChecked).orElse(List.of()));
+                new ArrayList<>(
+                        rollout.analysis().map(Analysis::notCheckedNotes).orElse(List.of()));
         uncovered.addAll(notChecked);
         // The checks of a wave that has not begun are no part of the verdict so far.
         CheckResult worst =
@@ -95,7 +96,11 @@ final class AnalysisBodies {
                         rollout.analysis()
                                 .filter(_ -> rollout.state().status() == RolloutStatus.COMPLETED)
                                 .flatMap(_ -> rollout.state().finishedAt())
-                                .map(at -> at.plus(Analysis.WATCH))));
+                                .map(at -> at.plus(Analysis.WATCH)),
+                        Optional.of(true)
+                                .filter(_ ->
+                                        result == CheckResult.INCONCLUSIVE
+                                                && isOnlyIdle(rollout))));
     }
 
     /** The data flow has not passed while agents are being changed, nor when none has succeeded. */
@@ -133,7 +138,19 @@ final class AnalysisBodies {
                 .sum();
     }
 
+    private static boolean isOnlyIdle(Rollout rollout) {
+        return rollout.analysis().filter(Analysis::lacksOnlyIdlePipelines).isPresent()
+                && rollout.counts().of(TargetStatus.SUCCEEDED) > 0
+                && stoppingFailures(rollout) == 0
+                && Checks.unproven(rollout).isEmpty()
+                && !wasStopped(rollout);
+    }
+
     private static String inconclusive(Rollout rollout, List<String> unproven) {
+        if (isOnlyIdle(rollout)) {
+            return "the checks passed on %s wherever data flows; only idle pipelines were not checked"
+                    .formatted(Plural.of(rollout.counts().of(TargetStatus.SUCCEEDED), "agent"));
+        }
         if (rollout.analysis().filter(Analysis::hasClosedRegression).isPresent()) {
             return "a regression had not gone away when the checks ended";
         }

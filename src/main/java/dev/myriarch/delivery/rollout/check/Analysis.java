@@ -28,6 +28,12 @@ public record Analysis(
     /** The name of this check; no check of a policy can have it. */
     public static final String NAME = "data flow";
 
+    /** How a doubt about an idle part ends. Stored doubts have it, and no code. */
+    public static final String NO_TRAFFIC = "no changed agent had traffic for it";
+
+    /** Follows the series in a stored note of {@link #notChecked}. */
+    public static final String TOO_NOISY = ": too noisy to see a step ";
+
     /** For this long after a rollout has completed, a regression is reported. */
     public static final Duration WATCH = Duration.ofHours(1);
 
@@ -68,6 +74,12 @@ public record Analysis(
             Optional<String> part, String text, boolean isDeclaredIdle, boolean lacksBaseline) {
         public Doubt(Optional<String> part, String text) {
             this(part, text, false, false);
+        }
+
+        /** Whether it is about a whole pipeline without traffic, and not about one source. */
+        boolean isIdlePipeline() {
+            return part.filter(each -> each.startsWith("pipeline ")).isPresent()
+                    && (isDeclaredIdle || text.endsWith(": " + NO_TRAFFIC));
         }
     }
 
@@ -119,6 +131,27 @@ public record Analysis(
     /** The doubts, for people. */
     public List<String> unproven() {
         return doubts.stream().map(Doubt::text).toList();
+    }
+
+    /** Whether a part of the change is proven, and only idle pipelines are not. For display. */
+    public boolean lacksOnlyIdlePipelines() {
+        // The key of a whole change ends with a space.
+        return !doubts.isEmpty()
+                && doubts.stream().allMatch(Doubt::isIdlePipeline)
+                && proven.stream().anyMatch(key -> !key.endsWith(" "));
+    }
+
+    /** {@link #notChecked}, for people. */
+    public List<String> notCheckedNotes() {
+        return notChecked.stream()
+                .map(note ->
+                        note.replace(
+                                        TOO_NOISY + "below ",
+                                        ": the volume varies too much to detect a rise or fall of less than ")
+                                .replace(
+                                        TOO_NOISY,
+                                        ": the volume varies too much to detect a rise or fall "))
+                .toList();
     }
 
     public boolean hasUnprovenWithoutFinding() {
