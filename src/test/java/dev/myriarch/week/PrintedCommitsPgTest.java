@@ -176,7 +176,7 @@ final class PrintedCommitsPgTest {
         assertThat(myrctl("plan checkout"))
                 .contains(
                         "revision %s; held".formatted(own),
-                        "revision %s, with which".formatted(own));
+                        "revision %s, which has".formatted(own));
     }
 
     @Test
@@ -309,7 +309,7 @@ final class PrintedCommitsPgTest {
         run("push pay-production.queue=v6");
         assertThat(myrctl(promote))
                 .contains(
-                        "revision %s, with which".formatted(bad),
+                        "revision %s, which has".formatted(bad),
                         "%s without waiting".formatted(last));
     }
 
