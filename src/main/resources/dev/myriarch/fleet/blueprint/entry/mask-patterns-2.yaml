@@ -61,7 +61,7 @@ record:
   # Options whose name does not tell that they take a password. Each letter has its own rule, because a match
   # can span the name of another command: "curl URL && mysql -u bob -pVALUE".
   - hints: [{'-[puaw]': ['m(?:ysql|ariadb|ongo)<OPTION>p', 'login<OPTION>p', 'sshpass<OPTION>p']}]
-    pattern: '((?:mysql|mariadb|sshpass)<TO_OPTION>p|(?:login\b|sshpass|mongo)<TO_OPTION>p<TO_ARGUMENT>)(<ARGUMENT_START>)'
+    pattern: '((?:mysql|mariadb)<TO_OPTION>p|sshpass<TO_OPTION>p<TO_ARGUMENT>?|(?:login\b|mongo)<TO_OPTION>p<TO_ARGUMENT>)(<ARGUMENT_START>)'
     replacement: $1<VALUE>$2
   - hints: [{'-[puaw]': ['sqlcmd<OPTION>p', ipmitool]}]
     pattern: '((?:sqlcmd|ipmitool)<TO_OPTION>P<TO_ARGUMENT>?)(<ARGUMENT_START>)'
@@ -69,11 +69,12 @@ record:
   - hints: [{'-[puaw]': ['-cli<OPTION>a']}]
     pattern: '((?:redis|valkey)-cli<TO_OPTION>a<TO_ARGUMENT>)(<ARGUMENT_START>)'
     replacement: $1<VALUE>$2
-  - hints: [{'-[puaw]': ['ldap<OPTION>w', '-asplaintext']}]
-    pattern: '(ldap[a-z]+<TO_OPTION>w<TO_ARGUMENT>|ConvertTo-SecureString +(?:-String +)?)(<ARGUMENT_START>)'
+  - hints: [{'-[puaw]': ['ldap<OPTION>w', '-asplaintext', '(?:curl|smbclient)<OPTION>(?:u|-proxy-user)']}]
+    pattern: '(ldap[a-z]+<TO_OPTION>w<TO_ARGUMENT>|ConvertTo-SecureString +(?:-String +)?|(?:curl|smbclient)<TO_OPTION>(?:U<TO_ARGUMENT>?|-proxy-user<TO_ARGUMENT>))(<ARGUMENT_START>)'
     replacement: $1<VALUE>$2
-  - hints: [{'-[puaw]': ['smbclient<OPTION>u', 'curl<OPTION>(?:u|-user|-proxy-user)']}]
-    pattern: '((?:curl|smbclient)<TO_OPTION>(?:[uU]<TO_ARGUMENT>?|-(?:proxy-)?user<TO_ARGUMENT>))(<ARGUMENT_START>)'
+  # Options without a value can come before the u, as in -fsSu.
+  - hints: [{'-[puaw]': ['smbclient<OPTION>u']}, {curl: ['curl<OPTION>[fiklsv-]*u']}]
+    pattern: '((?:curl|smbclient)<TO_OPTION>(?:[fiIkLsSv]*u<TO_ARGUMENT>?|-user<TO_ARGUMENT>))(<ARGUMENT_START>)'
     replacement: $1<VALUE>$2
   # In "-password VALUE", the p only starts the option's name.
   - pattern: '-p<VALUE>(assw(?:or)?d|assphrase|asscode|ass|wd)\b'
