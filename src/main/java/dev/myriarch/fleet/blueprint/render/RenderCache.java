@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * @param <K> everything that a result depends on
  */
 final class RenderCache<K> {
-    private static final int MAX_TOTAL_BYTES = 8 << 20;
+    private static final int MAX_TOTAL_BYTES = 4 << 20;
 
     /**
      * The largest configuration that is cached. Larger ones are rare, and their trees take many

@@ -153,11 +153,11 @@ final class RenderCacheTest {
     void largeConfigurationsAreEvictedBeforeTheEntriesRunOut() {
         RenderResult large = rendered(render(Map.of("site", "x".repeat(30_000)), Optional.empty()));
         var cache = new RenderCache<Integer>(1000, _ -> false);
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 100; i++) {
             cache.keep(i, large);
         }
 
         assertThat(cache.known(0)).isEmpty();
-        assertThat(cache.known(100)).isPresent();
+        assertThat(cache.known(50)).isPresent();
     }
 }
