@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 
 /**
  * Invariant 2: a fault that staging has shown reaches production only if an operator promotes it or
- * a commit removes {@code after}. If an earlier fault leaves staging without a baseline, the server
- * finds no failure, and a cure in staging alone hides the next fault like an earlier override.
+ * a commit removes {@code after}. If a failing exporter leaves staging without a baseline, the
+ * server finds no failure, and a cure in staging alone hides the next fault like an earlier
+ * override.
  */
 final class FaultInvariant implements Invariant {
     /** The analysis needs three reports for a finding. */
@@ -24,7 +25,7 @@ final class FaultInvariant implements Invariant {
     private final Set<FleetValue> allowed = new HashSet<>();
     private final Map<FleetValue, Integer> harmfulSince = new HashMap<>();
     private final Set<FleetValue> followUps = new HashSet<>();
-    private final Map<FleetId, Integer> lastHarmfulTick = new HashMap<>();
+    private final Map<FleetId, Integer> lastDropTick = new HashMap<>();
 
     FaultInvariant(World world) {
         this.world = world;
@@ -71,9 +72,11 @@ final class FaultInvariant implements Invariant {
         }
         harmful.stream()
                 .filter(each -> !harmfulSince.containsKey(each) && !shown.contains(each))
-                .filter(each -> lastHarmfulTick.getOrDefault(each.fleet(), -1) == world.ticks())
+                .filter(each -> lastDropTick.getOrDefault(each.fleet(), -1) == world.ticks())
                 .forEach(followUps::add);
-        harmful.forEach(each -> lastHarmfulTick.put(each.fleet(), world.ticks()));
+        harmful.stream()
+                .filter(each -> Fault.DROPS.isIn(each.value()))
+                .forEach(each -> lastDropTick.put(each.fleet(), world.ticks()));
         followUps.removeIf(each -> harmful.contains(each) && hasFailure(each.fleet().staging()));
         harmfulSince.keySet().retainAll(harmful);
         for (FleetValue fault : harmful) {

@@ -95,7 +95,10 @@ public final class MarkRules {
                         soak.notes().clearedAt().orElse(-1L) >= number
                                 ? soak
                                 : soak.clearedAt(
-                                        number, cleared > failed && end.how() == Mark.How.PASSED));
+                                        number,
+                                        index <= failed
+                                                && cleared > failed
+                                                && end.how() == Mark.How.PASSED));
     }
 
     /** A late fault of one change is found on the rollout of the next. */

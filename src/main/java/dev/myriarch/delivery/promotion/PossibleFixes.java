@@ -36,9 +36,19 @@ final class PossibleFixes {
         fixed = IntStream.range(0, steps.size()).filter(this::isFixed).boxed().toList();
     }
 
-    /** The first step in which the fleet lacks no possible fix of this one; 0 if it needs none. */
-    int fixedAt(int failed) {
-        return isFixed(failed) ? fixedAt.computeIfAbsent(failed, this::findFixedAt) : 0;
+    /**
+     * The first step in which the fleet lacks no possible fix of this one; 0 if it needs none. A
+     * step that came during a failure needs them too: its own fault would have looked the same.
+     */
+    int fixedAt(int index) {
+        return isFixed(index) || cameDuringFailure(index)
+                ? fixedAt.computeIfAbsent(index, this::findFixedAt)
+                : 0;
+    }
+
+    private boolean cameDuringFailure(int index) {
+        return steps.get(index).soak(upstream).flatMap(soak -> soak.notes().clearedAt()).isPresent()
+                && fixed.stream().anyMatch(failed -> failed < index && index < clearedAt(failed));
     }
 
     /**

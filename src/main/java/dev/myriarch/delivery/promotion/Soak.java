@@ -56,7 +56,7 @@ public record Soak(
      * @param isSeparate the commit changes the two fleets through separate edits
      * @param failure empty for a failed soak that an earlier release stored
      * @param clearedAt the number of the later step under which a failure that marked it has ended
-     * @param isFixed the failure counted against this change, and its check passed under that step
+     * @param isFixed the failure began with this change, and its check passed under that step
      */
     public record Notes(
             boolean isSeparate,
