@@ -266,7 +266,7 @@ final class PausesAndFreezesPgTest {
                                                 "--reason",
                                                 "test"))
                                 .transcript())
-                .contains("the change that an operator paused");
+                .contains("an operator to resume it");
         run("wait 1; expect web-production.queue=v0");
         assertThat(text(newest(), "status")).isEqualTo("paused");
     }
