@@ -310,7 +310,7 @@ final class CommitActionsPgTest {
 
         run("wait 3; git-revert v1; wait 1");
         assertThat(history(viewer))
-                .contains("was reverted")
+                .contains("was undone or edited")
                 .doesNotContain("the revert does not wait", "before the end of");
     }
 
