@@ -162,6 +162,35 @@ final class EditReviewScenarioTest {
         }
     }
 
+    @Test
+    void theReviewRepeatsThatAReceiverCannotReadAFileInUtf16() throws IOException {
+        try (RunningEditor editor = start()) {
+            add(editor, "logs", "mask", object("find", "secrets"));
+            Value state =
+                    editor.post(
+                            "records",
+                            "kind",
+                            "text",
+                            "text",
+                            "password=a",
+                            "name",
+                            "a.log",
+                            "encoding",
+                            "utf-16le");
+            load(editor, "password=b");
+
+            assertThat(list(state, "preview.findings"))
+                    .map(each -> text(each, "text"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("the file is in utf-16le");
+            assertThat(editor.post("save/plan").at("findings").textsOrEmpty())
+                    .singleElement()
+                    .asString()
+                    .startsWith("in a.log (into file_log/shop): the file is in utf-16le");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"drop", "continue"})
     void logsAreCountedBeforeTheyAreDropped(String then) throws IOException {

@@ -16,11 +16,13 @@ import java.util.stream.Stream;
 /**
  * What the records show about a draft, for both the preview and the review.
  *
+ * @param ofSample the warnings that no run shows
  * @param changes against the earlier configuration
  * @param masks faults of the draft's masks, saved or not
  * @param coverage empty if only the draft can run the records
  */
 record DraftFindings(
+        List<PreviewFinding> ofSample,
         List<ReplayFinding> changes,
         MaskFindings masks,
         List<PreviewFinding> unmasked,
@@ -30,12 +32,17 @@ record DraftFindings(
     /**
      * @param before empty if only the draft can run the records
      */
-    static DraftFindings of(Optional<Replay> before, Replay draft, SecretRedactor redactor) {
+    static DraftFindings of(
+            Optional<Replay> before,
+            Replay draft,
+            List<PreviewFinding> ofSample,
+            SecretRedactor redactor) {
         MaskedValues masked =
                 before.filter(each -> !each.equals(draft))
                         .map(each -> MaskedValues.of(each, draft))
                         .orElseGet(() -> MaskedValues.of(draft));
         return new DraftFindings(
+                ofSample,
                 before
                         .map(each -> ReplayFindings.of(each, draft, redactor, masked))
                         .orElse(List.of())
@@ -92,7 +99,7 @@ record DraftFindings(
                         changes.stream().filter(ReplayFinding::isWarning).map(ofChange),
                         Stream.concat(masks.ofTest().stream(), ofProcessors.stream())
                                 .map(SampleFindings::sentence));
-        return Stream.of(texts.map(PreviewFinding::of).toList(), unmasked, sampled)
+        return Stream.of(ofSample, texts.map(PreviewFinding::of).toList(), unmasked, sampled)
                 .flatMap(List::stream)
                 .distinct();
     }

@@ -76,8 +76,7 @@ public final class DraftPreviewer {
     }
 
     private DraftRuns draftRuns(FleetRendering before, FleetRendering after, PreviewSample sample) {
-        DraftRuns both =
-                DraftRuns.of(replays, collector(after), before.config(), after, sample.test());
+        DraftRuns both = DraftRuns.of(replays, collector(after), before.config(), after, sample);
         List<String> refusals = both.replay(after.config()).refusals();
         if (!refusals.isEmpty()) {
             // The rejected records would be shown as dropped.
@@ -113,7 +112,7 @@ public final class DraftPreviewer {
         Replay draft = both.replay(after.config());
         List<String> notes = new ArrayList<>();
         Optional<Replay> disk = onDisk(both, notes);
-        DraftFindings findings = findingsWhileParsing(disk, draft, redactor);
+        DraftFindings findings = findingsWhileParsing(disk, draft, both.ofSample(), redactor);
         notes.addAll(findings.notes());
         PipelineEffects effects = PipelineEffects.of(draft, after.items(pipeline), pipeline);
         SampleRate rate = rate(sample, both);
@@ -164,9 +163,12 @@ public final class DraftPreviewer {
 
     /** Parsing the records of all steps is most of the work, so it uses every core. */
     private static DraftFindings findingsWhileParsing(
-            Optional<Replay> disk, Replay draft, SecretRedactor redactor) {
+            Optional<Replay> disk,
+            Replay draft,
+            List<PreviewFinding> ofSample,
+            SecretRedactor redactor) {
         List<Supplier<Optional<DraftFindings>>> tasks = new ArrayList<>();
-        tasks.add(() -> Optional.of(DraftFindings.of(disk, draft, redactor)));
+        tasks.add(() -> Optional.of(DraftFindings.of(disk, draft, ofSample, redactor)));
         draft.steps().stream()
                 .filter(each -> each.section().equals("processors"))
                 .map(Replay.Step::before)

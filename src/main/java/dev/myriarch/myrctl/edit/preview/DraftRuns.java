@@ -26,6 +26,7 @@ import java.util.Set;
  * saving.
  *
  * @param tap present if the sample is one tap
+ * @param ofSample the warnings that no run shows
  */
 record DraftRuns(
         ReplayCache replays,
@@ -34,6 +35,7 @@ record DraftRuns(
         Value draft,
         PipelineCase test,
         Optional<Input.Tapped> tap,
+        List<PreviewFinding> ofSample,
         SampleRate rate)
         implements SampleRuns {
     static DraftRuns of(
@@ -41,7 +43,8 @@ record DraftRuns(
             CollectorProgram collector,
             Value disk,
             FleetRendering draft,
-            PipelineCase sample) {
+            PreviewSample loaded) {
+        PipelineCase sample = loaded.test();
         PipelineCase.Setup given = sample.setup();
         var setup =
                 new PipelineCase.Setup(
@@ -60,6 +63,7 @@ record DraftRuns(
                 draft.config(),
                 replays.replayer().withRawLines(collector, disk, draft.config(), test),
                 PreviewSample.tap(sample),
+                EncodingMismatch.of(loaded, draft.config()),
                 new SampleRate(Optional.empty(), "", List.of()));
     }
 
@@ -102,7 +106,7 @@ record DraftRuns(
             // The findings say so without its message, which can quote a record.
             earlier = Optional.empty();
         }
-        return DraftFindings.of(earlier, after, redactor).forReview();
+        return DraftFindings.of(earlier, after, ofSample, redactor).forReview();
     }
 
     @Override
@@ -115,7 +119,7 @@ record DraftRuns(
     }
 
     DraftRuns at(SampleRate known) {
-        return new DraftRuns(replays, collector, disk, draft, test, tap, known);
+        return new DraftRuns(replays, collector, disk, draft, test, tap, ofSample, known);
     }
 
     @Override

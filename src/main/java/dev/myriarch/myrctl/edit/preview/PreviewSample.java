@@ -25,9 +25,14 @@ import java.util.function.Supplier;
  *
  * @param notes how they may differ from the fleet's, a sentence each
  * @param traffic the fleet's rates when the records were loaded; only for those of a tap
+ * @param encoding as a receiver names it; only for the lines of a file that is not in UTF-8
  */
 public record PreviewSample(
-        String label, PipelineCase test, List<String> notes, Optional<FleetTraffic> traffic) {
+        String label,
+        PipelineCase test,
+        List<String> notes,
+        Optional<FleetTraffic> traffic,
+        Optional<String> encoding) {
     public static final int MAX_RECORDS = 10_000;
     public static final int MAX_BYTES = 4 << 20;
 
@@ -64,7 +69,8 @@ public record PreviewSample(
                 label,
                 new PipelineCase(setup, inputs, List.of(), List.of(), List.of()),
                 notes,
-                traffic);
+                traffic,
+                Optional.empty());
     }
 
     /** The input of a pipeline test. */
@@ -82,7 +88,11 @@ public record PreviewSample(
             notes.add("the preview uses the fleet's parameters, not those of the test");
         }
         return new PreviewSample(
-                "the test " + name, test, notes, tap(test).map(_ -> traffic.get()));
+                "the test " + name,
+                test,
+                notes,
+                tap(test).map(_ -> traffic.get()),
+                Optional.empty());
     }
 
     private static String text(Input input) {

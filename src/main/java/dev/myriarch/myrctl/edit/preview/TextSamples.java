@@ -93,7 +93,7 @@ public record TextSamples(Value config, String pipeline) {
     }
 
     /**
-     * The preview runs the decoded text, so it would show as masked what a host exports in UTF-16.
+     * Records the encoding of a log file, for {@link EncodingMismatch}.
      *
      * @param encoding of the sample's file, as a receiver names it
      */
@@ -101,16 +101,15 @@ public record TextSamples(Value config, String pipeline) {
         if (encoding.equals("utf-8")
                 || !(sample.test().inputs().getFirst() instanceof Input.Lines lines)
                 || lines.isSyslog()
-                || readsContainers(lines.receiver())
-                || (settings(lines.receiver()).at("encoding") instanceof Value.Text(String set)
-                        && set.equalsIgnoreCase(encoding))) {
+                || readsContainers(lines.receiver())) {
             return sample;
         }
-        List<String> notes = new ArrayList<>(sample.notes());
-        notes.addFirst(
-                "the file is in %s, which %s is not set to read; if the hosts' files are too, their lines pass every mask, unlike here, until you set its encoding to %1$s"
-                        .formatted(encoding, lines.receiver()));
-        return new PreviewSample(sample.label(), sample.test(), notes, sample.traffic());
+        return new PreviewSample(
+                sample.label(),
+                sample.test(),
+                sample.notes(),
+                sample.traffic(),
+                Optional.of(encoding));
     }
 
     public PreviewSample parse(

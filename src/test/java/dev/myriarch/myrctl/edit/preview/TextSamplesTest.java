@@ -53,7 +53,7 @@ final class TextSamplesTest {
     }
 
     @Test
-    void fileInUtf16GetsANoteUnlessItsReceiverReadsThat(@TempDir Path folder) throws IOException {
+    void fileInUtf16GetsAFindingUntilItsReceiverReadsThat(@TempDir Path folder) throws IOException {
         Path file =
                 Files.writeString(
                         folder.resolve("a.log"), "\uFEFFtoken=a\r\n", StandardCharsets.UTF_16LE);
@@ -63,20 +63,16 @@ final class TextSamplesTest {
                  "service": {"pipelines": {"logs": {"receivers": ["file_log"], "exporters": ["debug"]}}}}
                 """;
 
-        assertThat(logs.read(file).notes())
+        Value unset = Json.read(config.formatted("utf-8"));
+        PreviewSample sample = new TextSamples(unset, "logs").read(file);
+
+        assertThat(EncodingMismatch.of(sample, unset))
+                .map(PreviewFinding::text)
                 .singleElement()
                 .asString()
                 .contains("pass every mask", "encoding to utf-16le");
-        assertThat(
-                        new TextSamples(Json.read(config.formatted("utf-16be")), "logs")
-                                .read(file)
-                                .notes())
-                .hasSize(1);
-        assertThat(
-                        new TextSamples(Json.read(config.formatted("utf-16le")), "logs")
-                                .read(file)
-                                .notes())
-                .isEmpty();
+        assertThat(EncodingMismatch.of(sample, Json.read(config.formatted("utf-16be")))).hasSize(1);
+        assertThat(EncodingMismatch.of(sample, Json.read(config.formatted("UTF-16LE")))).isEmpty();
     }
 
     @Test
