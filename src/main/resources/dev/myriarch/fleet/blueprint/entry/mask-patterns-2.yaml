@@ -47,7 +47,7 @@ parts:
   IDENTIFIER: '[a-z]+(?:[A-Z_/.-][a-z]+)*'
   # What follows a word such as "password" in a name that only describes a secret.
   DESCRIPTION: '(?i:s?[_.-]?(?:store(?:ref)?|(?:(?:key|min|max|last|reset)[_.-]?)?(?:name|namespace|ref|arn|path|file|dir|stdin|type|mode|method|provider|endpoint|version|policy|length|age|ttl|count|attempts|enabled|required|status|decision|reason|expir(?:y|es|ed|ation)|changed|updated)(?:[_.-]?(?:at|in))?)|\.k8s\.io)'
-  ERROR_WORD: '(?i:no|not|an?|the|cannot|can''t|could|couldn''t|unable|fail(?:ed|ure)|error|invalid|incorrect|wrong|bad|missing|empty|expired|revoked|required|must|unknown|unexpected|unsupported|malformed|illegal|unauthorized|forbidden|denied|access|permission|operation|authentication|connection|context|timeout|timed|too|dial|open|read|stat|rpc|tls|x509|oauth2|EOF|[\w.]+(?:exception|error)|(?:token|secret|password|key|signature|user|request|resource)s?<NAMED>? (?:is|was|has|not|does|must|contains|expired|failed))'
+  ERROR_WORD: '(?i:no|not|an?|the|cannot|can''t|could|couldn''t|unable|fail(?:ed|ure)|error|invalid|incorrect|wrong|bad|missing|empty|expired|revoked|required|must|unknown|unexpected|unsupported|malformed|illegal|unauthorized|forbidden|denied|access|permission|operation|authentication|connection|context|timeout|timed|too|dial|open|read|stat|rpc|tls|x509|oauth2|EOF|[\w.]+(?:exception|error)|(?:token|secret|password|key|signature|user|request|resource)s?<NAMED>? (?:is|was|has|not|does|must|contains|expired|failed|updated|unchanged))'
   # What a program prints in place of a secret.
   HIDDEN: '(?:\*{3,}|\x5b(?:FILTERED|PROTECTED|REDACTED)\]|\(sensitive value\)|<set to the key|\$[A-Z]+_[A-Z_]+<NAMED>?)'
   WORD_BREAK: '(?:\s|\\*"|\\+[nr]|[,;:.)}\]]+(?:[\s"\\]|$)|$)'
@@ -158,7 +158,7 @@ text:
     replacement: $1$3$5$7*$2$4$6$8
   # An error message after a name, and words that stand for no value.
   - needs: <MARK>
-    pattern: '<NAMED>(: +(?:<ERROR_WORD><WORD_BREAK>|(?:Get|Post|secrets?<NAMED>) \\*"|[45]\d\d [A-Z][a-z])|<QUOTE>?(?: ?= ?|: ?)(?i:null|nil|<nil>|none|undefined|true|false|yes|no|\?|\$\d\d?)<WORD_BREAK>|<QUOTE>?(?: ?=>? ?|: *)<QUOTE>?<HIDDEN><WORD_BREAK>)'
+    pattern: '<NAMED>((?:: +<ERROR_WORD>|<QUOTE>?(?:(?: ?= ?|: ?)(?i:null|nil|<nil>|none|undefined|true|false|yes|no|\?|\$\d\d?)|(?: ?=>? ?|: *)<QUOTE>?<HIDDEN>))<WORD_BREAK>|: +(?:(?:Get|Post|secrets?<NAMED>) \\*"|[45]\d\d [A-Z][a-z]))'
     replacement: $1
   # Values that end elsewhere than at a space: a header's, and one in the query of a URL.
   - needs: <MARK>
@@ -168,10 +168,11 @@ text:
   - needs: <MARK>
     pattern: '((?i:authorization)<NAMED>=)[a-zA-Z][\w<NAMED>-]* +[^\s="\\]+=*([\s,\]}"\\]|$)|((?i:cookie)<NAMED>=)[^\s"''\\](?:<UNQUOTED>*; )+<UNQUOTED>+'
     replacement: $1$3*$2
-  # Several words in a connection string, or in a line that has nothing else.
+  # Several words in a connection string, in a line that has nothing else, or in a variable that a shell's trace quotes
+  # with its name. There an option is no such word: sh -c 'PGPASSWORD=VALUE psql -h db'.
   - needs: <MARK>
-    pattern: '(;<WHOLE_NAME>=)[^\s"''\\;={]+(?: [^\s"\\;=]+)+(;)|((?:^|\n) *<WHOLE_NAME>: +)[^\s"''\\:=|>]+(?: [^\s"\\:=]+)+((?m:\r?$))'
-    replacement: $1$3*$2$4
+    pattern: '(;<WHOLE_NAME>=)[^\s"''\\;={]+(?: [^\s"\\;=]+)+(;)|((?:^|\n) *<WHOLE_NAME>: +)[^\s"''\\:=|>]+(?: [^\s"\\:=]+)+((?m:\r?$))|(''[A-Z\d_<NAMED>]*<NAMED>=)<PLAIN>+(?: +(?:-|[^\s"''\\=-][^\s"''\\=]*))+('')'
+    replacement: $1$3$5*$2$4$6
   # JSON whose quotes a web server or a CSV file has encoded.
   - needs: <MARK>
     pattern: '(<NAMED>(?:<ENCODED_QUOTE>)(?::|%3[Aa])(?: |%20)?(?:<ENCODED_QUOTE>))(?:[^"\\]|\\+[^"\\])+?(<ENCODED_QUOTE>|\\*"|$)'
