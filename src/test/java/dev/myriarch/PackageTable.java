@@ -392,7 +392,7 @@ final class PackageTable {
                         "hostpackage: what hosts are offered",
                         "redaction: errors of Ansible may contain secrets",
                         "rollout.io: checks ask a Prometheus",
-                        "rollout.analysis: which pipelines a change touches",
+                        "rollout.analysis.scope: which pipelines a change touches",
                         "gitops.model, gitops.sync: what is to be called",
                         "agent: which hosts are updated",
                         "domain: identifiers",

@@ -1,7 +1,7 @@
 package dev.myriarch.app.module;
 
 import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
+import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
 import dev.myriarch.delivery.rollout.api.CommitLookup;
 import dev.myriarch.delivery.rollout.api.FailureHandlers;
 import dev.myriarch.delivery.rollout.marks.FailedChecks;

@@ -7,7 +7,7 @@ import dev.myriarch.delivery.rollout.CheckState;
 import dev.myriarch.delivery.rollout.Rollout;
 import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutStore;
-import dev.myriarch.delivery.rollout.analysis.ChangeScopes;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScopes;
 import dev.myriarch.delivery.rollout.policy.PolicyJson;
 import dev.myriarch.fleet.agent.ShortCause;
 import dev.myriarch.fleet.gitops.model.RolloutPolicy.Question;

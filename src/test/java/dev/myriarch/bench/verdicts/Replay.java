@@ -2,10 +2,10 @@ package dev.myriarch.bench.verdicts;
 
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetStatus;
-import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.analysis.Analyzer;
-import dev.myriarch.delivery.rollout.analysis.CanaryChoice;
 import dev.myriarch.delivery.rollout.analysis.RoundInput;
+import dev.myriarch.delivery.rollout.analysis.scope.CanaryChoice;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.RoundResult;
 import dev.myriarch.fleet.dataflow.otlp.ReportDecoder;

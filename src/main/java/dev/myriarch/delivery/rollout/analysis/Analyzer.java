@@ -1,6 +1,10 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.analysis.scope.DistinctChanges;
+import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
+import dev.myriarch.delivery.rollout.analysis.source.TargetCache;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.RoundResult;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;

@@ -1,8 +1,11 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
-import dev.myriarch.delivery.rollout.analysis.AnalysisSource.ReportPage;
+import dev.myriarch.delivery.rollout.analysis.scope.DistinctChanges;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
+import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
+import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource.ReportPage;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.fleet.dataflow.AgentFlow;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.platform.domain.AgentId;

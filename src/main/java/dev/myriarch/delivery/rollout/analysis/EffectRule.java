@@ -1,9 +1,10 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Endpoint;
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
 import dev.myriarch.delivery.rollout.analysis.ExpectedStep.Match;
 import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Endpoint;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Part;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison.Deviation;
 import dev.myriarch.delivery.rollout.analysis.series.LevelStep;

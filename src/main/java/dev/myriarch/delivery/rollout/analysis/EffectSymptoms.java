@@ -1,7 +1,8 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Endpoint;
 import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Endpoint;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
 import dev.myriarch.delivery.rollout.analysis.series.Figures;
 import dev.myriarch.delivery.rollout.analysis.series.LevelStep;

@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Part;
 import dev.myriarch.delivery.rollout.analysis.series.Figures;
 import dev.myriarch.delivery.rollout.analysis.series.LevelStep;
 import dev.myriarch.delivery.rollout.analysis.series.Series.Range;

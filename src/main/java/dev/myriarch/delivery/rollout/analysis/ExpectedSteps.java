@@ -1,8 +1,8 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Endpoint;
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Fate;
 import dev.myriarch.delivery.rollout.analysis.ExpectedStep.Factors;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Endpoint;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Fate;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.delivery.rollout.analysis.series.LevelStep;
 import dev.myriarch.delivery.rollout.analysis.series.Series;

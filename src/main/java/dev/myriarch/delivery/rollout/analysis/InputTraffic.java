@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Endpoint;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Endpoint;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
 import dev.myriarch.fleet.dataflow.ComponentSignal;

@@ -2,8 +2,13 @@ package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetStatus;
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Part;
+import dev.myriarch.delivery.rollout.analysis.scope.DistinctChanges;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
+import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
+import dev.myriarch.delivery.rollout.analysis.source.FlowBaseline;
 import dev.myriarch.delivery.rollout.check.RoundResult;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.dataflow.AgentFlow;

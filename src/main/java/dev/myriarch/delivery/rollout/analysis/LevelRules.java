@@ -1,9 +1,10 @@
 package dev.myriarch.delivery.rollout.analysis;
 
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Endpoint;
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Fate;
 import dev.myriarch.delivery.rollout.analysis.ControlledComparison.Graded;
 import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Endpoint;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Fate;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison;
 import dev.myriarch.delivery.rollout.analysis.series.Comparison.Deviation;
 import dev.myriarch.delivery.rollout.analysis.series.Figures;

@@ -1,8 +1,11 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.delivery.rollout.analysis.series.SeriesKey;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
+import dev.myriarch.delivery.rollout.analysis.source.FlowBaseline;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.fleet.dataflow.AgentFlow;

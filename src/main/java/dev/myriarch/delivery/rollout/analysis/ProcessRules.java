@@ -1,6 +1,9 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
+import dev.myriarch.delivery.rollout.analysis.series.Restarts;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
+import dev.myriarch.delivery.rollout.analysis.source.FlowBaseline;
 import dev.myriarch.delivery.rollout.check.FindingCode;
 import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.fleet.dataflow.FlowSample;
@@ -14,40 +17,17 @@ import java.util.stream.IntStream;
 
 /** Finds out whether an agent's collector keeps restarting, or has stopped reporting. Pure. */
 record ProcessRules(RoundInput round, ControlGroup control) {
-    /** One restart is a reboot, or an operator. */
-    private static final int MIN_RESTARTS = 2;
-
-    /** Restarts within this many intervals are a crash loop. */
-    private static final int MEMORY = 20;
-
     /** Restarts that are further apart may be a memory leak, or an operator's. */
     private static final Duration SLOW_LOOP = Duration.ofHours(1);
 
     /** A host that dies counts as connected for a while, and that is not the change's fault. */
     private static final Duration DETECTION_OF_DEAD_HOSTS = Duration.ofMinutes(3);
 
-    /** This excuses every later crash, so it takes more restarts than a finding does. */
-    static boolean isRestarting(List<FlowSample> history, Duration interval, Instant now) {
-        return restarts(history, now.minus(interval.multipliedBy(MEMORY))).size()
-                > MIN_RESTARTS + 1;
-    }
-
-    /** The starts of all processes but the first, unless the server has caused them. */
-    private static List<Instant> restarts(List<FlowSample> history, Instant since) {
-        return history.stream()
-                .filter(each -> !each.isStartPlanned())
-                .map(FlowSample::processStart)
-                .distinct()
-                .filter(each -> !each.equals(history.getFirst().processStart()))
-                .filter(since::isBefore)
-                .toList();
-    }
-
     Optional<Symptom> crashes(Observation seen) {
-        List<Instant> recent = restarts(seen.history(), round.now().minus(round.intervals(MEMORY)));
-        boolean isLoop = recent.size() >= MIN_RESTARTS;
+        List<Instant> recent = Restarts.since(seen.history(), round.now().minus(round.intervals(Restarts.LOOP_INTERVALS)));
+        boolean isLoop = recent.size() >= Restarts.MIN_LOOP;
         List<Instant> restarts =
-                isLoop ? recent : restarts(seen.history(), round.now().minus(SLOW_LOOP));
+                isLoop ? recent : Restarts.since(seen.history(), round.now().minus(SLOW_LOOP));
         if (restarts.size() == 1) {
             Instant restart = restarts.getFirst();
             Duration lifetime = Duration.between(seen.history().getFirst().processStart(), restart);
@@ -63,7 +43,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                                 samples -> hasLived(samples, lifetime)));
             }
         }
-        if (restarts.size() < MIN_RESTARTS) {
+        if (restarts.size() < Restarts.MIN_LOOP) {
             return recent.stream()
                     .filter(each -> mayRepeat(seen, each))
                     .findFirst()
@@ -84,7 +64,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                         seen,
                         fault,
                         List.of("restarts", from.getEpochSecond()),
-                        samples -> restarts(samples, from).size() >= MIN_RESTARTS));
+                        samples -> Restarts.since(samples, from).size() >= Restarts.MIN_LOOP));
     }
 
     /**
@@ -112,7 +92,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
     /** Whether a process ended at this age without the server's doing. */
     private boolean hasLived(List<FlowSample> history, Duration lifetime) {
         List<Instant> starts = history.stream().map(FlowSample::processStart).distinct().toList();
-        List<Instant> unplanned = restarts(history, Instant.MIN);
+        List<Instant> unplanned = Restarts.since(history, Instant.MIN);
         return IntStream.range(1, starts.size())
                 .filter(index -> unplanned.contains(starts.get(index)))
                 .mapToObj(index -> Duration.between(starts.get(index - 1), starts.get(index)))
@@ -134,7 +114,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
         return history.getLast().to().isBefore(expected)
                 ? Optional.empty()
                 : Optional.of(
-                        restarts(history, expected.minus(round.intervals(1))).stream()
+                        Restarts.since(history, expected.minus(round.intervals(1))).stream()
                                 .anyMatch(latest::isAfter));
     }
 

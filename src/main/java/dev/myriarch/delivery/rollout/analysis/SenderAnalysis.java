@@ -1,5 +1,8 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
+import dev.myriarch.delivery.rollout.analysis.source.FlowBaseline;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.CheckFinding.Severity;
 import dev.myriarch.delivery.rollout.check.CheckResult;

@@ -1,5 +1,8 @@
 package dev.myriarch.delivery.rollout.analysis;
 
+import dev.myriarch.delivery.rollout.analysis.scope.DistinctChanges;
+import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.platform.domain.AgentId;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.CheckResult;
 import dev.myriarch.delivery.rollout.check.FindingCode;

@@ -1,8 +1,12 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Part;
+import dev.myriarch.delivery.rollout.analysis.scope.DistinctChanges;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
+import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.StartPermit;
 import dev.myriarch.delivery.rollout.flow.FlowFinding.Outcome;

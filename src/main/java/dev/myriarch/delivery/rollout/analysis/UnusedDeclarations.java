@@ -1,6 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.Configs;
+import dev.myriarch.delivery.rollout.analysis.scope.DistinctChanges;
 import dev.myriarch.delivery.rollout.expectation.Expectations;
 import dev.myriarch.delivery.rollout.graph.ChangedPaths;
 import dev.myriarch.fleet.gitops.model.Declaration;

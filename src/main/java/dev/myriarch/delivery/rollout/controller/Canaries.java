@@ -3,7 +3,7 @@ package dev.myriarch.delivery.rollout.controller;
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.Observations.Before;
 import dev.myriarch.delivery.rollout.RolloutTarget;
-import dev.myriarch.delivery.rollout.analysis.CanaryChoice;
+import dev.myriarch.delivery.rollout.analysis.scope.CanaryChoice;
 import dev.myriarch.delivery.rollout.backlog.Backlog;
 import dev.myriarch.delivery.rollout.backlog.Backlogs;
 import dev.myriarch.delivery.rollout.backlog.Backlogs.Planned;

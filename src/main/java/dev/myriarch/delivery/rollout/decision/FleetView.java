@@ -5,7 +5,7 @@ import dev.myriarch.delivery.rollout.RolloutKind;
 import dev.myriarch.delivery.rollout.RolloutOrigin;
 import dev.myriarch.delivery.rollout.RolloutPurpose;
 import dev.myriarch.delivery.rollout.RolloutStore.LatestTarget;
-import dev.myriarch.delivery.rollout.analysis.CanaryChoice;
+import dev.myriarch.delivery.rollout.analysis.scope.CanaryChoice;
 import dev.myriarch.delivery.rollout.policy.PolicySnapshot;
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.platform.domain.AgentId;

@@ -1,6 +1,6 @@
 package dev.myriarch.delivery.rollout.pg;
 
-import dev.myriarch.delivery.rollout.analysis.FlowBaseline;
+import dev.myriarch.delivery.rollout.analysis.source.FlowBaseline;
 import dev.myriarch.delivery.rollout.flow.FlowJson;
 import dev.myriarch.fleet.dataflow.ComponentFigures;
 import dev.myriarch.fleet.dataflow.ComponentSignal;

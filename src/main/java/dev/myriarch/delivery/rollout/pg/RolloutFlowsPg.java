@@ -3,7 +3,7 @@ package dev.myriarch.delivery.rollout.pg;
 import dev.myriarch.delivery.rollout.DataFlowNotes;
 import dev.myriarch.delivery.rollout.RolloutChange;
 import dev.myriarch.delivery.rollout.RolloutId;
-import dev.myriarch.delivery.rollout.analysis.FlowBaseline;
+import dev.myriarch.delivery.rollout.analysis.source.FlowBaseline;
 import dev.myriarch.delivery.rollout.flow.FlowJson;
 import dev.myriarch.delivery.rollout.flow.TargetFlow;
 import dev.myriarch.fleet.dataflow.AgentFlow;

@@ -3,6 +3,7 @@ package dev.myriarch.delivery.rollout.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.Configs;
+import dev.myriarch.delivery.rollout.analysis.scope.DistinctChanges;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;

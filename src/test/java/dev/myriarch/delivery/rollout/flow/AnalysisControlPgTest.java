@@ -5,7 +5,7 @@ import static dev.myriarch.delivery.rollout.flow.ReportingFleet.ON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.delivery.rollout.Rollout;
-import dev.myriarch.delivery.rollout.analysis.AnalysisSource;
+import dev.myriarch.delivery.rollout.analysis.source.AnalysisSource;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.controller.AnalysisRounds;
 import dev.myriarch.delivery.rollout.decision.Effect;

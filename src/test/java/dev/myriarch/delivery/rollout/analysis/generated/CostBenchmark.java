@@ -2,9 +2,9 @@ package dev.myriarch.delivery.rollout.analysis.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.analysis.Analyzer;
 import dev.myriarch.delivery.rollout.analysis.RoundInput;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.check.RoundResult;
 import dev.myriarch.platform.domain.AgentId;
 import java.lang.management.ManagementFactory;

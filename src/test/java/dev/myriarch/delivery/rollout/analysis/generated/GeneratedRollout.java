@@ -1,9 +1,9 @@
 package dev.myriarch.delivery.rollout.analysis.generated;
 
 import dev.myriarch.delivery.rollout.TargetStatus;
-import dev.myriarch.delivery.rollout.analysis.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.analysis.Analyzer;
 import dev.myriarch.delivery.rollout.analysis.RoundInput;
+import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
 import dev.myriarch.delivery.rollout.check.RoundResult;

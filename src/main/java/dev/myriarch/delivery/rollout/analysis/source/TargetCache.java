@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.rollout.analysis;
+package dev.myriarch.delivery.rollout.analysis.source;
 
 import dev.myriarch.delivery.rollout.TargetCounts;
 import dev.myriarch.delivery.rollout.TargetStatus;
@@ -14,25 +14,25 @@ import java.util.stream.Collectors;
  * The targets of a rollout as they were last read, so that a round within a wave reads only those
  * that it judges. Not thread-safe.
  */
-final class TargetCache {
+public final class TargetCache {
     private final AnalysisSource source;
     private final Map<AgentId, AnalyzedTarget> targets = new LinkedHashMap<>();
     private boolean isCurrent;
 
-    TargetCache(AnalysisSource source) {
+    public TargetCache(AnalysisSource source) {
         this.source = source;
     }
 
-    List<AnalyzedTarget> all() {
+    public List<AnalyzedTarget> all() {
         return List.copyOf(targets.values());
     }
 
-    boolean hasOpen(int throughWave) {
+    public boolean hasOpen(int throughWave) {
         return targets.values().stream()
                 .anyMatch(each -> each.wave() <= throughWave && each.status().isOpen());
     }
 
-    void readAll() {
+    public void readAll() {
         List<AnalyzedTarget> read = source.targets();
         targets.clear();
         keep(read);
@@ -43,7 +43,7 @@ final class TargetCache {
      * Reads the started targets other than these, and all if the counts show that a further one has
      * changed its status.
      */
-    void readBesides(Set<AgentId> settled) {
+    public void readBesides(Set<AgentId> settled) {
         List<AgentId> started =
                 targets.values().stream()
                         .filter(each -> !each.isWaiting() && !settled.contains(each.agent()))
@@ -64,7 +64,7 @@ final class TargetCache {
     }
 
     /** These agents without the targets that have gone offline since they were read. */
-    List<AgentId> stillOnline(List<AgentId> agents) {
+    public List<AgentId> stillOnline(List<AgentId> agents) {
         if (isCurrent) {
             return agents;
         }

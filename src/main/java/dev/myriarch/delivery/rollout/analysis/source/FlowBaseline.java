@@ -1,6 +1,7 @@
-package dev.myriarch.delivery.rollout.analysis;
+package dev.myriarch.delivery.rollout.analysis.source;
 
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
+import dev.myriarch.delivery.rollout.analysis.series.Restarts;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
@@ -46,7 +47,7 @@ public record FlowBaseline(
     }
 
     /** Whether the agent was already logging this when the baseline ended. */
-    boolean wasLogging(CollectorLogEntry entry) {
+    public boolean wasLogging(CollectorLogEntry entry) {
         return hasWarnings
                 ? warnings.contains(key(entry))
                 : entry.firstAt().isBefore(samples.getLast().to());
@@ -68,7 +69,7 @@ public record FlowBaseline(
                 new FlowBaseline(
                         process.size() > ENOUGH ? withoutStart(process) : process,
                         FlowHistory.expiry(history).filter(now::isBefore).isPresent(),
-                        ProcessRules.isRestarting(history, FlowHistory.interval(history), now),
+                        Restarts.isChronic(history, FlowHistory.interval(history), now),
                         logs.stream()
                                 .filter(each -> each.lastAt().isAfter(start))
                                 .map(FlowBaseline::key)
@@ -85,7 +86,7 @@ public record FlowBaseline(
     }
 
     /** Equal for the repeats of a message, also from a renamed component. */
-    static int key(CollectorLogEntry entry) {
+    public static int key(CollectorLogEntry entry) {
         return new CollectorLogEntry(
                         entry.firstAt(),
                         entry.lastAt(),

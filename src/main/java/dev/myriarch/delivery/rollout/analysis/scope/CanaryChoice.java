@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.rollout.analysis;
+package dev.myriarch.delivery.rollout.analysis.scope;
 
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;

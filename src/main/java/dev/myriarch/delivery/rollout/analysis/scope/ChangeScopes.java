@@ -1,9 +1,9 @@
-package dev.myriarch.delivery.rollout.analysis;
+package dev.myriarch.delivery.rollout.analysis.scope;
 
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Endpoint;
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Fate;
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Kind;
-import dev.myriarch.delivery.rollout.analysis.ChangeScope.Part;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Endpoint;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Fate;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Kind;
+import dev.myriarch.delivery.rollout.analysis.scope.ChangeScope.Part;
 import dev.myriarch.delivery.rollout.backlog.QueueContent;
 import dev.myriarch.delivery.rollout.expectation.ConfigChange;
 import dev.myriarch.delivery.rollout.graph.ChangedPaths;
@@ -64,7 +64,7 @@ public final class ChangeScopes {
     /**
      * @param keepsConfiguration the change is a version or a restart
      */
-    static ChangeScope of(Topology before, Topology after, boolean keepsConfiguration) {
+    public static ChangeScope of(Topology before, Topology after, boolean keepsConfiguration) {
         Kind kind;
         if (keepsConfiguration) {
             kind = Kind.PROCESS;

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.rollout.analysis;
+package dev.myriarch.delivery.rollout.analysis.scope;
 
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.graph.GraphDiff;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * count. The keys depend on all agents and not on their order, so every leader has the same ones.
  * Parses each pair of configurations once. Not thread-safe.
  */
-final class DistinctChanges {
+public final class DistinctChanges {
     /** More values of one setting are those of hosts, not of kinds of host. */
     private static final int MAX_VALUES = 8;
 
@@ -47,7 +47,7 @@ final class DistinctChanges {
      * @param key equal for agents with the same change
      * @param touchesTelemetry whether the collector's own telemetry changes
      */
-    record Distinct(String key, ChangeScope scope, boolean touchesTelemetry) {
+    public record Distinct(String key, ChangeScope scope, boolean touchesTelemetry) {
         /** Each round groups every target by its change, and the scope is a large tree. */
         @Override
         public int hashCode() {
@@ -76,14 +76,14 @@ final class DistinctChanges {
     private record Difference(Shape shape, IntBuffer values) {}
 
     /** For a caller that does not ask about masking. */
-    DistinctChanges(Function<String, Optional<byte[]>> rendered, boolean keepsConfiguration) {
+    public DistinctChanges(Function<String, Optional<byte[]>> rendered, boolean keepsConfiguration) {
         this(rendered, _ -> MaskSteps.NONE, keepsConfiguration);
     }
 
     /**
      * @param keepsConfiguration the change is a version or a restart
      */
-    DistinctChanges(
+    public DistinctChanges(
             Function<String, Optional<byte[]>> rendered,
             Function<String, MaskSteps> masks,
             boolean keepsConfiguration) {
@@ -95,7 +95,7 @@ final class DistinctChanges {
     /**
      * @param agents one entry for each agent
      */
-    void sort(List<Configs> agents) {
+    public void sort(List<Configs> agents) {
         if (agents.equals(sorted)) {
             return;
         }
@@ -129,17 +129,17 @@ final class DistinctChanges {
     }
 
     /** What reports cannot show about the changes of the last {@link #sort}. */
-    List<String> notChecked() {
+    public List<String> notChecked() {
         return notChecked;
     }
 
     /** Of an agent of the last {@link #sort}. */
-    Distinct of(Configs configs) {
+    public Distinct of(Configs configs) {
         return Objects.requireNonNull(byConfigs.get(configs));
     }
 
     /** Of any two configurations. */
-    ChangeScope scope(Configs configs) {
+    public ChangeScope scope(Configs configs) {
         return differences.computeIfAbsent(configs, this::compare).shape().scope();
     }
 

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.rollout.analysis;
+package dev.myriarch.delivery.rollout.analysis.source;
 
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.RolloutTarget;
@@ -71,40 +71,40 @@ public record AnalyzedTarget(
         }
     }
 
-    static TargetCounts counts(Collection<AnalyzedTarget> targets) {
+    public static TargetCounts counts(Collection<AnalyzedTarget> targets) {
         Map<TargetStatus, Integer> counts = new EnumMap<>(TargetStatus.class);
         targets.forEach(each -> counts.merge(each.status(), 1, Integer::sum));
         return new TargetCounts(counts, 0);
     }
 
-    TargetStatus status() {
+    public TargetStatus status() {
         return state.status();
     }
 
     /** Whether it has confirmed the change and has not failed. */
-    boolean runsChange() {
+    public boolean runsChange() {
         return status() == TargetStatus.VERIFYING
                 || (status() == TargetStatus.SUCCEEDED && !presence.isReplaced());
     }
 
-    boolean isFailedOrRolledBack() {
+    public boolean isFailedOrRolledBack() {
         return status() == TargetStatus.FAILED || status() == TargetStatus.ROLLED_BACK;
     }
 
     /** Whether it had succeeded before a retry reopened the completed rollout. */
-    boolean isEarlier() {
+    public boolean isEarlier() {
         return presence.completedAt().isPresent();
     }
 
-    boolean isWaiting() {
+    public boolean isWaiting() {
         return status().isOpen() && !status().isRunning() && !presence.isRequested();
     }
 
-    Instant verifiedAt() {
+    public Instant verifiedAt() {
         return state.verifiedAt().or(state::finishedAt).orElseThrow();
     }
 
-    Instant startedAt() {
+    public Instant startedAt() {
         return state.startedAt().orElseGet(this::verifiedAt);
     }
 }

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.rollout.analysis;
+package dev.myriarch.delivery.rollout.analysis.source;
 
 import dev.myriarch.delivery.rollout.Configs;
 import dev.myriarch.delivery.rollout.TargetCounts;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the {@link Analyzer} reads about one rollout. Agents without data are absent from the maps.
+ * What the {@code Analyzer} reads about one rollout. Agents without data are absent from the maps.
  */
 public interface AnalysisSource {
     /** Agents of each kind that a round compares with. */
@@ -146,10 +146,10 @@ public interface AnalysisSource {
             Set<AgentId> agents,
             Map<AgentId, AgentFlow> flows,
             Map<AgentId, List<CollectorLogEntry>> logs) {
-        static final ReportPage EMPTY = new ReportPage(Set.of(), Map.of(), Map.of());
+        public static final ReportPage EMPTY = new ReportPage(Set.of(), Map.of(), Map.of());
 
         /** The page of the wanted agents. It reads only those that this page lacks. */
-        ReportPage read(List<AgentId> wanted, AnalysisSource source, Instant logsSince) {
+        public ReportPage read(List<AgentId> wanted, AnalysisSource source, Instant logsSince) {
             var next =
                     new ReportPage(Set.copyOf(wanted), new HashMap<>(flows), new HashMap<>(logs));
             next.flows.keySet().retainAll(next.agents);

@@ -1,4 +1,4 @@
-package dev.myriarch.delivery.rollout.analysis;
+package dev.myriarch.delivery.rollout.analysis.scope;
 
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
 import dev.myriarch.delivery.rollout.analysis.series.Series;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param parts what needs traffic to be proven; never empty
  * @param filters in the pipelines that change
  */
-record ChangeScope(
+public record ChangeScope(
         Kind kind,
         List<Endpoint> endpoints,
         Set<ComponentRef> affected,
@@ -35,7 +35,7 @@ record ChangeScope(
         GraphDiff graph,
         ConfigChange.KnownEffects known) {
 
-    enum Kind {
+    public enum Kind {
         /** The agent had no configuration, or it is not known. */
         FIRST,
         /** Only the collector's own telemetry changes. */
@@ -45,7 +45,7 @@ record ChangeScope(
         PROCESS
     }
 
-    enum Fate {
+    public enum Fate {
         KEPT,
         CHANGED,
         ADDED,
@@ -67,7 +67,7 @@ record ChangeScope(
      * @param hasNewSource an exporter that a receiver feeds only after the change
      * @param queueUnit what an exporter's queue counts after the change, if its settings are known
      */
-    record Endpoint(
+    public record Endpoint(
             ComponentSignal name,
             Set<ComponentSignal> keys,
             Fate fate,
@@ -79,7 +79,7 @@ record ChangeScope(
             boolean closesAddress,
             boolean hasNewSource,
             Optional<QueueContent.Unit> queueUnit) {
-        boolean isExporter() {
+        public boolean isExporter() {
             return name.component().kind() == FlowComponentKind.EXPORTER;
         }
     }
@@ -90,8 +90,8 @@ record ChangeScope(
      *
      * @param name for people; equal on all agents
      */
-    record Part(String name, Set<ComponentSignal> receivers, Set<ComponentSignal> exporters) {
-        static final Part ANY = new Part("the export of any data", Set.of(), Set.of());
+    public record Part(String name, Set<ComponentSignal> receivers, Set<ComponentSignal> exporters) {
+        public static final Part ANY = new Part("the export of any data", Set.of(), Set.of());
     }
 
     /**
@@ -101,7 +101,7 @@ record ChangeScope(
      * @param exporters that the pipeline reaches, with their old and new names
      * @param parts the names of that pipeline's parts
      */
-    record Filter(
+    public record Filter(
             ComponentSignal name,
             Set<ComponentSignal> earlier,
             Set<ComponentSignal> exporters,
@@ -112,7 +112,7 @@ record ChangeScope(
      * configuration has, such as those of a local file. Their settings are unknown, so such a
      * receiver may be a listener, and such an exporter may get the items of any receiver.
      */
-    ChangeScope withReported(AgentSeries before) {
+    public ChangeScope withReported(AgentSeries before) {
         List<ComponentSignal> reported =
                 before.endpoints().stream()
                         .filter(key -> !key.component().isInert())
@@ -150,7 +150,7 @@ record ChangeScope(
                 Optional.empty());
     }
 
-    Optional<Endpoint> endpoint(ComponentSignal key) {
+    public Optional<Endpoint> endpoint(ComponentSignal key) {
         return endpoints.stream().filter(each -> each.keys().contains(key)).findFirst();
     }
 
@@ -158,18 +158,18 @@ record ChangeScope(
      * Whether a batch may explain that an exporter's queue has filled for this long. Collectors
      * before 0.152 do not report that a batch is still filling.
      */
-    boolean mayBeBatch(ComponentSignal exporter, Series.Period period, long interval) {
+    public boolean mayBeBatch(ComponentSignal exporter, Series.Period period, long interval) {
         long timeout = endpoint(exporter).map(each -> each.flushTimeout().toMillis()).orElse(0L);
         return timeout > interval && period.to() - period.from() < timeout + interval;
     }
 
     /** The names of a component before and after the change. */
-    Set<ComponentSignal> keys(ComponentSignal key) {
+    public Set<ComponentSignal> keys(ComponentSignal key) {
         return endpoint(key).map(Endpoint::keys).orElseGet(() -> Set.of(key));
     }
 
     /** All receivers, with their old and new names. */
-    Set<ComponentSignal> receivers() {
+    public Set<ComponentSignal> receivers() {
         return endpoints.stream()
                 .filter(each -> !each.isExporter())
                 .flatMap(each -> each.keys().stream())
@@ -177,7 +177,7 @@ record ChangeScope(
     }
 
     /** Whether the change alters the settings or the code of one of these components. */
-    boolean changes(Set<ComponentSignal> keys) {
+    public boolean changes(Set<ComponentSignal> keys) {
         return kind == Kind.PROCESS
                 || keys.stream()
                         .flatMap(key -> endpoint(key).stream())
@@ -185,7 +185,7 @@ record ChangeScope(
     }
 
     /** Whether the reports after the change show that a part works. */
-    boolean isShown(Part part, AgentSeries after) {
+    public boolean isShown(Part part, AgentSeries after) {
         if (part.exporters().isEmpty()) {
             return after.hasDelivered(
                     part.receivers().isEmpty() ? exporters(after) : part.receivers());
@@ -196,7 +196,7 @@ record ChangeScope(
     /**
      * Whether an agent with these reports from before the change can be expected to show a part.
      */
-    boolean canShow(Part part, AgentSeries before) {
+    public boolean canShow(Part part, AgentSeries before) {
         if (part.exporters().isEmpty()) {
             return before.hasTraffic(
                     part.receivers().isEmpty() ? exporters(before) : part.receivers());
@@ -207,7 +207,7 @@ record ChangeScope(
     }
 
     /** Whether all of these components are new, so that no earlier report can have them. */
-    boolean isAdded(Set<ComponentSignal> keys) {
+    public boolean isAdded(Set<ComponentSignal> keys) {
         return !keys.isEmpty()
                 && keys.stream()
                         .allMatch(key ->
@@ -224,7 +224,7 @@ record ChangeScope(
                         .noneMatch(each -> reports.hasTraffic(each.related()));
     }
 
-    static List<ComponentSignal> exporters(AgentSeries reports) {
+    public static List<ComponentSignal> exporters(AgentSeries reports) {
         return reports.endpoints().stream()
                 .filter(key -> key.component().kind() == FlowComponentKind.EXPORTER)
                 .filter(key -> !key.component().isInert())
