@@ -37,8 +37,8 @@ final class ControlGroup {
 
     private final Supplier<Members> loader;
     private final long grain;
-    private final Map<List<?>, Optional<Double>> answers = new HashMap<>();
-    private final Map<List<?>, ListenerSum> sums = new HashMap<>();
+    private final Map<Asked, Optional<Double>> answers = new HashMap<>();
+    private final Map<PeerQuestion.Factor, ListenerSum> sums = new HashMap<>();
     private @Nullable Members members;
     private @Nullable List<Peer> untilChanged;
 
@@ -108,6 +108,17 @@ final class ControlGroup {
         PASSED
     }
 
+    private enum Peers {
+        UNCHANGED,
+        /** Changed agents, with their reports from before the change. */
+        UNTIL_CHANGED,
+        CHANGED,
+        PASSED,
+        ALL
+    }
+
+    private record Asked(Peers peers, PeerQuestion question) {}
+
     ControlGroup(Supplier<Members> loader, Duration interval) {
         this.loader = loader;
         grain = Math.max(1, interval.toMillis() / 2);
@@ -145,27 +156,27 @@ final class ControlGroup {
      * @param question names {@code has} among all tests
      * @param has empty for a peer that is not comparable
      */
-    Shared shares(Observation seen, List<?> question, Function<Peer, Optional<Boolean>> has) {
+    Shared shares(Observation seen, PeerQuestion question, Function<Peer, Optional<Boolean>> has) {
         return shares(!seen.isFirstJudgement(), question, has);
     }
 
     /**
      * @param hasWorked the agent has worked with the change before it had the problem
      */
-    Shared shares(boolean hasWorked, List<?> question, Function<Peer, Optional<Boolean>> has) {
+    Shared shares(boolean hasWorked, PeerQuestion question, Function<Peer, Optional<Boolean>> has) {
         Optional<Double> control =
-                remembered(List.of("unchanged", question), () -> share(unchanged(), has));
+                remembered(Peers.UNCHANGED, question, () -> share(unchanged(), has));
         if (control.isPresent()) {
             return control.get() >= COMMON ? Shared.UNCHANGED : Shared.NO;
         }
         // Their reports end within the period, so they can show a problem, and not rule it out.
-        if (remembered(List.of("until changed", question), () -> share(untilChanged(), has))
+        if (remembered(Peers.UNTIL_CHANGED, question, () -> share(untilChanged(), has))
                 .filter(share -> share >= COMMON)
                 .isPresent()) {
             return Shared.UNCHANGED;
         }
         // A succeeded target is among the passed agents, and may be the only one.
-        return remembered(List.of("passed", question), () -> share(passed(), has))
+        return remembered(Peers.PASSED, question, () -> share(passed(), has))
                         .map(share -> share >= 0.5)
                         .orElse(hasWorked)
                 ? Shared.PASSED
@@ -185,21 +196,23 @@ final class ControlGroup {
 
     /** The median factor by which a series changed between two periods; empty without a control. */
     Optional<Double> factor(Observation seen, SeriesKey metric, Comparison.Deviation own) {
-        List<?> question =
-                List.of("factor", metric, key(own.before()), key(own.after()), own.isFall());
+        PeerQuestion question = factorQuestion(metric, own);
         return remembered(
-                        List.of("unchanged", question),
+                        Peers.UNCHANGED,
+                        question,
                         () -> factor(stable(unchanged()), metric, own.before(), own))
                 .or(() ->
                         own.isSinceChange()
                                 ? remembered(
-                                        List.of("until changed", question),
+                                        Peers.UNTIL_CHANGED,
+                                        question,
                                         () -> factorUntilChanged(metric, own))
                                 : Optional.empty())
                 .or(() ->
                         seen.isFirstJudgement() || own.isSinceChange()
                                 ? remembered(
-                                        List.of("passed", question),
+                                        Peers.PASSED,
+                                        question,
                                         () -> factor(stable(passed()), metric, own.before(), own))
                                 : Optional.empty());
     }
@@ -210,12 +223,8 @@ final class ControlGroup {
      */
     Optional<Double> factorWithoutBursts(SeriesKey metric, Comparison.Deviation own) {
         return remembered(
-                List.of(
-                        "without bursts",
-                        metric,
-                        key(own.before()),
-                        key(own.after()),
-                        own.isFall()),
+                Peers.ALL,
+                new PeerQuestion.FactorWithoutBursts(factorQuestion(metric, own)),
                 () ->
                         median(
                                 Stream.of(unchanged(), untilChanged(), passed())
@@ -260,14 +269,10 @@ final class ControlGroup {
             Observation seen, SeriesKey metric, Series.Period normal, Comparison.Deviation own) {
         long changedAt = changedAt(seen.history());
         return remembered(
-                List.of(
-                        "staggered",
-                        metric,
+                Peers.CHANGED,
+                new PeerQuestion.ChangedApart(
                         changedAt,
-                        key(own.before()),
-                        key(normal),
-                        key(own.after()),
-                        own.isFall()),
+                        new PeerQuestion.FactorSince(factorQuestion(metric, own), window(normal))),
                 () -> {
                     Map<Boolean, List<AgentSeries>> isLater =
                             changedApart(changedAt).stream()
@@ -293,10 +298,11 @@ final class ControlGroup {
      * problem too.
      */
     boolean isSharedApart(
-            Observation seen, List<?> question, Function<Peer, Optional<Boolean>> has) {
+            Observation seen, PeerQuestion question, Function<Peer, Optional<Boolean>> has) {
         long changedAt = changedAt(seen.history());
         return remembered(
-                        List.of("apart", changedAt, question),
+                        Peers.CHANGED,
+                        new PeerQuestion.ChangedApart(changedAt, question),
                         () -> share(changedApart(changedAt), has))
                 .filter(share -> share >= 0.5)
                 .isPresent();
@@ -347,7 +353,8 @@ final class ControlGroup {
      */
     Optional<Double> mean(SeriesKey metric, Series.Period period) {
         return remembered(
-                List.of("mean", metric, key(period)),
+                Peers.UNCHANGED,
+                new PeerQuestion.Mean(metric, window(period)),
                 () ->
                         unchanged().stream()
                                 .filter(peer ->
@@ -365,18 +372,23 @@ final class ControlGroup {
     /** Whether the other agents have gained the items that one has lost, or the reverse. */
     ListenerSum.Movement movement(Observation seen, SeriesKey metric, Comparison.Deviation own) {
         return sums.computeIfAbsent(
-                        List.of(metric, key(own.before()), key(own.after()), own.isFall()),
-                        _ -> ListenerSum.of(fleet(), metric, own))
+                        factorQuestion(metric, own), _ -> ListenerSum.of(fleet(), metric, own))
                 .movement(seen, metric, own, factor(seen, metric, own).orElse(1.0));
     }
 
     /** Equal for periods that differ by less than half an interval. */
-    List<Long> key(Series.Period period) {
-        return List.of(period.from() / grain, period.to() / grain);
+    PeerQuestion.Window window(Series.Period period) {
+        return new PeerQuestion.Window(period.from() / grain, period.to() / grain);
     }
 
-    private Optional<Double> remembered(List<?> question, Supplier<Optional<Double>> answer) {
-        return answers.computeIfAbsent(question, _ -> answer.get());
+    private PeerQuestion.Factor factorQuestion(SeriesKey metric, Comparison.Deviation own) {
+        return new PeerQuestion.Factor(
+                metric, window(own.before()), window(own.after()), own.isFall());
+    }
+
+    private Optional<Double> remembered(
+            Peers peers, PeerQuestion question, Supplier<Optional<Double>> answer) {
+        return answers.computeIfAbsent(new Asked(peers, question), _ -> answer.get());
     }
 
     /** The grade of a certain fault, after asking who else has it. */

@@ -253,7 +253,7 @@ final class Findings {
             List<CheckFinding> earlier,
             List<CheckFinding> found,
             Predicate<CheckFinding> hasEnded) {
-        Map<List<?>, CheckFinding> next = new LinkedHashMap<>();
+        Map<FindingKey, CheckFinding> next = new LinkedHashMap<>();
         for (CheckFinding each : earlier) {
             boolean stays =
                     each.severity() == Severity.FAIL
@@ -301,7 +301,10 @@ final class Findings {
                 .toList();
     }
 
-    private static List<?> key(CheckFinding finding) {
-        return List.of(finding.subject(), finding.severity(), finding.isOpen());
+    /** A later finding with the same key replaces or extends an earlier one. */
+    private record FindingKey(Subject subject, Severity severity, boolean isOpen) {}
+
+    private static FindingKey key(CheckFinding finding) {
+        return new FindingKey(finding.subject(), finding.severity(), finding.isOpen());
     }
 }

@@ -116,7 +116,7 @@ record LogRules(RoundInput round, ControlGroup control) {
         ControlGroup.Shared shared =
                 control.shares(
                         seen,
-                        List.of("log", key),
+                        new PeerQuestion.Logs(key),
                         peer ->
                                 Optional.of(
                                         peer.logs().stream()

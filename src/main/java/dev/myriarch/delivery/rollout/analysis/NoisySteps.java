@@ -34,7 +34,9 @@ final class NoisySteps {
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
     private final Map<ComponentSignal, Double> hidden = new HashMap<>();
-    private final Map<List<?>, Sum> sums = new LinkedHashMap<>();
+    private final Map<SumKey, Sum> sums = new LinkedHashMap<>();
+
+    private record SumKey(String change, ComponentSignal receiver) {}
 
     /**
      * One receiver on the agents with one distinct change.
@@ -104,7 +106,7 @@ final class NoisySteps {
         result.summands()
                 .forEach((receiver, items) ->
                         addSum(
-                                List.of(change, receiver),
+                                new SumKey(change, receiver),
                                 new Sum(
                                         receiver,
                                         items,
@@ -126,7 +128,7 @@ final class NoisySteps {
         }
     }
 
-    private void addSum(List<?> key, Sum sum) {
+    private void addSum(SumKey key, Sum sum) {
         if (sums.size() < MAX_SERIES || sums.containsKey(key)) {
             sums.merge(key, sum, Sum::plus);
         }

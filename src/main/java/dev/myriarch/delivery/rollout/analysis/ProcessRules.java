@@ -24,7 +24,10 @@ record ProcessRules(RoundInput round, ControlGroup control) {
     private static final Duration DETECTION_OF_DEAD_HOSTS = Duration.ofMinutes(3);
 
     Optional<Symptom> crashes(Observation seen) {
-        List<Instant> recent = Restarts.since(seen.history(), round.now().minus(round.intervals(Restarts.LOOP_INTERVALS)));
+        List<Instant> recent =
+                Restarts.since(
+                        seen.history(),
+                        round.now().minus(round.intervals(Restarts.LOOP_INTERVALS)));
         boolean isLoop = recent.size() >= Restarts.MIN_LOOP;
         List<Instant> restarts =
                 isLoop ? recent : Restarts.since(seen.history(), round.now().minus(SLOW_LOOP));
@@ -39,7 +42,8 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                                                 "the collector has restarted as long after the change as on other hosts",
                                                 restart)
                                         .graded(Grade.PAUSE, ""),
-                                List.of("lived", lifetime.dividedBy(round.intervals(1))),
+                                new PeerQuestion.ProcessEnded(
+                                        lifetime.dividedBy(round.intervals(1))),
                                 samples -> hasLived(samples, lifetime)));
             }
         }
@@ -63,7 +67,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                 unlessExcused(
                         seen,
                         fault,
-                        List.of("restarts", from.getEpochSecond()),
+                        new PeerQuestion.RestartsSince(from.getEpochSecond()),
                         samples -> Restarts.since(samples, from).size() >= Restarts.MIN_LOOP));
     }
 
@@ -73,7 +77,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
     private Symptom unlessExcused(
             Observation seen,
             Symptom fault,
-            List<?> question,
+            PeerQuestion question,
             Predicate<List<FlowSample>> restartsToo) {
         if (seen.baseline().filter(FlowBaseline::wasRestarting).isPresent()) {
             return fault.graded(Grade.BEFORE, "it did so before the change");
@@ -103,7 +107,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
     private boolean followsChange(Observation seen, Duration lifetime) {
         return control.isSharedApart(
                 seen,
-                List.of("lifetime", lifetime.dividedBy(round.intervals(1))),
+                new PeerQuestion.RestartsAfterChange(lifetime.dividedBy(round.intervals(1))),
                 peer -> restartsAfter(peer.stable().samples(), lifetime));
     }
 
@@ -172,7 +176,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                         fault,
                         control.shares(
                                 seen,
-                                List.of("silent", heard.getEpochSecond()),
+                                new PeerQuestion.SilentSince(heard.getEpochSecond()),
                                 peer ->
                                         Optional.of(peer.all().samples())
                                                 .filter(samples -> !samples.isEmpty())

@@ -104,7 +104,7 @@ record QueueGrowthRule(RoundInput round, ControlGroup control) {
                                         key,
                                         Instant.ofEpochMilli(run.points().getFirst().to()),
                                         round),
-                                List.of(metric, control.key(period), steps),
+                                new PeerQuestion.QueueGrows(metric, control.window(period), steps),
                                 peer -> growsToo(peer.stable(), metric, period, steps));
         ControlGroup.Shared shared = growingIn.apply(GROWTH_STEPS);
         // An outage that has just begun is one jump on other agents.

@@ -21,7 +21,19 @@ import java.util.stream.Stream;
 public final class ComponentFacts {
     private final Supplier<Topology> topology;
 
-    private record Member(String pipeline, ComponentRef component) {}
+    /** One statement about a configuration. Two configurations are compared by their facts. */
+    sealed interface Fact {}
+
+    private record Member(String pipeline, ComponentRef component) implements Fact {}
+
+    private record Feeds(Member feeder, Member member) implements Fact {}
+
+    private record Precedes(String pipeline, ComponentRef earlier, ComponentRef later)
+            implements Fact {}
+
+    /** A leaf of a component's settings. If it names an extension, {@code resolved} is that. */
+    private record Setting(ComponentRef component, List<String> path, Value value, Value resolved)
+            implements Fact {}
 
     /** A text that is missing or no configuration has no components. */
     ComponentFacts(Supplier<Optional<byte[]>> text) {
@@ -70,15 +82,15 @@ public final class ComponentFacts {
     }
 
     /** Its settings, the extensions that they name, and its pipelines. */
-    Set<List<?>> own(ComponentSignal key) {
-        Set<List<?>> facts = new HashSet<>();
+    Set<Fact> own(ComponentSignal key) {
+        Set<Fact> facts = new HashSet<>();
         pipelinesOf(key).forEach(pipeline -> add(new Member(pipeline, key.component()), facts));
         return facts;
     }
 
     /** The same for the component and all that feeds it, with their order. */
-    Set<List<?>> withUpstream(ComponentSignal key) {
-        Set<List<?>> facts = new HashSet<>();
+    Set<Fact> withUpstream(ComponentSignal key) {
+        Set<Fact> facts = new HashSet<>();
         Set<Member> visited = new HashSet<>();
         List<Member> open = new ArrayList<>();
         pipelinesOf(key).forEach(pipeline -> open.add(new Member(pipeline, key.component())));
@@ -87,7 +99,7 @@ public final class ComponentFacts {
             if (visited.add(member)) {
                 add(member, facts);
                 for (Member feeder : feeders(member)) {
-                    facts.add(List.of(feeder, member));
+                    facts.add(new Feeds(feeder, member));
                     open.add(feeder);
                 }
             }
@@ -99,8 +111,8 @@ public final class ComponentFacts {
      * The facts about every component in a pipeline. The order counts only among the processors
      * that the other configuration has too, so adding one changes no fact about its neighbors.
      */
-    Set<List<?>> all(ComponentFacts other) {
-        Set<List<?>> facts = new HashSet<>();
+    Set<Fact> all(ComponentFacts other) {
+        Set<Fact> facts = new HashSet<>();
         for (Topology.Pipeline pipeline : topology().pipelines()) {
             pipeline.members().forEach(each -> add(new Member(pipeline.name(), each), facts));
             List<ComponentRef> theirs =
@@ -112,7 +124,7 @@ public final class ComponentFacts {
                     pipeline.processors().stream().filter(theirs::contains).toList();
             for (int index = 0; index < common.size(); index++) {
                 for (ComponentRef earlier : common.subList(0, index)) {
-                    facts.add(List.of(pipeline.name(), earlier, common.get(index)));
+                    facts.add(new Precedes(pipeline.name(), earlier, common.get(index)));
                 }
             }
         }
@@ -135,15 +147,17 @@ public final class ComponentFacts {
                 .stream().map(each -> new Member(member.pipeline(), each)).toList();
     }
 
-    private void add(Member member, Set<List<?>> facts) {
-        facts.add(List.of(member));
-        addSettings(List.of(member.component()), settings(member.component()), facts);
+    private void add(Member member, Set<Fact> facts) {
+        facts.add(member);
+        addSettings(member.component(), List.of(), settings(member.component()), facts);
     }
 
-    private void addSettings(List<?> path, Value value, Set<List<?>> facts) {
+    private void addSettings(
+            ComponentRef component, List<String> path, Value value, Set<Fact> facts) {
         if (value.entriesOrEmpty().isEmpty()) {
             facts.add(
-                    List.of(
+                    new Setting(
+                            component,
                             path,
                             value,
                             value instanceof Value.Text(String id)
@@ -151,7 +165,12 @@ public final class ComponentFacts {
                                     : value));
         }
         value.entriesOrEmpty()
-                .forEach((name, each) -> addSettings(List.of(path, name), each, facts));
+                .forEach((name, each) ->
+                        addSettings(
+                                component,
+                                Stream.concat(path.stream(), Stream.of(name)).toList(),
+                                each,
+                                facts));
     }
 
     List<String> pipelinesOf(ComponentSignal key) {

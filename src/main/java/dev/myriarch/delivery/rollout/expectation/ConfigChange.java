@@ -99,9 +99,9 @@ public record ConfigChange(String from, ComponentFacts before, String to, Compon
 
     /** Whether all that it changes about a component becomes as in an earlier configuration. */
     boolean restores(ComponentSignal key, ComponentFacts earlier) {
-        Set<List<?>> old = facts(key, before);
-        Set<List<?>> next = facts(key, after);
-        Set<List<?>> first = facts(key, earlier);
+        Set<ComponentFacts.Fact> old = facts(key, before);
+        Set<ComponentFacts.Fact> next = facts(key, after);
+        Set<ComponentFacts.Fact> first = facts(key, earlier);
         return Stream.concat(old.stream(), next.stream())
                 .allMatch(fact ->
                         old.contains(fact) == next.contains(fact)
@@ -113,8 +113,8 @@ public record ConfigChange(String from, ComponentFacts before, String to, Compon
     }
 
     /** The facts about pipeline members that only the later configuration has. */
-    Set<List<?>> gained() {
-        Set<List<?>> facts = after.all(before);
+    Set<ComponentFacts.Fact> gained() {
+        Set<ComponentFacts.Fact> facts = after.all(before);
         facts.removeAll(before.all(after));
         return facts;
     }
@@ -123,15 +123,15 @@ public record ConfigChange(String from, ComponentFacts before, String to, Compon
      * Whether the other change alters something, and this one alters all of that in the same way.
      */
     boolean includes(ConfigChange other) {
-        Set<List<?>> gained = other.gained();
-        Set<List<?>> lost = other.inverse().gained();
+        Set<ComponentFacts.Fact> gained = other.gained();
+        Set<ComponentFacts.Fact> lost = other.inverse().gained();
         return !(gained.isEmpty() && lost.isEmpty())
                 && gained().containsAll(gained)
                 && inverse().gained().containsAll(lost);
     }
 
     /** The factor of a processor that changes itself is its own, whatever feeds it. */
-    private Set<List<?>> facts(ComponentSignal key, ComponentFacts config) {
+    private Set<ComponentFacts.Fact> facts(ComponentSignal key, ComponentFacts config) {
         return key.component().kind() == FlowComponentKind.PROCESSOR
                         && !before.own(key).equals(after.own(key))
                 ? config.own(key)

@@ -61,7 +61,7 @@ public final class UndoRule {
      */
     private static boolean isDeclaredFilter(
             ComponentSignal processor, ConfigChange change, List<Supplier<RenderedRevision>> own) {
-        Set<List<?>> present = change.before().own(processor);
+        Set<ComponentFacts.Fact> present = change.before().own(processor);
         for (int index = 1; index < own.size(); index++) {
             RenderedRevision after = own.get(index - 1).get();
             RenderedRevision before = own.get(index).get();
@@ -125,8 +125,8 @@ public final class UndoRule {
         if (!change.isReadable()) {
             return false;
         }
-        Set<List<?>> gained = change.gained();
-        Set<List<?>> lost = change.inverse().gained();
+        Set<ComponentFacts.Fact> gained = change.gained();
+        Set<ComponentFacts.Fact> lost = change.inverse().gained();
         if (gained.isEmpty() && lost.isEmpty()) {
             return false;
         }

@@ -90,7 +90,8 @@ public record ChangeScope(
      *
      * @param name for people; equal on all agents
      */
-    public record Part(String name, Set<ComponentSignal> receivers, Set<ComponentSignal> exporters) {
+    public record Part(
+            String name, Set<ComponentSignal> receivers, Set<ComponentSignal> exporters) {
         public static final Part ANY = new Part("the export of any data", Set.of(), Set.of());
     }
 

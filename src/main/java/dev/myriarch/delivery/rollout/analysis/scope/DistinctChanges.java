@@ -76,7 +76,8 @@ public final class DistinctChanges {
     private record Difference(Shape shape, IntBuffer values) {}
 
     /** For a caller that does not ask about masking. */
-    public DistinctChanges(Function<String, Optional<byte[]>> rendered, boolean keepsConfiguration) {
+    public DistinctChanges(
+            Function<String, Optional<byte[]>> rendered, boolean keepsConfiguration) {
         this(rendered, _ -> MaskSteps.NONE, keepsConfiguration);
     }
 
