@@ -297,7 +297,7 @@ final class PackageTable {
                         "gitops.parse, gitops.validate: the files of a hotfix are validated as those of a commit",
                         "rollout, rollout.decision: the rollouts and hosts of an upstream fleet",
                         "rollout.graph: whether a commit edits a receiver or masking",
-                        "rollout.analysis, rollout.check, rollout.controller: the analysis continues during a soak"),
+                        "rollout.analysis, rollout.analysis.source, rollout.check, rollout.controller: the analysis continues during a soak"),
                 adapter(
                         "promotion.pg",
                         "promotion",
