@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis;
 
 import dev.myriarch.delivery.rollout.analysis.Symptom.Grade;
-import dev.myriarch.delivery.rollout.analysis.series.Restarts;
+import dev.myriarch.delivery.rollout.analysis.series.UnplannedRestarts;
 import dev.myriarch.delivery.rollout.analysis.source.AnalyzedTarget;
 import dev.myriarch.delivery.rollout.analysis.source.FlowBaseline;
 import dev.myriarch.delivery.rollout.check.FindingCode;
@@ -25,12 +25,14 @@ record ProcessRules(RoundInput round, ControlGroup control) {
 
     Optional<Symptom> crashes(Observation seen) {
         List<Instant> recent =
-                Restarts.since(
+                UnplannedRestarts.since(
                         seen.history(),
-                        round.now().minus(round.intervals(Restarts.LOOP_INTERVALS)));
-        boolean isLoop = recent.size() >= Restarts.MIN_LOOP;
+                        round.now().minus(round.intervals(UnplannedRestarts.LOOP_INTERVALS)));
+        boolean isLoop = recent.size() >= UnplannedRestarts.MIN_LOOP;
         List<Instant> restarts =
-                isLoop ? recent : Restarts.since(seen.history(), round.now().minus(SLOW_LOOP));
+                isLoop
+                        ? recent
+                        : UnplannedRestarts.since(seen.history(), round.now().minus(SLOW_LOOP));
         if (restarts.size() == 1) {
             Instant restart = restarts.getFirst();
             Duration lifetime = Duration.between(seen.history().getFirst().processStart(), restart);
@@ -47,7 +49,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                                 samples -> hasLived(samples, lifetime)));
             }
         }
-        if (restarts.size() < Restarts.MIN_LOOP) {
+        if (restarts.size() < UnplannedRestarts.MIN_LOOP) {
             return recent.stream()
                     .filter(each -> mayRepeat(seen, each))
                     .findFirst()
@@ -68,7 +70,9 @@ record ProcessRules(RoundInput round, ControlGroup control) {
                         seen,
                         fault,
                         new PeerQuestion.RestartsSince(from.getEpochSecond()),
-                        samples -> Restarts.since(samples, from).size() >= Restarts.MIN_LOOP));
+                        samples ->
+                                UnplannedRestarts.since(samples, from).size()
+                                        >= UnplannedRestarts.MIN_LOOP));
     }
 
     /**
@@ -96,7 +100,7 @@ record ProcessRules(RoundInput round, ControlGroup control) {
     /** Whether a process ended at this age without the server's doing. */
     private boolean hasLived(List<FlowSample> history, Duration lifetime) {
         List<Instant> starts = history.stream().map(FlowSample::processStart).distinct().toList();
-        List<Instant> unplanned = Restarts.since(history, Instant.MIN);
+        List<Instant> unplanned = UnplannedRestarts.since(history, Instant.MIN);
         return IntStream.range(1, starts.size())
                 .filter(index -> unplanned.contains(starts.get(index)))
                 .mapToObj(index -> Duration.between(starts.get(index - 1), starts.get(index)))
@@ -118,7 +122,8 @@ record ProcessRules(RoundInput round, ControlGroup control) {
         return history.getLast().to().isBefore(expected)
                 ? Optional.empty()
                 : Optional.of(
-                        Restarts.since(history, expected.minus(round.intervals(1))).stream()
+                        UnplannedRestarts.since(history, expected.minus(round.intervals(1)))
+                                .stream()
                                 .anyMatch(latest::isAfter));
     }
 

@@ -1,7 +1,7 @@
 package dev.myriarch.delivery.rollout.analysis.source;
 
 import dev.myriarch.delivery.rollout.analysis.series.AgentSeries;
-import dev.myriarch.delivery.rollout.analysis.series.Restarts;
+import dev.myriarch.delivery.rollout.analysis.series.UnplannedRestarts;
 import dev.myriarch.fleet.dataflow.CollectorLogEntry;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
@@ -69,7 +69,7 @@ public record FlowBaseline(
                 new FlowBaseline(
                         process.size() > ENOUGH ? withoutStart(process) : process,
                         FlowHistory.expiry(history).filter(now::isBefore).isPresent(),
-                        Restarts.isChronic(history, FlowHistory.interval(history), now),
+                        UnplannedRestarts.isChronic(history, FlowHistory.interval(history), now),
                         logs.stream()
                                 .filter(each -> each.lastAt().isAfter(start))
                                 .map(FlowBaseline::key)

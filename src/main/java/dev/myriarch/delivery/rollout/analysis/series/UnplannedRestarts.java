@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.List;
 
 /** Reads the unplanned restarts of a collector from its reports. Pure. */
-public final class Restarts {
+public final class UnplannedRestarts {
     /** One restart is a reboot, or an operator. */
     public static final int MIN_LOOP = 2;
 
     /** Restarts within this many intervals are a crash loop. */
     public static final int LOOP_INTERVALS = 20;
 
-    private Restarts() {}
+    private UnplannedRestarts() {}
 
     /** This excuses every later crash, so it takes more restarts than a finding does. */
     public static boolean isChronic(List<FlowSample> history, Duration interval, Instant now) {
