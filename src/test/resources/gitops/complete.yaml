@@ -117,7 +117,7 @@ spec:
             query: sum(rate(sent{host=~"[[ hosts ]]"}[5m]))
           passWhen: ratio > 0.8
         - {name: errors, pipeline: {}}
-    - {name: half, percent: 50}
+    - {name: half, percent: 50, splitAbovePercent: 30}
   maxConcurrent: 20
   maxConcurrentPer: {attribute: site.id, limit: 2}
   approval: {differentPerson: true}

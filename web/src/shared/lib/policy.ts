@@ -105,6 +105,7 @@ export function waveText(wave: RolloutPolicy['waves'][number]): string {
       wave.selector ? 'agents that match its selector' : '',
       wave.count ? `up to ${plural(Number(wave.count), 'agent')}` : '',
       wave.percent ? `up to ${text(wave.percent)}% of agents` : '',
+      wave.splitAbovePercent ? `split above ${text(wave.splitAbovePercent)}%` : '',
       wave.requireApproval ? 'requires approval' : '',
       checks.length > 0 ? `checks: ${checks.map((check) => check.name).join(', ')}` : '',
     ]

@@ -251,7 +251,13 @@ final class ObjectDescriptionTest {
                 .containsExactly("apiVersion", "kind", "metadata", "spec");
         assertThat(ObjectOrder.of(ObjectKind.ROLLOUT_POLICY, List.of("spec", "waves", "[]")))
                 .containsExactly(
-                        "name", "selector", "percent", "count", "requireApproval", "checks");
+                        "name",
+                        "selector",
+                        "percent",
+                        "count",
+                        "splitAbovePercent",
+                        "requireApproval",
+                        "checks");
         assertThat(ObjectOrder.of(ObjectKind.BLUEPRINT, List.of("spec", "config"))).isEmpty();
         assertThat(ObjectOrder.of(ObjectKind.FLEET, List.of("spec", "nothing"))).isEmpty();
         assertThat(ObjectOrder.of(ObjectKind.FLEET, List.of("spec", "parameters", "x"))).isEmpty();

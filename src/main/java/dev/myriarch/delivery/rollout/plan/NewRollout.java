@@ -55,9 +55,14 @@ final class NewRollout {
                                 .allMatch(each -> each.availability() == Availability.OFFLINE))) {
             ranked = ranked.stream().map(Member::expected).toList();
         }
-        PolicySnapshot policy = policy(view, goal, ranked);
-        List<List<AgentId>> assigned =
-                WaveAssignment.assign(view.nextId(), policy.waves(), ranked, view.unapproved());
+        List<RolloutPolicy.Wave> declared = policy(view, goal, ranked).waves();
+        WaveSplit split =
+                WaveSplit.of(
+                        declared,
+                        WaveAssignment.assign(view.nextId(), declared, ranked, view.unapproved()),
+                        ranked);
+        PolicySnapshot policy = goal.policy().withWaves(split.waves());
+        List<List<AgentId>> assigned = split.agents();
         Map<AgentId, Candidate> byId =
                 members.stream()
                         .collect(Collectors.toMap(each -> each.agent().id(), Function.identity()));

@@ -50,6 +50,10 @@ public final class WaveAssignment {
         /** Longer than the reconnects after a restart of the server take. */
         private static final Duration MAX_RECONNECT = Duration.ofMinutes(15);
 
+        boolean isConnected() {
+            return compareTo(RECONNECTING) < 0;
+        }
+
         /**
          * @param servedSince a time since which the server is known to accept connections
          */
@@ -80,7 +84,7 @@ public final class WaveAssignment {
             AgentId agent, Availability availability, Map<String, String> attributes, int rank) {
         /** It counts for the size of the waves even if it is offline. */
         Member expected() {
-            return availability.compareTo(Availability.RECONNECTING) < 0
+            return availability.isConnected()
                     ? this
                     : new Member(agent, Availability.EXPECTED, attributes, rank);
         }

@@ -84,6 +84,8 @@ public final class PolicyJson {
                 .ifPresent(selector -> entries.put("selector", SelectorJson.write(selector)));
         wave.percent().ifPresent(percent -> entries.put("percent", Value.of(percent)));
         wave.count().ifPresent(count -> entries.put("count", Value.of(count)));
+        wave.splitAbovePercent()
+                .ifPresent(percent -> entries.put("splitAbovePercent", Value.of(percent)));
         entries.put("requireApproval", Value.of(wave.requireApproval()));
         if (!wave.checks().isEmpty()) {
             entries.put("checks", sequence(wave.checks().stream().map(CheckJson::write).toList()));
@@ -201,7 +203,8 @@ public final class PolicyJson {
                 wave.flag("requireApproval"),
                 wave.has("checks")
                         ? wave.objects("checks").stream().map(CheckJson::read).toList()
-                        : List.of());
+                        : List.of(),
+                optionalInteger(wave, "splitAbovePercent"));
     }
 
     private static Optional<Integer> optionalInteger(JsonObject object, String key) {

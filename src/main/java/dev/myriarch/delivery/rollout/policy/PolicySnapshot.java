@@ -158,8 +158,12 @@ public record PolicySnapshot(
                         Optional.of(1),
                         wave.requireApproval(),
                         wave.checks()));
+        return withWaves(all);
+    }
+
+    public PolicySnapshot withWaves(List<Wave> others) {
         return new PolicySnapshot(
-                source, all, maxConcurrent, timing, failureThreshold, onFailure, windows, gates);
+                source, others, maxConcurrent, timing, failureThreshold, onFailure, windows, gates);
     }
 
     /**
@@ -190,16 +194,7 @@ public record PolicySnapshot(
     public PolicySnapshot expedited() {
         return new PolicySnapshot(
                 source,
-                waves.stream()
-                        .map(wave ->
-                                new Wave(
-                                        wave.name(),
-                                        wave.selector(),
-                                        wave.percent(),
-                                        wave.count(),
-                                        false,
-                                        wave.checks()))
-                        .toList(),
+                waves.stream().map(wave -> wave.withoutApproval(wave.name())).toList(),
                 maxConcurrent,
                 timing,
                 failureThreshold,

@@ -45,6 +45,7 @@ public record RolloutPolicy(
      * @param percent of all agents, 1 to 100
      * @param count of agents, from 1
      * @param checks what has to hold before the next wave begins
+     * @param splitAbovePercent of a rollout's agents, the most that the wave may have
      */
     public record Wave(
             String name,
@@ -52,9 +53,21 @@ public record RolloutPolicy(
             Optional<Integer> percent,
             Optional<Integer> count,
             boolean requireApproval,
-            List<WaveCheck> checks) {
+            List<WaveCheck> checks,
+            Optional<Integer> splitAbovePercent) {
         public Wave {
             checks = List.copyOf(checks);
+        }
+
+        /** A wave that is never split. */
+        public Wave(
+                String name,
+                Optional<Selector> selector,
+                Optional<Integer> percent,
+                Optional<Integer> count,
+                boolean requireApproval,
+                List<WaveCheck> checks) {
+            this(name, selector, percent, count, requireApproval, checks, Optional.empty());
         }
 
         /** A wave without checks: it ends when its agents are done. */
@@ -65,6 +78,15 @@ public record RolloutPolicy(
                 Optional<Integer> count,
                 boolean requireApproval) {
             this(name, selector, percent, count, requireApproval, List.of());
+        }
+
+        /** How many of a rollout's agents the wave may have: rounded down, and at least one. */
+        public int maxAgents(int total) {
+            return (int) Math.max(1, (long) total * splitAbovePercent.orElse(100) / 100);
+        }
+
+        public Wave withoutApproval(String newName) {
+            return new Wave(newName, selector, percent, count, false, checks, splitAbovePercent);
         }
     }
 

@@ -98,7 +98,8 @@ final class PolicyDecoder {
                 number(view, "percent"),
                 number(view, "count"),
                 view.flag("requireApproval", false),
-                CheckDecoder.decode(view, issues));
+                CheckDecoder.decode(view, issues),
+                number(view, "splitAbovePercent"));
     }
 
     private static Optional<Integer> number(ObjectView view, String field) {

@@ -38,6 +38,10 @@ final class PolicyFields {
                                     new IntType(1, 1_000_000),
                                     "Cumulative number of agents; must increase from wave to wave."),
                             optional(
+                                    "splitAbovePercent",
+                                    new IntType(10, 100),
+                                    "The wave is split if it has more than this percentage of the rollout's agents, including offline ones."),
+                            optional(
                                             "requireApproval",
                                             BOOL,
                                             "Whether the wave requires approval to start.")

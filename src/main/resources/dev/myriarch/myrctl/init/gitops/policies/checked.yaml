@@ -10,7 +10,7 @@ kind: RolloutPolicy
 metadata:
   name: checked
 spec:
-  displayName: One, then a few, then all, while logs arrive
+  displayName: One, a few, half, then all, while logs arrive
   waves:
     - name: canary
       count: 1
@@ -77,7 +77,9 @@ spec:
               instance=~"[[ hosts ]]([.:].*)?"}[5m] offset 1d))
           passWhen: value >= 0.5
           passes: 5
-    - {name: all, percent: 100}
+    - {name: half, percent: 50}
+    # The last wave also gets the offline agents. The split keeps it to half of the fleet too.
+    - {name: all, percent: 100, splitAbovePercent: 50}
   maxConcurrent: 50
   healthWait: 2m
   failureThreshold:

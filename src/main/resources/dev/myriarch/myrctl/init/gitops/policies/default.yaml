@@ -5,11 +5,13 @@ kind: RolloutPolicy
 metadata:
   name: default
 spec:
-  displayName: One, then a few, then all
+  displayName: One, a few, half, then all
   waves:
     - {name: canary, count: 1}
     - {name: few, percent: 10}
-    - {name: all, percent: 100}
+    - {name: half, percent: 50}
+    # The last wave also gets the offline agents. The split keeps it to half of the fleet too.
+    - {name: all, percent: 100, splitAbovePercent: 50}
   maxConcurrent: 50
   # An agent has to stay healthy for so long before the next ones follow.
   healthWait: 2m

@@ -7,7 +7,9 @@ spec:
   displayName: One gateway at a time
   waves:
     - {name: canary, count: 1}
-    - {name: all, percent: 100}
+    - {name: half, percent: 50}
+    # The last wave also gets the offline agents. The split keeps it to half of the fleet too.
+    - {name: all, percent: 100, splitAbovePercent: 50}
   # Unlike maxConcurrent, this also holds in rollbacks, and when a configuration and a version roll out together.
   oneAtATime: true
   healthWait: 2m
