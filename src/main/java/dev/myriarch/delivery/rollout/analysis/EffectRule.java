@@ -67,11 +67,13 @@ final class EffectRule {
      * @param belowRange processors that discard more than their range allows, and their exporters
      * @param hidden see {@link ExpectedStep#hiddenStep}
      * @param summands of the receivers that are too noisy to judge on one agent
+     * @param awaitsSum such a receiver still lacks reports that count in the sum
      */
     record Result(
             Set<ComponentSignal> belowRange,
             Map<ComponentSignal, Double> hidden,
-            Map<ComponentSignal, StepSum> summands) {}
+            Map<ComponentSignal, StepSum> summands,
+            boolean awaitsSum) {}
 
     private EffectRule(RoundInput round, ControlGroup control, Observation seen) {
         this.round = round;
@@ -365,6 +367,7 @@ final class EffectRule {
         Set<ComponentSignal> belowRange = new HashSet<>();
         Map<ComponentSignal, Double> hidden = new HashMap<>();
         Map<ComponentSignal, StepSum> summands = new HashMap<>();
+        boolean awaitsSum = false;
         for (ExpectedStep each : steps.stream().filter(this::holdsForEveryHost).toList()) {
             Symptom own = deviations.get(each);
             if (own == null
@@ -380,15 +383,30 @@ final class EffectRule {
                 belowRange.add(each.name());
                 belowRange.addAll(each.exporters());
             }
-            if (!isDisturbed && isSummed()) {
-                seen.scope()
-                        .endpoint(each.name())
-                        .filter(endpoint -> !endpoint.isExporter())
-                        .flatMap(receiver -> summand(each, receiver))
-                        .ifPresent(sum -> summands.put(each.name(), sum));
-            }
+            Optional<Endpoint> receiver = summedReceiver(each).filter(_ -> !isDisturbed);
+            receiver.flatMap(endpoint -> summand(each, endpoint))
+                    .ifPresent(sum -> summands.put(each.name(), sum));
+            awaitsSum |= receiver.isPresent() && lacksReportsForSum();
         }
-        return new Result(belowRange, hidden, summands);
+        return new Result(belowRange, hidden, summands, awaitsSum);
+    }
+
+    /** Not a receiver that is expected to rise: its reports could be mistaken for bursts. */
+    private Optional<Endpoint> summedReceiver(ExpectedStep expected) {
+        return seen.scope()
+                .endpoint(expected.name())
+                .filter(each ->
+                        isSummed()
+                                && !each.isExporter()
+                                && expected.factors().expected().low() <= 1
+                                && expected.step().before().mean() > 0
+                                && expected.step().noise() > ExpectedStep.TRAFFIC_TOLERANCE);
+    }
+
+    /** The sum leaves out the first report. An agent whose reports are overdue delays no wave. */
+    private boolean lacksReportsForSum() {
+        return seen.after().samples().size() <= ATTRIBUTED
+                && isWithin(ATTRIBUTED + Judge.EVIDENCE, round.now());
     }
 
     private Optional<StepSum> summand(ExpectedStep expected, Endpoint receiver) {
@@ -398,12 +416,9 @@ final class EffectRule {
                         seen.after().series(expected.metric()),
                         round.millis(1),
                         ATTRIBUTED);
-        // Skip a receiver that is expected to rise: its reports could be mistaken for bursts.
-        if (expected.factors().expected().low() > 1
-                || !step.isMeasured()
+        if (!step.isMeasured()
                 || !step.hasLasted()
                 || !Double.isFinite(step.noise())
-                || expected.step().noise() <= ExpectedStep.TRAFFIC_TOLERANCE
                 || !isWithin(ATTRIBUTED, step.after().period().start())) {
             return Optional.empty();
         }

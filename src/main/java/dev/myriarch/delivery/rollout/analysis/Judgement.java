@@ -46,6 +46,11 @@ record Judgement(
                                 || round.observedSince().isAfter(oldest));
     }
 
+    /** Whether its wave waits for further reports, to judge it alone or together with others. */
+    boolean awaitsReports() {
+        return isYoung || effects.awaitsSum();
+    }
+
     /** An agent that has never reported is no sign against the change. */
     boolean hasGoneSilent(Observation seen) {
         return isSilent() && !seen.history().isEmpty();

@@ -329,7 +329,7 @@ final class Round {
         boolean isSettled =
                 !isNews
                         && !seen.isFirstJudgement()
-                        && !judgement.isYoung()
+                        && !judgement.awaitsReports()
                         && !recovery.isAffected(target.agent())
                         && judgement.symptoms().stream().noneMatch(Symptom::needsAttention);
         hasNewDeviation |=

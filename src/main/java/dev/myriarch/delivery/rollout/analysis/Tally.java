@@ -90,7 +90,7 @@ final class Tally {
         }
         judged += isPending ? 0 : 1;
         young +=
-                judgement.result() != CheckResult.FAILED && (isPending || judgement.isYoung())
+                judgement.result() != CheckResult.FAILED && (isPending || judgement.awaitsReports())
                         ? 1
                         : 0;
         suspected +=

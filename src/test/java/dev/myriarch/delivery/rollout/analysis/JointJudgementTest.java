@@ -1,0 +1,94 @@
+package dev.myriarch.delivery.rollout.analysis;
+
+import static dev.myriarch.delivery.rollout.analysis.EffectLab.CHANGED_RECEIVER;
+import static dev.myriarch.delivery.rollout.analysis.EffectLab.STRICT;
+import static dev.myriarch.delivery.rollout.analysis.EffectLab.flow;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.myriarch.delivery.rollout.TargetStatus;
+import dev.myriarch.delivery.rollout.check.Analysis;
+import dev.myriarch.fleet.dataflow.FlowFigures;
+import java.util.SplittableRandom;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/** One host in each wave, whose changed receiver is too noisy to judge on a single host. */
+final class JointJudgementTest {
+    private static final int SEEDS = 40;
+
+    @Test
+    void aRiseThatTwoHostsShowTogetherPausesBeforeTheThirdChanges() {
+        int inSum = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var waves = new Waves();
+            if (!waves.next(noisy(2L * seed, 1.5)).pausing().isEmpty()) {
+                continue;
+            }
+            Analysis atEnd = waves.next(noisy(2L * seed + 1, 1.5));
+
+            for (int round = 0; round < 8 && atEnd.pausing().isEmpty(); round++) {
+                assertThat(hasFindingOfSum(waves.round()))
+                        .as("seed %d: a finding after the wave has ended", seed)
+                        .isFalse();
+            }
+            inSum += hasFindingOfSum(atEnd) ? 1 : 0;
+        }
+        assertThat(inSum).as("rises that only the sum shows").isGreaterThanOrEqualTo(5);
+    }
+
+    @Test
+    void onlyANoisyReceiverKeepsItsWaveOpenForSevenReports() {
+        var noisy = new Waves();
+        assertThat(noisy.next(noisy(1, 1)).pausing()).isEmpty();
+        assertThat(noisy.reports).isEqualTo(Waves.BASELINE + 7);
+
+        var steady = new Waves();
+        assertThat(steady.next(_ -> flow(100, 0)).pausing()).isEmpty();
+        assertThat(steady.reports).isEqualTo(Waves.BASELINE + 3);
+    }
+
+    private static boolean hasFindingOfSum(Analysis analysis) {
+        return analysis.pausing().stream().anyMatch(each -> each.text().contains("sum of 2"));
+    }
+
+    /** Reports vary by about 30 %. */
+    private static IntFunction<FlowFigures> noisy(long seed, double factor) {
+        double[] items = new SplittableRandom(seed).doubles(200, 50, 150).toArray();
+        return report -> flow((int) (items[100 + report] * (report < 0 ? 1 : factor)), 0);
+    }
+
+    /** Ends a wave when the engine would: its host has succeeded, and no agent is pending. */
+    private static final class Waves {
+        static final int BASELINE = 28;
+
+        private final WrittenFleet fleet = new WrittenFleet();
+        private int reports = BASELINE;
+        private int wave = -1;
+
+        /** Changes a further host, and returns at the end of its wave or at a pause. */
+        Analysis next(IntFunction<FlowFigures> figures) {
+            fleet.rules = STRICT;
+            int start = reports;
+            WrittenFleet.Host host =
+                    fleet.add(
+                            ++wave,
+                            TargetStatus.VERIFYING,
+                            CHANGED_RECEIVER,
+                            report -> figures.apply(report - start));
+            host.startsAt = start;
+            while (reports < start + 20) {
+                Analysis analysis = round();
+                if (!analysis.pausing().isEmpty()
+                        || (host.status == TargetStatus.SUCCEEDED
+                                && analysis.progress().pending() == 0)) {
+                    return analysis;
+                }
+            }
+            throw new AssertionError("the wave does not end");
+        }
+
+        Analysis round() {
+            return fleet.round(++reports, wave);
+        }
+    }
+}
