@@ -115,10 +115,17 @@ public record FlowFigures(
                 mappedBytes((_, figures) -> figures.times(factor)));
     }
 
+    /** The components, without the figures of any {@link LossCounter}. */
+    public Map<ComponentSignal, ComponentFigures> ofRealComponents() {
+        Map<ComponentSignal, ComponentFigures> real = new TreeMap<>(components);
+        real.keySet().removeIf(LossCounter::isKey);
+        return real;
+    }
+
     /** With all components of a kind summed under an empty ID. */
     public FlowFigures byKind() {
         Map<ComponentSignal, ComponentFigures> kinds = new HashMap<>();
-        components.forEach((key, figures) ->
+        ofRealComponents().forEach((key, figures) ->
                 kinds.merge(
                         new ComponentSignal(
                                 new ComponentRef(key.component().kind(), ""), key.signal()),

@@ -116,7 +116,7 @@ public final class FlowBodies {
                 .map(ByteKey::component)
                 .filter(component -> !component.id().isEmpty())
                 .forEach(component -> signals.put(component, new ArrayList<>()));
-        figures.components()
+        figures.ofRealComponents()
                 .forEach((key, each) ->
                         signals.computeIfAbsent(key.component(), _ -> new ArrayList<>())
                                 .add(

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a collector's item and byte counters, queue gauges, memory and CPU, and skips other
+ * Reads a collector's item, byte and loss counters, queue gauges, memory and CPU, and skips other
  * metrics.
  */
 final class MetricsReader implements ResourceReader {
@@ -57,7 +57,7 @@ final class MetricsReader implements ResourceReader {
             Pattern.compile("v?0\\.(15[2-9]|1[6-9]\\d|[2-9]\\d\\d)\\.");
 
     /** Keeps every sum and rate finite, also as a float. */
-    private static final double MAX_VALUE = 1e18;
+    static final double MAX_VALUE = 1e18;
 
     private enum Field {
         ACCEPTED,
@@ -81,6 +81,7 @@ final class MetricsReader implements ResourceReader {
     private final Map<ComponentSignal, ComponentFigures> components = new HashMap<>();
     private final Map<ComponentSignal, Double> inFlight = new HashMap<>();
     private final Map<ByteKey, Double> byteCounts = new HashMap<>();
+    private final LossCounterReader losses = new LossCounterReader();
     private double memory;
     private double cpu;
     private double rejectedDocuments;
@@ -198,6 +199,7 @@ final class MetricsReader implements ResourceReader {
             components.put(
                     ElasticsearchRejections.COUNTER, figures(Field.FAILED, rejectedDocuments));
         }
+        components.putAll(losses.counts());
         Map<ByteKey, ByteFigures> bytes = new HashMap<>();
         byteCounts.forEach((key, count) -> bytes.put(key, ByteFigures.of(count)));
         return Optional.ofNullable(period)
@@ -222,6 +224,7 @@ final class MetricsReader implements ResourceReader {
             return;
         }
         if (!MEANINGS.containsKey(name) && !PROCESS_METRICS.contains(name)) {
+            losses.read(metric);
             return;
         }
         List<Point> oldest = new ArrayList<>(1);
