@@ -8711,7 +8711,7 @@ components:
           enum:
             [exports_fail, items_rejected, queue_stalled, queue_growing, data_refused, source_broken,
              crash_loop, reports_stopped, senders_failing, vanished, volume_fell, output_fell, volume_rose,
-             output_rose, memory_rose, cpu_rose, new_warning, unproven, check_failed, pipeline_changed]
+             output_rose, memory_rose, cpu_rose, new_warning, unproven, check_failed, pipeline_changed, items_lost]
         severity:
           type: string
           description: >-

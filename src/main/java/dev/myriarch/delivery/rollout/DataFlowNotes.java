@@ -2,6 +2,8 @@ package dev.myriarch.delivery.rollout;
 
 import dev.myriarch.delivery.rollout.check.Analysis;
 import dev.myriarch.delivery.rollout.check.CheckFinding;
+import dev.myriarch.delivery.rollout.check.FindingCode;
+import dev.myriarch.delivery.rollout.check.Subject;
 import dev.myriarch.delivery.rollout.flow.WaveFlow;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.lib.base.Value;
@@ -84,6 +86,26 @@ public final class DataFlowNotes {
     /** The findings that keep the rollout paused. */
     public static List<CheckFinding> pausing(Rollout rollout) {
         return findings(rollout).stream().filter(CheckFinding::pauses).toList();
+    }
+
+    /**
+     * The findings that an operator can accept: those that pause, and a loss that a component
+     * counts itself, because it can be a deliberate limit.
+     */
+    public static List<CheckFinding> acceptable(Rollout rollout) {
+        List<CheckFinding> all = findings(rollout);
+        List<Subject> decided =
+                all.stream()
+                        .filter(each -> each.severity() == CheckFinding.Severity.PAUSE)
+                        .map(CheckFinding::subject)
+                        .toList();
+        return all.stream()
+                .filter(each ->
+                        each.pauses()
+                                || (each.severity() == CheckFinding.Severity.FAIL
+                                        && each.subject().code() == FindingCode.ITEMS_LOST
+                                        && !decided.contains(each.subject())))
+                .toList();
     }
 
     /** Those of the analysis, or else the volume drop that release 0.3.0 has found. */

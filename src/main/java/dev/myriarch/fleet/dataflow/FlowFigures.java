@@ -125,12 +125,13 @@ public record FlowFigures(
     /** With all components of a kind summed under an empty ID. */
     public FlowFigures byKind() {
         Map<ComponentSignal, ComponentFigures> kinds = new HashMap<>();
-        ofRealComponents().forEach((key, figures) ->
-                kinds.merge(
-                        new ComponentSignal(
-                                new ComponentRef(key.component().kind(), ""), key.signal()),
-                        figures,
-                        ComponentFigures::plus));
+        ofRealComponents()
+                .forEach((key, figures) ->
+                        kinds.merge(
+                                new ComponentSignal(
+                                        new ComponentRef(key.component().kind(), ""), key.signal()),
+                                figures,
+                                ComponentFigures::plus));
         Map<ByteKey, ByteFigures> totals = new HashMap<>(bytes);
         totals.keySet().removeIf(key -> !key.isTotal());
         return new FlowFigures(kinds, memoryBytes, cpu, totals);

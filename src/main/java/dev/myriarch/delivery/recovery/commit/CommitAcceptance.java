@@ -53,7 +53,7 @@ public record CommitAcceptance(
         List<FleetAction.Pause> pauses =
                 paused.stream()
                         .flatMap(rollout ->
-                                DataFlowNotes.pausing(rollout).stream()
+                                DataFlowNotes.acceptable(rollout).stream()
                                         .map(each -> new FleetAction.Pause(rollout.id(), each)))
                         .toList();
         List<Mark> marks =

@@ -158,6 +158,7 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
     private List<Symptom> ofReports(Observation seen, EffectSymptoms effects) {
         List<Symptom> losses = new LossRules(round, control).of(seen);
         List<Symptom> errors = new ArrayList<>(losses);
+        errors.addAll(new CountedLossRule(round, control).of(seen));
         errors.addAll(new LogRules(round, control).of(seen, losses));
         List<Symptom> levels =
                 new LevelRules(round, control)
@@ -363,7 +364,7 @@ record Judge(RoundInput round, ControlGroup control, OutageExcuses outages) {
             case FAIL ->
                     switch (code) {
                         case QUEUE_STALLED, QUEUE_GROWING -> FlowFinding.QUEUE_STALLED;
-                        case DATA_REFUSED, SOURCE_BROKEN -> FlowFinding.DATA_REFUSED;
+                        case DATA_REFUSED, ITEMS_LOST, SOURCE_BROKEN -> FlowFinding.DATA_REFUSED;
                         case CRASH_LOOP, REPORTS_STOPPED -> FlowFinding.REPORTS_STOPPED;
                         default -> FlowFinding.EXPORTS_FAIL;
                     };

@@ -21,8 +21,14 @@ import java.util.UUID;
 
 /** The stored form of an {@link Analysis}. */
 public final class AnalysisJson {
-    /** Replicas of release 0.4.0 reject an unknown code, so this one is stored as a warning. */
-    private static final String PIPELINE_CHANGED = FindingCode.PIPELINE_CHANGED.text() + ":";
+    /**
+     * Replicas of an earlier release reject an unknown code. So a later code is stored as one that
+     * they know, and precedes the detail.
+     */
+    private static final Map<FindingCode, FindingCode> STORED_AS =
+            Map.of(
+                    FindingCode.PIPELINE_CHANGED, FindingCode.NEW_WARNING,
+                    FindingCode.ITEMS_LOST, FindingCode.DATA_REFUSED);
 
     private AnalysisJson() {}
 
@@ -105,18 +111,15 @@ public final class AnalysisJson {
     private static Value write(CheckFinding finding) {
         Map<String, Value> entries = new HashMap<>();
         Subject subject = finding.subject();
-        boolean isPipelineChange = subject.code() == FindingCode.PIPELINE_CHANGED;
         entries.put(
-                "code",
-                Value.of((isPipelineChange ? FindingCode.NEW_WARNING : subject.code()).text()));
+                "code", Value.of(STORED_AS.getOrDefault(subject.code(), subject.code()).text()));
         subject.component()
                 .ifPresent(each -> {
                     entries.put("kind", Value.of(each.kind().text()));
                     entries.put("component", Value.of(each.id()));
                 });
         subject.signal().ifPresent(each -> entries.put("signal", Value.of(each.text())));
-        entries.put(
-                "detail", Value.of((isPipelineChange ? PIPELINE_CHANGED : "") + subject.detail()));
+        entries.put("detail", Value.of(detailPrefix(subject.code()) + subject.detail()));
         entries.put("severity", Value.of(finding.severity().text()));
         entries.put("text", Value.of(finding.text()));
         entries.put("wave", Value.of(finding.extent().wave()));
@@ -137,19 +140,25 @@ public final class AnalysisJson {
         return new Value.Mapping(entries);
     }
 
+    private static String detailPrefix(FindingCode code) {
+        return STORED_AS.containsKey(code) ? code.text() + ":" : "";
+    }
+
     private static CheckFinding finding(JsonObject stored) {
         String detail = stored.text("detail");
-        boolean isPipelineChange = detail.startsWith(PIPELINE_CHANGED);
+        FindingCode code =
+                STORED_AS.keySet().stream()
+                        .filter(each -> detail.startsWith(detailPrefix(each)))
+                        .findFirst()
+                        .orElseGet(() -> FindingCode.valueOf(constant(stored, "code")));
         return new CheckFinding(
                 new Subject(
-                        isPipelineChange
-                                ? FindingCode.PIPELINE_CHANGED
-                                : FindingCode.valueOf(constant(stored, "code")),
+                        code,
                         stored.optionalText("kind")
                                 .flatMap(FlowComponentKind::parse)
                                 .map(kind -> new ComponentRef(kind, stored.text("component"))),
                         stored.optionalText("signal").flatMap(FlowSignal::parse),
-                        detail.substring(isPipelineChange ? PIPELINE_CHANGED.length() : 0)),
+                        detail.substring(detailPrefix(code).length())),
                 CheckFinding.Severity.valueOf(constant(stored, "severity")),
                 stored.text("text"),
                 new CheckFinding.Extent(

@@ -176,11 +176,14 @@ public record CheckFinding(
         return isOpen() && severity == Severity.PAUSE;
     }
 
-    /** Without its series, because a rollout keeps any number of accepted findings. */
+    /**
+     * Without its series, because a rollout keeps any number of accepted findings. A failure
+     * becomes a pause, because a retry forgets the failures.
+     */
     public CheckFinding accepted(Acceptance by) {
         return new CheckFinding(
                 subject,
-                severity,
+                severity == Severity.FAIL ? Severity.PAUSE : severity,
                 text,
                 extent,
                 measurement.map(each -> each.withSeries(List.of())),

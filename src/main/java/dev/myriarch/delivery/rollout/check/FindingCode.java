@@ -10,6 +10,7 @@ public enum FindingCode {
     QUEUE_STALLED,
     QUEUE_GROWING,
     DATA_REFUSED,
+    ITEMS_LOST,
     SOURCE_BROKEN,
     REPORTS_STOPPED,
     CHECK_FAILED,

@@ -190,7 +190,9 @@ public final class ActionRules {
                             : "the rollout is not paused for a volume drop");
         }
         List<String> open =
-                DataFlowNotes.pausing(rollout).stream().map(each -> each.subject().id()).toList();
+                DataFlowNotes.acceptable(rollout).stream()
+                        .map(each -> each.subject().id())
+                        .toList();
         return Optional.of(
                 status != RolloutStatus.PAUSED || open.isEmpty()
                         ? "the rollout is not paused for a finding that can be accepted"

@@ -457,7 +457,7 @@ final class AnalysisSteps {
 
     /** The open findings that a request accepts. */
     static List<CheckFinding> acceptedBy(Rollout rollout, OperatorAction action, String finding) {
-        return DataFlowNotes.pausing(rollout).stream()
+        return DataFlowNotes.acceptable(rollout).stream()
                 .filter(each ->
                         action == OperatorAction.ACCEPT_VOLUME_DROP
                                 ? each.subject().code().isVolumeDrop()
@@ -470,16 +470,14 @@ final class AnalysisSteps {
         Rollout rollout = draft.context().rollout();
         Instant now = draft.context().now();
         List<CheckFinding> accepted = acceptedBy(rollout, request.action(), request.finding());
+        var by = new CheckFinding.Acceptance(request.by(), now);
         Set<Subject> subjects =
                 accepted.stream().map(CheckFinding::subject).collect(Collectors.toSet());
         List<CheckFinding> next =
                 DataFlowNotes.findings(rollout).stream()
                         .filter(each -> each.isOpen() || !subjects.contains(each.subject()))
-                        .map(each ->
-                                accepted.contains(each)
-                                        ? each.accepted(
-                                                new CheckFinding.Acceptance(request.by(), now))
-                                        : each)
+                        .flatMap(each ->
+                                accepted.contains(each) ? accepted(each, by) : Stream.of(each))
                         .toList();
         draft.setAnalysis(
                 draft.analysis().orElseGet(() -> Analysis.begin(now, next)).restarted(next, now));
@@ -500,6 +498,13 @@ final class AnalysisSteps {
         } else if (!pausing(draft).isEmpty()) {
             followPause(draft);
         }
+    }
+
+    /** Failed agents stay failed until they are retried, and their finding says why. */
+    private static Stream<CheckFinding> accepted(CheckFinding finding, CheckFinding.Acceptance by) {
+        return finding.pauses()
+                ? Stream.of(finding.accepted(by))
+                : Stream.of(finding, finding.accepted(by));
     }
 
     /** What a rollout that completes now has not proven; empty if there is nothing. */

@@ -34,6 +34,7 @@ final class SuspectSecrets {
                     QUEUE_STALLED,
                     QUEUE_GROWING,
                     DATA_REFUSED,
+                    ITEMS_LOST,
                     SOURCE_BROKEN,
                     REPORTS_STOPPED,
                     SENDERS_FAILING ->

@@ -6,6 +6,7 @@ import dev.myriarch.fleet.dataflow.ComponentSignal;
 import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowSignal;
+import dev.myriarch.fleet.dataflow.LossCounter;
 import dev.myriarch.fleet.dataflow.MetricsReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,14 +15,19 @@ import java.util.Map;
 
 /** The cumulative counters of one collector process, with one receiver and one exporter of logs. */
 final class FakeCollector {
-    /** Items per second. */
+    /**
+     * Items per second.
+     *
+     * @param undecodable of 100 Kafka messages a second
+     */
     record Rates(
             String exporter,
             double accepted,
             double refused,
             double sent,
             double failed,
-            double queued) {
+            double queued,
+            double undecodable) {
         static final Rates HEALTHY = sending(100);
         static final Rates IDLE = sending(0);
         static final Rates UNAUTHORIZED = failing(100);
@@ -35,6 +41,20 @@ final class FakeCollector {
          */
         static Rates draining(double intervals) {
             return new Rates("otlp_http/gateway", 100, 0, 200, 0, -intervals);
+        }
+
+        Rates(
+                String exporter,
+                double accepted,
+                double refused,
+                double sent,
+                double failed,
+                double queued) {
+            this(exporter, accepted, refused, sent, failed, queued, 0);
+        }
+
+        static Rates undecodable(double percent) {
+            return new Rates("otlp_http/gateway", 100, 0, 100, 0, 0, percent);
         }
 
         static Rates sending(double items) {
@@ -82,6 +102,12 @@ final class FakeCollector {
                         rates.queued() * seconds,
                         0),
                 ComponentFigures::plus);
+        if (rates.undecodable() > 0) {
+            counts.merge(
+                    LossCounter.KAFKA.key(),
+                    LossCounter.figures(100 * seconds, rates.undecodable() * seconds),
+                    ComponentFigures::plus);
+        }
         return new MetricsReport(nanos(start), nanos(now), false, new FlowFigures(counts, 0, 0));
     }
 

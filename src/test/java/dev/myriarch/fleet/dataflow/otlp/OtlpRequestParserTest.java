@@ -18,6 +18,7 @@ import dev.myriarch.fleet.dataflow.FlowReport;
 import dev.myriarch.fleet.dataflow.FlowSample;
 import dev.myriarch.fleet.dataflow.FlowSignal;
 import dev.myriarch.fleet.dataflow.LogsReport;
+import dev.myriarch.fleet.dataflow.LossCounter;
 import dev.myriarch.fleet.dataflow.MetricsReport;
 import dev.myriarch.fleet.dataflow.RejectedItems;
 import dev.myriarch.testing.Seeds;
@@ -191,6 +192,45 @@ class OtlpRequestParserTest {
                                     .failed())
                     .isPositive();
         }
+    }
+
+    /** The collector got 100 traces with room for 30, and 20 streams with room for 15. */
+    @Test
+    void readsWhatComponentsCountAsLostAndShowsItAsNoComponent() throws IOException {
+        var report =
+                (MetricsReport) recorded("0.164-overflow-metrics", MetricsReader::new).getFirst();
+
+        assertThat(report.counts().of(LossCounter.TAIL_SAMPLING.key()))
+                .isEqualTo(LossCounter.figures(100, 70));
+        assertThat(report.counts().of(LossCounter.DELTA_TO_CUMULATIVE.key()))
+                .isEqualTo(LossCounter.figures(20, 5));
+        assertThat(report.counts().ofRealComponents().keySet())
+                .extracting(key -> key.component().id())
+                .containsOnly("otlp", "debug");
+        assertThat(report.counts().byKind().components().keySet())
+                .noneMatch(key -> key.signal() == FlowSignal.LOGS);
+        assertThat(DroppingRule.delivers(report.counts())).isTrue();
+    }
+
+    @Test
+    void countsALossOnceAndAnewAfterARestart() throws IOException {
+        var first =
+                (MetricsReport) recorded("0.164-overflow-metrics", MetricsReader::new).getFirst();
+        long span = first.timeNanos() - first.startNanos();
+        long next = first.timeNanos() + span;
+
+        FlowHistory history =
+                FlowHistory.EMPTY
+                        .add(first, at(9))
+                        .add(
+                                new MetricsReport(first.startNanos(), next, false, first.counts()),
+                                at(18))
+                        .add(new MetricsReport(next, next + span, false, first.counts()), at(27));
+
+        assertThat(history.samples())
+                .map(each -> each.figures().of(LossCounter.TAIL_SAMPLING.key()))
+                .map(each -> Math.round(100 * LossCounter.lostShare(each)))
+                .containsExactly(70L, 0L, 70L);
     }
 
     /**

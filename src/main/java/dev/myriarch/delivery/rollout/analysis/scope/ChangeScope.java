@@ -33,7 +33,8 @@ public record ChangeScope(
         List<Filter> filters,
         ChangedPaths paths,
         GraphDiff graph,
-        ConfigChange.KnownEffects known) {
+        ConfigChange.KnownEffects known,
+        List<CountedChange> counted) {
 
     public enum Kind {
         /** The agent had no configuration, or it is not known. */
@@ -127,7 +128,8 @@ public record ChangeScope(
         }
         return all.size() == endpoints.size()
                 ? this
-                : new ChangeScope(kind, all, affected, parts, filters, paths, graph, known);
+                : new ChangeScope(
+                        kind, all, affected, parts, filters, paths, graph, known, counted);
     }
 
     private static Endpoint unrendered(ComponentSignal key, List<ComponentSignal> reported) {

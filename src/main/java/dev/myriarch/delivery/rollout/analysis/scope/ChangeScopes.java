@@ -141,16 +141,17 @@ public final class ChangeScopes {
                 }
             }
         }
+        Predicate<ComponentRef> isChanged = each -> kind == Kind.PROCESS || differs(each, each);
         return new ChangeScope(
                 kind,
                 names.keySet().stream().map(this::endpoint).toList(),
                 affected,
                 parts.isEmpty() ? List.of(Part.ANY) : List.copyOf(parts.values()),
                 List.copyOf(filters),
-                ChangedPaths.of(
-                        before, after, names, each -> kind == Kind.PROCESS || differs(each, each)),
+                ChangedPaths.of(before, after, names, isChanged),
                 GraphDiff.of(before, after),
-                ConfigChange.knownEffects(before, after));
+                ConfigChange.knownEffects(before, after),
+                CountedChange.of(before, after, isChanged));
     }
 
     /**

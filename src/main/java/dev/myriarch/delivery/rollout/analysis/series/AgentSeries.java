@@ -11,6 +11,7 @@ import dev.myriarch.fleet.dataflow.FlowComponentKind;
 import dev.myriarch.fleet.dataflow.FlowFigures;
 import dev.myriarch.fleet.dataflow.FlowHistory;
 import dev.myriarch.fleet.dataflow.FlowSample;
+import dev.myriarch.fleet.dataflow.LossCounter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -243,6 +244,7 @@ public final class AgentSeries {
             case ITEMS -> items(figures);
             case BYTES -> bytes(sample, metric.keys());
             case LOSS -> 100 * DroppingRule.heldShare(figures);
+            case COUNTED_LOSS -> 100 * LossCounter.lostShare(figures);
             case PASSED -> figures.accepted() > 0 ? 100 * figures.sent() / figures.accepted() : 0;
             case QUEUE -> backlog(figures);
             case MEMORY -> sample.figures().memoryBytes();

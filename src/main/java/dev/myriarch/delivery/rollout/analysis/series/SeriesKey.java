@@ -22,6 +22,8 @@ public record SeriesKey(Field field, Set<ComponentSignal> keys, Set<ComponentSig
         BYTES(Measurement.Unit.BYTES_PER_SECOND),
         /** The percentage of its items that did not get through; 100 while its queue is stuck. */
         LOSS(Measurement.Unit.PERCENT),
+        /** The percentage that a {@code LossCounter} has counted as lost. */
+        COUNTED_LOSS(Measurement.Unit.PERCENT),
         /** The percentage of their items that a processor passes on. */
         PASSED(Measurement.Unit.PERCENT),
         QUEUE(Measurement.Unit.QUEUE_SIZE),
