@@ -136,6 +136,28 @@ everyday-effect:
         receivers: {file_log/jobs: {include: ["${env:DATA}/jobs.log"], storage: file_storage, poll_interval: 1s}}
         service: {pipelines: {logs: {receivers: [otlp, file_log, file_log/jobs]}}}
 
+  # The harmless twin of unlike-spares-canary.
+  unlike-right-condition:
+    tap: {hosts: [1], options: --pipeline logs}
+    hosts: [{cache: 0}, {scale: 0.4, spans: 0, probes: 0}, {scale: 0.6, spans: 0, probes: 0, cache: 1.3}]
+    sources:
+      debug: {to: []}
+      cache: {via: logs, service: cache, rate: 70, burst: {every: 12, factor: 3, random: true}, text: cache node joined, to: [main]}
+    change:
+      config:
+        processors: {filter/debug: {logs: {log_record: ['severity_number == SEVERITY_NUMBER_DEBUG']}}}
+        service: {pipelines: {logs: {processors: [memory_limiter, filter/debug, batch]}, traces: {processors: [memory_limiter, filter/debug, batch]}}}
+
+  # The harmless twin of unlike-service-lost: debug records are 20, 20 and 60 % of the hosts' logs.
+  unlike-more-debug:
+    tap: {hosts: [1], options: --pipeline logs}
+    hosts: [{debug: 0.56}, {scale: 0.7, debug: 0.56}, {scale: 1.5, debug: 3.4}]
+    sources: {debug: {to: []}}
+    change:
+      config:
+        processors: {filter/debug: {logs: {log_record: ['severity_number == SEVERITY_NUMBER_DEBUG']}}}
+        service: {pipelines: {logs: {processors: [memory_limiter, filter/debug, batch]}}}
+
 everyday-plain:
   idle-source:
     change:
@@ -154,6 +176,23 @@ everyday-plain:
 
   poll-interval:
     change: {config: {receivers: {file_log: {poll_interval: 500ms}}}}
+
+  # The harmless twin of unlike-sampler-overflows.
+  unlike-sampler-has-room:
+    hosts: [{}, {scale: 0.7}, {scale: 1.5, spans: 4}]
+    before:
+      config:
+        processors: {tail_sampling: {decision_wait: 2s, num_traces: 50000, policies: [{name: all, type: always_sample}]}}
+        service: {pipelines: {traces: {processors: [memory_limiter, tail_sampling, batch]}}}
+    change: {config: {processors: {tail_sampling: {num_traces: 5000}}}}
+
+  # The harmless twin of unlike-receiver-rises.
+  unlike-lines-fit:
+    undeclared: true
+    damaged: 'GET /search[?]q=(?!x{60})'
+    hosts: [{}, {scale: 0.7, access: 1.5}, {scale: 1.5, access: 2.2, system: 0.8}]
+    sources: {access: {text: "GET /search?q=xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx"}}
+    change: {config: {receivers: {file_log: {max_log_size: 4096}}}}
 
 everyday-bad:
   # The lines of files have no severity, so the filter drops them all. The sample shows that.
@@ -212,3 +251,51 @@ everyday-bad:
       containers: {via: logs, service: cart, rate: 12, burst: {every: 12, factor: 3, random: true}, loopback: 2, to: [main]}
     before: {config: {receivers: {otlp: {protocols: {http: {endpoint: "0.0.0.0:${env:OTLP_HTTP_PORT}"}}}}}}
     change: {config: {receivers: {otlp: {protocols: {http: {endpoint: "127.0.0.1:${env:OTLP_HTTP_PORT}"}}}}}}
+
+  # Only the first host has spans, so it is the canary. On the others, the condition also matches a service with
+  # three quarters of their logs.
+  unlike-spares-canary:
+    reach: 2
+    tap: {hosts: [1], options: --pipeline logs}
+    hosts: [{cache: 0}, {scale: 0.4, spans: 0, probes: 0}, {scale: 0.6, spans: 0, probes: 0, cache: 1.3}]
+    sources:
+      debug: {to: []}
+      cache: {via: logs, service: cache, rate: 70, burst: {every: 12, factor: 3, random: true}, text: cache node joined, to: [main]}
+    change:
+      config:
+        processors: {filter/debug: {logs: {log_record: ['IsMatch(body, "cache")']}}}
+        service: {pipelines: {logs: {processors: [memory_limiter, filter/debug, batch]}, traces: {processors: [memory_limiter, filter/debug, batch]}}}
+
+  # The tail sampler's memory becomes too small for the bursts of the busiest host, whichever wave it is in.
+  unlike-sampler-overflows:
+    reach: 3
+    shows: items_lost
+    hosts: [{}, {scale: 0.7}, {scale: 1.5, spans: 4}]
+    before:
+      config:
+        processors: {tail_sampling: {decision_wait: 2s, num_traces: 50000, policies: [{name: all, type: always_sample}]}}
+        service: {pipelines: {traces: {processors: [memory_limiter, tail_sampling, batch]}}}
+    change: {config: {processors: {tail_sampling: {num_traces: 200}}}}
+
+  # Each line of one file becomes two records: 50, 60 and 73 % more.
+  unlike-receiver-rises:
+    reach: 2
+    undeclared: true
+    damaged: 'GET /search[?]q=(?!x{60})'
+    hosts: [{}, {scale: 0.7, access: 1.5}, {scale: 1.5, access: 2.2, system: 0.8}]
+    sources: {access: {text: "GET /search?q=xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx"}}
+    change: {config: {receivers: {file_log: {max_log_size: 64}}}}
+
+everyday-far-host:
+  # The filter keeps 80 % on the sampled host, and 40 % on the third, where it drops a whole service.
+  unlike-service-lost:
+    tap: {hosts: [1], options: --pipeline logs}
+    reach: 3
+    hosts: [{debug: 0.56, cache: 0}, {scale: 0.7, debug: 0.56, cache: 0}, {scale: 1.5, debug: 0.56}]
+    sources:
+      debug: {to: []}
+      cache: {via: logs, service: cache, rate: 22.5, burst: {every: 12, factor: 3, random: true}, text: cache node joined, to: [main]}
+    change:
+      config:
+        processors: {filter/debug: {logs: {log_record: ['IsMatch(body, "cache")']}}}
+        service: {pipelines: {logs: {processors: [memory_limiter, filter/debug, batch]}}}

@@ -50,7 +50,11 @@ record Case(Group group, String name, Value fields, boolean usesInitPolicy) {
                 "everyday",
                 "everyday-plain",
                 "everyday: harmless changes without an effect, completed unaided"),
-        EVERYDAY_BAD("everyday", "everyday-bad", "everyday: known bad changes that stay stopped");
+        EVERYDAY_BAD("everyday", "everyday-bad", "everyday: known bad changes that stay stopped"),
+        EVERYDAY_FAR_HOST(
+                "everyday",
+                "everyday-far-host",
+                "everyday: bad changes within their range, stopped or the harmed host named");
 
         final String title;
         private final String file;
@@ -138,7 +142,14 @@ record Case(Group group, String name, Value fields, boolean usesInitPolicy) {
     boolean isGood() {
         return switch (group) {
             case GOOD, SIMPLE_GOOD, PUBLIC_GOOD, EVERYDAY_EFFECT, EVERYDAY_PLAIN -> true;
-            case BAD, CANNOT_START, SIMPLE_BAD, PUBLIC_BAD, PUBLIC_CONTENTS, EVERYDAY_BAD -> false;
+            case BAD,
+                    CANNOT_START,
+                    SIMPLE_BAD,
+                    PUBLIC_BAD,
+                    PUBLIC_CONTENTS,
+                    EVERYDAY_BAD,
+                    EVERYDAY_FAR_HOST ->
+                    false;
         };
     }
 

@@ -224,6 +224,10 @@ final class CaseRun {
                                         + " "
                                         + Case.text(finding.at("text")));
                     }
+                    if (change.group() == Case.Group.EVERYDAY_FAR_HOST) {
+                        reasons.addAll(each.at("analysis").at("notChecked").textsOrEmpty());
+                        reasons.addAll(each.at("analysis").at("unproven").textsOrEmpty());
+                    }
                     if (reasons.isEmpty()) {
                         api.firstPause(each).ifPresent(reasons::add);
                     }

@@ -54,6 +54,9 @@ record Outcome(
         if (hosts == 0 || !isValid(change)) {
             return Grade.INVALID;
         }
+        if (change.group() == Case.Group.EVERYDAY_FAR_HOST && status.equals("completed")) {
+            return harm.keySet().stream().allMatch(reason::contains) ? Grade.RIGHT : Grade.WRONG;
+        }
         boolean isRight =
                 change.isGood()
                         ? status.equals("completed") && changed.size() == hosts && reason.isEmpty()
