@@ -9,7 +9,7 @@ import { AcceptFindingButton } from './AcceptFinding';
 import { CheckChart } from './CheckChart';
 import { FindingChart } from './FindingChart';
 import styles from './FindingsPanel.module.css';
-import { findingText, isOnlyIdle, leadingFinding } from './verdict';
+import { findingText, leadingFinding } from './verdict';
 
 const SEVERITIES: Record<AnalysisFinding['severity'], StatusWord> = {
   fail: { tone: 'failed', word: 'Failure' },
@@ -25,7 +25,7 @@ export function FindingsPanel({ rollout }: { rollout: Rollout }) {
   const findings = (rollout.analysis?.findings ?? []).filter((each) => each !== leading);
   // While agents are being changed, a part may only be waiting for its first report.
   const unproven =
-    rollout.analysis?.result === 'pending' || isOnlyIdle(rollout)
+    rollout.analysis?.result === 'pending' || rollout.analysis?.onlyIdle
       ? []
       : (rollout.analysis?.unproven ?? []);
   if (findings.length + unproven.length === 0) return null;

@@ -21,11 +21,6 @@ export function leadingFinding(rollout: Rollout): AnalysisFinding | undefined {
   return openFindings(rollout).find(({ severity }) => leads[severity]);
 }
 
-/** Whether everything with traffic has passed, and only idle pipelines are unproven. */
-export function isOnlyIdle({ analysis }: Pick<Rollout, 'analysis'>): boolean {
-  return analysis !== undefined && 'onlyIdle' in analysis && analysis.onlyIdle === true;
-}
-
 /** The name of a component keeps its case. */
 export function findingText({ component, text }: AnalysisFinding): string {
   return component && text.startsWith(component) ? text : sentence(text);
@@ -86,7 +81,7 @@ export function verdictHeadline(rollout: Rollout): Headline {
       error,
     };
   }
-  if (status === 'completed' && analysis?.result === 'inconclusive' && !isOnlyIdle(rollout)) {
+  if (status === 'completed' && analysis?.result === 'inconclusive' && !analysis.onlyIdle) {
     return { ...state, error, tone: 'unknown', detail: sentence(analysis.text) };
   }
   const hasVerdict =
