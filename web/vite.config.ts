@@ -16,7 +16,11 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'index', tags: ['$initial'] },
-            { name: 'shared', test: /[\\/]src[\\/]shared[\\/](api|lib|ui)[\\/]/, minShareCount: 3 },
+            {
+              name: 'shared',
+              test: /[\\/]src[\\/]shared[\\/](api|history|lib|ui)[\\/]/,
+              minShareCount: 2,
+            },
           ],
         },
       },

@@ -1,7 +1,7 @@
 // The UI with a fleet of realistic size: a rollout, what the overview costs, an export, and an outage.
 // Unlike the other walks it runs the server itself, because it has to stop it. See scripts/checks/pages.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
   chmodSync,
@@ -37,6 +37,21 @@ chmodSync(work, 0o755); // under root, PostgreSQL runs as another user
 const repository = join(work, 'repository');
 cpSync(join(root, 'examples/quickstart'), repository, { recursive: true });
 writeFileSync(join(repository, 'policies/default.yaml'), POLICY);
+
+/** @param {string[]} args */
+const git = (...args) => execFileSync('git', ['-C', repository, ...args]);
+
+/** @param {string} subject */
+function commit(subject) {
+  git('add', '--all');
+  git(
+    ...['-c', 'user.name=Platform team', '-c', 'user.email=platform@example.com'],
+    ...['commit', '--no-gpg-sign', '--message', subject],
+  );
+}
+
+git('init', '--initial-branch', 'main');
+commit('Add the Linux, Windows and gateway fleets');
 writeFileSync(join(work, 'config.yaml'), 'releases: {enabled: false}\nui: {instanceName: Demo}\n');
 
 const results = join(root, 'target/pages');
@@ -49,7 +64,7 @@ async function startServer(address, ...more) {
     `${process.env.JAVA_HOME}/bin/java`,
     [
       ...['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-jar', join(root, 'target/myriarch.jar')],
-      ...['dev', '--listen', address, '--gitops', repository, '--state', join(work, 'state')],
+      ...['dev', '--listen', address, '--demo', repository, '--state', join(work, 'state')],
       ...['--config', join(work, 'config.yaml'), ...more],
     ],
     { stdio: ['ignore', 'pipe', log] },
@@ -111,6 +126,7 @@ async function rollOut() {
     file,
     readFileSync(file, 'utf8').replaceAll('gateway.example.com', 'gateway.example.net'),
   );
+  commit('Send to the new gateway');
   await page.getByText('Rollout of linux-hosts: awaiting approval').waitFor();
   await page.getByText('Rollout of windows-hosts: awaiting approval').waitFor();
   await picture('overview');
@@ -212,8 +228,10 @@ async function loadOverview() {
 async function stopAtCanary() {
   const policy = 'policies/default.yaml';
   cpSync(join(root, 'examples/quickstart', policy), join(repository, policy));
+  commit('Roll out without approvals');
   const file = join(repository, 'blueprints/k8s-gateway.yaml');
   writeFileSync(file, readFileSync(file, 'utf8').replaceAll('BACKEND_TOKEN', 'OLD_TOKEN'));
+  commit('Use another API key');
   await open('Rollouts');
   await page.getByRole('link', { name: 'k8s-gateways', exact: true }).first().click();
   const state = page.getByRole('region', { name: 'State', exact: true });

@@ -26,7 +26,7 @@ await page
   .getByRole('link', { name: 'linux-hosts', exact: true })
   .click();
 await button('More').click();
-await button('Revert…').click();
+await button('Undo to a revision…').click();
 await dialog.getByText('Loses 1 commit', { exact: true }).waitFor();
 await examine(page, 'revert-dialog');
 await button('Cancel').click();
@@ -42,7 +42,7 @@ await dialog
   .first()
   .waitFor();
 await dialog.getByLabel(/^Expedite/).check();
-await dialog.getByText('Can wait for:').first().waitFor({ state: 'detached' });
+await dialog.getByText('may have to wait for:').first().waitFor({ state: 'detached' });
 await dialog.getByLabel(/^Reason/).fill('the gateway rejects the data');
 await examineVariants(page, 'undo-dialog');
 await button('Undo').click();
@@ -86,7 +86,7 @@ await examine(page, 'restart-rollout');
 await page.goto(`${settings.baseUrl}/rollouts/${process.env.FINISHED}`);
 await page.getByText('Newly needed on the hosts of linux-hosts.').waitFor();
 await button('More').click();
-await button('Revert…').waitFor();
+await button('Undo to a revision…').waitFor();
 await examine(page, 'revert-finished');
 
 await browser.close();

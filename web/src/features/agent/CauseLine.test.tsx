@@ -26,9 +26,9 @@ describe('the cause line', () => {
   });
 
   it.each([
-    ['edge', 'ok', /^Runs a1b2c3d; up to date/],
+    ['edge', 'ok', /^Runs “Keep fewer host metrics”; up to date/],
     [PRODUCTION, 'attention', /2 commits behind, because/],
-    [STAGING, 'failed', /^Runs 9f8e7d6; exports/],
+    [STAGING, 'failed', /^Runs “Turn off compression”; exports/],
   ])('of an agent that is in sync with %s is %s', (fleet, tone, text) => {
     const synced = agent('edge-ber-001');
     synced.summary.revisionStatus = historyOf(fleet).revisionStatus;

@@ -3,7 +3,7 @@ import type { AgentDetail, FlowDropping } from '../../shared/api/types';
 import { Revision } from '../../shared/history/Commits';
 import { ReasonDetails } from '../../shared/history/ReasonDetails';
 import { StatusWarnings } from '../../shared/history/StatusWarnings';
-import { revisionWord } from '../../shared/lib/history';
+import { revisionWord, statusText } from '../../shared/lib/history';
 import { targetStatus } from '../../shared/lib/rollouts';
 import { sentence } from '../../shared/lib/sentence';
 import type { Tone } from '../../shared/lib/status';
@@ -21,7 +21,7 @@ export function causeOf(agent: AgentDetail, dropping?: FlowDropping): Cause {
   const { assignment, remoteConfig, connection, health } = agent.agent;
   const text = (fallback: string) => sentence(summary.cause ?? fallback);
   const status = summary.revisionStatus;
-  const revision = status && { tone: revisionWord(status).tone, text: sentence(status.text) };
+  const revision = status && { tone: revisionWord(status).tone, text: statusText(status) };
   const advice = agent.advice && { next: agent.advice.text };
   if (configSync === 'failed') {
     return {
@@ -152,8 +152,8 @@ export function CauseLine({
         <StatusWarnings status={status} />
         <p className={styles.text}>{cause.text}</p>
         {cause.next && <p className={styles.next}>{cause.next}</p>}
-        {status && sentence(status.text) !== cause.text && (
-          <p className={styles.next}>{sentence(status.text)}</p>
+        {status && statusText(status) !== cause.text && (
+          <p className={styles.next}>{statusText(status)}</p>
         )}
         {status?.running?.subject && (
           <p className={styles.next}>

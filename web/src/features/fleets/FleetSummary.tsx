@@ -7,7 +7,7 @@ import type { FleetCounts, FleetFlow, RevisionStatus } from '../../shared/api/ty
 import { itemsOf, rateText } from '../../shared/flow/text';
 import { firstToFill } from '../../shared/flow/trouble';
 import { agentsLink } from '../../shared/lib/facets';
-import { findingOf } from '../../shared/lib/history';
+import { findingOf, isConfirmed } from '../../shared/lib/history';
 import { countText, plural } from '../../shared/lib/numbers';
 import { sentence } from '../../shared/lib/sentence';
 import { STATES } from '../../shared/lib/status';
@@ -56,13 +56,13 @@ export function FleetSummary({
                 <SyncBar counts={agents} revision={revision} />
               </div>
             </div>
-            <Unsettled fleet={fleet} well={revision?.well ?? false} />
+            <Unsettled fleet={fleet} well={revision !== undefined && isConfirmed(revision)} />
           </>
         )}
       </Panel>
       <Panel title="Data flow">
         <QueryState query={flow} what="the rates" skeleton={<Skeleton lines={3} />}>
-          {(data) => <Flow flow={data} agents={agents.total} />}
+          {(data) => <Flow flow={data} agents={agents.total} revision={revision} />}
         </QueryState>
       </Panel>
       <Rollouts
@@ -73,13 +73,21 @@ export function FleetSummary({
   );
 }
 
-function Flow({ flow, agents }: { flow: FleetFlow; agents: number }) {
+function Flow({
+  flow,
+  agents,
+  revision,
+}: {
+  flow: FleetFlow;
+  agents: number;
+  revision: RevisionStatus | undefined;
+}) {
   const { agentsReporting, totals } = flow;
   const soonestFull = firstToFill(flow.topAgents.flatMap(({ dropping }) => dropping ?? []));
   return (
     <div className={styles.flow}>
       <strong>
-        <Status status={flowStatus(flow)} />
+        <Status status={flowStatus(flow, revision?.warnings)} />
       </strong>
       {flow.outages?.map(({ destination, message }) => (
         <p key={destination}>{sentence(message)}</p>

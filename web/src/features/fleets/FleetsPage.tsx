@@ -4,7 +4,6 @@ import { fleetListQuery } from '../../shared/api/queries/fleets';
 import { statsQuery } from '../../shared/api/queries/system';
 import type { FleetSummary } from '../../shared/api/types';
 import { agentsLink } from '../../shared/lib/facets';
-import { shortRevision } from '../../shared/lib/gitops';
 import { countText, listText, plural } from '../../shared/lib/numbers';
 import { sentence } from '../../shared/lib/sentence';
 import { stateStatus } from '../../shared/lib/status';
@@ -119,7 +118,7 @@ function FleetTable({ fleets }: { fleets: readonly FleetSummary[] }) {
                 >
                   {fleet.name}
                 </Link>
-                {pin && <div>pinned to {shortRevision(pin.revision)}</div>}
+                {pin && <div>pinned: it gets no new commits</div>}
                 <Overlaps fleet={fleet.name} />
                 {(fleet.description || fleet.displayName) && (
                   <span className={styles.description}>

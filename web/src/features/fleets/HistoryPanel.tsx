@@ -38,7 +38,14 @@ export function HistoryPanel({ fleet }: { fleet: string }) {
               <ol className={styles.entries}>
                 {items.slice((page - 1) * PAGE_SIZE, page * PAGE_SIZE).map((entry) => (
                   <li key={`${entry.title.revision} ${entry.syncedAt}`}>
-                    <Entry entry={entry} stated={revisionStatus.text} />
+                    <Entry
+                      entry={entry}
+                      stated={
+                        revisionStatus.reason?.next?.problem?.fleet === fleet
+                          ? ''
+                          : revisionStatus.text
+                      }
+                    />
                   </li>
                 ))}
               </ol>

@@ -6,7 +6,7 @@ import { Revision } from '../../shared/history/Commits';
 import history from '../../shared/history/History.module.css';
 import { ReasonDetails } from '../../shared/history/ReasonDetails';
 import { StatusWarnings } from '../../shared/history/StatusWarnings';
-import { findingOf, revisionWord } from '../../shared/lib/history';
+import { findingOf, revisionWord, statusText } from '../../shared/lib/history';
 import { sentence } from '../../shared/lib/sentence';
 import { NextStepView, ProblemCause } from '../../shared/recovery/NextStepView';
 import { PinNote } from '../../shared/recovery/PinNote';
@@ -19,7 +19,7 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
   const { revisionStatus: status, pin } = detail.status;
   const entries = useQuery(fleetHistoryQuery(detail.fleet.name)).data?.items;
   if (!status) return pin && <PinNote pin={pin} />;
-  const { text, running, reason } = status;
+  const { running, reason } = status;
   // The reason names the latest revision, which need not be the reverted or suspected commit.
   const latest = entries?.find(({ title }) => title.revision === reason?.revision);
   const suspectsAnother = reason?.next?.answers.some(
@@ -29,6 +29,10 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
   const cause = pin || problem || suspectsAnother ? undefined : latest?.title;
   const finding = problem ? undefined : findingOf(reason);
   const named = cause ?? running;
+  const headline =
+    named?.subject && named.label === running?.label
+      ? sentence(status.text.replace(`runs ${named.label}; `, ''))
+      : statusText(status);
   const step = <NextStepView next={reason?.next} title={problem?.title} />;
   const tone = problem?.severity ?? revisionWord(status).tone;
   return (
@@ -42,23 +46,25 @@ export function RevisionBanner({ detail }: { detail: FleetDetail }) {
           </>
         ) : (
           <p>
-            <strong>{sentence(text)}</strong>
+            <strong>{headline}</strong>
             {finding && `: ${finding}`}
           </p>
         )}
-        <MissingMasking changes={status.missingMasking} />
         {pin && <PinNote pin={pin} />}
         {problem && step}
+        <MissingMasking fleet={detail.fleet.name} changes={status.missingMasking} />
         {problem && problem.fleet !== detail.fleet.name && (
-          <p className={history.muted}>{sentence(text)}</p>
+          <p className={history.muted}>
+            {detail.fleet.name}: {headline}
+          </p>
         )}
         <div className={history.actions}>
+          {reason?.rolloutId && <Link to={`/rollouts/${reason.rolloutId}`}>Open the rollout</Link>}
           {named?.subject && (
             <p>
               {cause ? 'Commit' : 'Running'}: <Revision title={named} />
             </p>
           )}
-          {reason?.rolloutId && <Link to={`/rollouts/${reason.rolloutId}`}>Open the rollout</Link>}
           {reason?.until && <Countdown until={reason.until} />}
         </div>
         {!problem && step}

@@ -39,3 +39,13 @@ it.each([
     expect(flowStatus({ agentsReporting, agentsDropping, totals }).word).toBe(word);
   },
 );
+
+it('does not say that data is flowing while one signal is no longer exported', () => {
+  const signals = [{ signal: 'metrics' as const, received: 9, refused: 0, sent: 9, failed: 0 }];
+  const totals = { signals, queueSize: 0, queueCapacity: 0, memoryBytes: 0, cpuCores: 0 };
+  expect(
+    flowStatus({ agentsReporting: 3, agentsDropping: 0, totals }, [
+      { code: 'export_stopped', title: 'no logs exported', text: '', details: [] },
+    ]),
+  ).toEqual({ tone: 'failed', word: 'No logs exported' });
+});

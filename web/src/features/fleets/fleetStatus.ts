@@ -1,5 +1,6 @@
-import type { FleetCounts, FleetFlow } from '../../shared/api/types';
+import type { FleetCounts, FleetFlow, RevisionStatus } from '../../shared/api/types';
 import { countText, plural } from '../../shared/lib/numbers';
+import { sentence } from '../../shared/lib/sentence';
 import { HEALTH_STATES, healthStateStatus, QUEUED, type StatusWord } from '../../shared/lib/status';
 
 type Health = Parameters<typeof healthStateStatus>[0];
@@ -20,18 +21,24 @@ export function fleetHealth(
 }
 
 /** Says that data is flowing only while exporters send some and none is lost. */
-export function flowStatus({
-  agentsReporting,
-  agentsDropping,
-  agentsQueued = 0,
-  totals: { signals },
-}: Pick<FleetFlow, 'agentsReporting' | 'agentsDropping' | 'agentsQueued' | 'totals'>): StatusWord {
+export function flowStatus(
+  {
+    agentsReporting,
+    agentsDropping,
+    agentsQueued = 0,
+    totals: { signals },
+  }: Pick<FleetFlow, 'agentsReporting' | 'agentsDropping' | 'agentsQueued' | 'totals'>,
+  warnings: RevisionStatus['warnings'] = [],
+): StatusWord {
   if (agentsReporting === 0) return { tone: 'unknown', word: 'No agent reports its rates' };
   if (agentsDropping > agentsQueued)
     return {
       tone: 'failed',
       word: `${plural(agentsDropping - agentsQueued, 'agent')} dropping data`,
     };
+  // The other signals can flow meanwhile.
+  const stop = warnings.find(({ code }) => code === 'export_stopped');
+  if (stop) return { tone: 'failed', word: sentence(stop.title) };
   if (signals.some((each) => each.refused + each.failed > 0))
     return { tone: 'attention', word: 'Some data is not getting through' };
   if (agentsQueued > 0)

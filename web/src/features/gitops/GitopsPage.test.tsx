@@ -28,7 +28,7 @@ describe('the page of GitOps', () => {
   it('says which revision rules and lists errors before warnings', async () => {
     await startApi();
     renderPage(<GitopsPage />, '/gitops');
-    await screen.findByText('Revision d4e5f6a was rejected: 3 errors.');
+    await screen.findByText('Revision “Send metrics to the new backend” was rejected: 3 errors.');
     const rows = screen.getAllByRole('row').slice(1);
     expect(rows.map((row) => within(row).getAllByRole('cell')[0]?.textContent)).toEqual([
       'Error',
@@ -102,7 +102,7 @@ describe('the page of GitOps', () => {
     Object.assign(api.state.gitops, { issues: [], message: 'authentication failed' });
     renderPage(<GitopsPage />, '/gitops');
     await screen.findByText(/authentication failed/);
-    expect(screen.getByText(/Agents stay on revision a1b2c3d/)).toBeDefined();
+    expect(screen.getByText(/Agents stay on revision “Keep fewer host metrics/)).toBeDefined();
   });
 
   it('lets an administrator confirm a revision that takes fleets away', async () => {

@@ -7,7 +7,12 @@ import { commitQuery } from '../../shared/api/queries/commits';
 import { gitopsKeys, gitopsStatusQuery } from '../../shared/api/queries/gitops';
 import type { GitopsStatus } from '../../shared/api/types';
 import { announceNow } from '../../shared/lib/announce';
-import { awaitsMoveApproval, gitopsProblems, isHeldBack } from '../../shared/lib/gitops';
+import {
+  awaitsMoveApproval,
+  commitLabel,
+  gitopsProblems,
+  isHeldBack,
+} from '../../shared/lib/gitops';
 import { plural } from '../../shared/lib/numbers';
 import { AgentMoves } from '../../shared/ui/AgentMoves';
 import { Button } from '../../shared/ui/Button';
@@ -140,7 +145,8 @@ function HeldMoves({ sha }: { sha: string }) {
 function Explanation({ status }: { status: GitopsStatus }) {
   const problems = gitopsProblems(status);
   if (problems === 0) return null;
-  const applied = status.appliedCommit?.sha.slice(0, 7);
+  const applied = status.appliedCommit && commitLabel(status.appliedCommit);
+  const latest = status.latestCommit && commitLabel(status.latestCommit);
   const held = status.message === '' && awaitsMoveApproval(status);
   const rest = applied
     ? `Agents stay on revision ${applied} until this is ${held ? 'approved or undone' : 'fixed'}.`
@@ -157,9 +163,9 @@ function Explanation({ status }: { status: GitopsStatus }) {
           <p>
             <strong>
               {held
-                ? `Revision ${status.latestCommit?.sha.slice(0, 7)} is awaiting the approval of a fleet.`
+                ? `Revision ${latest} is awaiting the approval of a fleet.`
                 : isHeldBack(status)
-                  ? `Revision ${status.latestCommit?.sha.slice(0, 7)} was rejected: ${plural(problems, 'error')}.`
+                  ? `Revision ${latest} was rejected: ${plural(problems, 'error')}.`
                   : `${plural(problems, 'error')} in the repository.`}
             </strong>
           </p>

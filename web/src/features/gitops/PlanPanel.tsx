@@ -110,9 +110,7 @@ function Plan({ plan }: { plan: GitopsPlan }) {
         {plan.pins?.map(({ fleet, ends, remaining, waitingAgents }) => (
           <li key={`pin ${fleet}`}>
             <strong>{fleet} is pinned</strong> and would {ends ? 'follow Git again' : 'stay pinned'}
-            {remaining.length > 0 &&
-              `: the revision still has the reverted ${remaining.join(', ')}`}
-            .
+            {remaining.length > 0 && `: the revision still has the undone ${remaining.join(', ')}`}.
             {waitingAgents !== undefined &&
               ` Its agents from other fleets (${String(waitingAgents)}) would change only when the pin ends.`}
           </li>

@@ -1,6 +1,7 @@
 import { Link } from 'react-router';
 import type { FleetCounts, RevisionStatus } from '../../shared/api/types';
 import { agentsLink } from '../../shared/lib/facets';
+import { statusText } from '../../shared/lib/history';
 import { plural } from '../../shared/lib/numbers';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { HealthBar, SyncBar } from '../../shared/ui/FleetBars';
@@ -41,6 +42,9 @@ export function FleetList({ fleets }: { fleets: readonly Fleet[] }) {
             )}
             <span>{plural(fleet.total, 'agent')}</span>
           </div>
+          {fleet.revision && fleet.revision.commitsBehind > 0 && (
+            <p className={styles.behind}>{statusText(fleet.revision)}</p>
+          )}
           {fleet.total > 0 && (
             <>
               <div className={styles.bar}>

@@ -1,12 +1,13 @@
 import { Link } from 'react-router';
 import type { Stats } from '../../shared/api/types';
 import { useNow } from '../../shared/lib/clock';
-import { countText, listText } from '../../shared/lib/numbers';
+import { countText } from '../../shared/lib/numbers';
 import { mayFollowRestore } from '../../shared/lib/restore';
 import { NextStepView, ProblemCause } from '../../shared/recovery/NextStepView';
 import { EmptyState } from '../../shared/ui/EmptyState';
 import { Icon } from '../../shared/ui/Icon';
 import { MissingMasking } from '../../shared/ui/MaskingChanges';
+import { NameLinks } from '../../shared/ui/NameLinks';
 import { Panel } from '../../shared/ui/Panel';
 import { RunbookLink } from '../../shared/ui/RunbookLink';
 import { toneIcon } from '../../shared/ui/Status';
@@ -39,14 +40,7 @@ export function NeedsYou({ stats }: { stats: Stats }) {
               <div className={styles.text}>
                 <p className={styles.title}>{item.text}</p>
                 {item.details && <p className={styles.details}>{item.details}</p>}
-                {item.next && (
-                  <div className={styles.next}>
-                    {item.next.problem && <ProblemCause problem={item.next.problem} />}
-                    <MissingMasking changes={item.missingMasking} />
-                    <NextStepView next={item.next} title={item.text} />
-                    {item.waiting?.[0] && <p>Waiting for this: {listText(item.waiting)}</p>}
-                  </div>
-                )}
+                {(item.next || item.missingMasking) && <Change item={item} />}
                 {item.agents && <NamedAgents agents={item.agents} count={item.count ?? 0} />}
                 {item.runbook && (
                   <p className={styles.named}>
@@ -63,6 +57,28 @@ export function NeedsYou({ stats }: { stats: Stats }) {
         </ul>
       )}
     </Panel>
+  );
+}
+
+function Change({ item: { next, text, alsoIn, waiting, missingMasking = {} } }: { item: Item }) {
+  return (
+    <div className={styles.next}>
+      {next?.problem && <ProblemCause problem={next.problem} />}
+      <NextStepView next={next} title={text} />
+      {alsoIn && (
+        <div className={styles.fleets}>
+          Also affected: <NameLinks names={alsoIn} of="fleets" />
+        </div>
+      )}
+      {waiting && (
+        <div className={styles.fleets}>
+          Waiting for this: <NameLinks names={waiting} of="fleets" />
+        </div>
+      )}
+      {Object.entries(missingMasking).map(([fleet, changes]) => (
+        <MissingMasking key={fleet} fleet={fleet} changes={changes} />
+      ))}
+    </div>
   );
 }
 

@@ -18,7 +18,7 @@ describe('the overview', () => {
       .getAllByText(/^(Revision|Fleets|\d+ (agents?|collectors?)\b)/)
       .map((line) => line.textContent);
     expect(lines).toEqual([
-      'Revision d4e5f6a was rejected: 3 errors',
+      'Revision “Send metrics to the new backend” was rejected: 3 errors',
       '1 agent: \'exporters\' error reading configuration for "otlp_http/backend": endpoint must be specified',
       'Fleets edge and gateways both match 4 agents',
       '1 agent: exporter:otlp_http/backend: connection refused',

@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
 import { startApi } from '../../../test-support/api';
-import { PRODUCTION, QUESTION, STAGING, STOPPED } from '../../../test-support/fake-api/history.mjs';
+import {
+  GOOD,
+  PRODUCTION,
+  QUESTION,
+  STAGING,
+  STOPPED,
+} from '../../../test-support/fake-api/history.mjs';
 import { get } from '../../shared/api/client';
 import type { Stats } from '../../shared/api/types';
 import { itemsOf, worstFirst } from './attention';
@@ -64,4 +70,54 @@ it('makes one item of a problem, its rollout, its agents and the fleet that wait
     { text: STOPPED.problem?.title, to: `/rollouts/${paused[0]?.id}`, waiting: [PRODUCTION] },
     { text: 'Rollout of edge: awaiting approval' },
   ]);
+});
+
+/** The items of a server whose only troubles are in these statuses. */
+async function itemsOfFleets(revisionStatuses: Record<string, object>) {
+  await startApi();
+  const stats = await get('/stats/overview');
+  return itemsOf({
+    facets: { ...stats.facets, states: [] },
+    gitopsStatus: { ...stats.gitopsStatus, issues: [], message: '' },
+    activeRollouts: [],
+    troubles: [],
+    revisionStatuses,
+  } as unknown as Stats);
+}
+
+function stoppedIn(fleet: string, problem: object = {}) {
+  return {
+    reason: {
+      next: { ...STOPPED, problem: { ...STOPPED.problem, key: fleet, fleet, ...problem } },
+    },
+  };
+}
+
+it('makes one item of a commit that fails in several fleets, and keeps other commits apart', async () => {
+  const items = await itemsOfFleets({
+    a: stoppedIn('c'),
+    b: stoppedIn('b'),
+    c: stoppedIn('c'),
+    d: stoppedIn('d', { commits: [GOOD] }),
+  });
+  expect(items.map(({ to, alsoIn, waiting }) => [to, alsoIn, waiting])).toEqual([
+    ['/fleets/b', ['c'], ['a']],
+    ['/fleets/d', undefined, undefined],
+  ]);
+});
+
+const missingMasking = [{ kind: 'lost', message: 'logs: mask no longer finds cards' }];
+
+it('names a mask that a waiting fleet lacks in the item of the cause, which becomes a failure', async () => {
+  const paused = stoppedIn(STAGING, { severity: 'attention' });
+  expect(
+    await itemsOfFleets({ [STAGING]: paused, [PRODUCTION]: { ...paused, missingMasking } }),
+  ).toMatchObject([{ tone: 'failed', missingMasking: { [PRODUCTION]: missingMasking } }]);
+});
+
+it('lists a fleet that lacks a mask although its next step is to wait', async () => {
+  const reason = { text: 'it is pinned', next: { kind: 'wait', text: 'wait', answers: [] } };
+  expect(
+    await itemsOfFleets({ edge: { state: 'waiting', commitsBehind: 1, reason, missingMasking } }),
+  ).toMatchObject([{ tone: 'failed', missingMasking: { edge: missingMasking } }]);
 });

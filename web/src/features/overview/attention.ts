@@ -1,14 +1,18 @@
 import type {
+  ChangeProblem,
   DestinationOutage,
   GitopsStatus,
   MaskingChange,
+  NextAnswer,
   NextStep,
+  RevisionStatus,
   RolloutSummary,
   Stats,
 } from '../../shared/api/types';
 import { agentsLink, countOf } from '../../shared/lib/facets';
 import {
   awaitsMoveApproval,
+  commitLabel,
   gitopsProblems,
   isHeldBack,
   placedMessage,
@@ -22,6 +26,7 @@ import { withoutRepeats } from '../../shared/recovery/action';
 import type { Runbook } from '../../shared/ui/RunbookLink';
 
 type Trouble = Stats['troubles'][number];
+type Statuses = readonly [fleet: string, RevisionStatus][];
 
 export type Item = {
   id: string;
@@ -33,17 +38,22 @@ export type Item = {
   next?: NextStep | undefined;
   /** The fleets that only wait for this problem to end. */
   waiting?: string[];
-  missingMasking?: MaskingChange[] | undefined;
+  /** Further fleets in which the same commit has the same problem. */
+  alsoIn?: string[];
+  /** By fleet. */
+  missingMasking?: Record<string, MaskingChange[]>;
   runbook?: Runbook;
   /** Some of the agents that it is about, and how many there are. */
   agents?: Trouble['agents'];
   count?: number;
 };
 
-function gitopsItem(gitops: GitopsStatus): Item[] {
+function gitopsItem(gitops: GitopsStatus, statuses: Statuses): Item[] {
   const problems = gitopsProblems(gitops);
   if (problems === 0) return [];
-  const revision = gitops.latestCommit?.sha.slice(0, 7);
+  const revision = gitops.latestCommit && commitLabel(gitops.latestCommit);
+  // Unlike the message, it says since when.
+  const unreadable = statuses[0]?.[1].warnings?.find(({ code }) => code === 'git_unreadable');
   const first = gitops.issues.find((issue) => issue.severity === 'error');
   return [
     {
@@ -58,7 +68,7 @@ function gitopsItem(gitops: GitopsStatus): Item[] {
             : `Revision ${revision} was rejected: ${plural(problems, 'error')}`,
       to: '/gitops',
       link: 'Open GitOps',
-      details: gitops.message || (first && placedMessage(first)),
+      details: unreadable?.text || gitops.message || (first && placedMessage(first)),
     },
   ];
 }
@@ -79,25 +89,40 @@ export function rolloutItems(rollouts: readonly RolloutSummary[]): Item[] {
   });
 }
 
-/** One item for each problem, with the next step of the fleet that has it. */
-function problemItems(statuses: Stats['revisionStatuses'] = {}): Item[] {
+function fleetPage(fleet: string) {
+  return { to: `/fleets/${encodeURIComponent(fleet)}`, link: 'Open fleet' };
+}
+
+/** The same for the problems of one commit that have the same remedy, whatever their fleets. */
+function causeOf({ key, severity, commits }: ChangeProblem, answers: readonly NextAnswer[]) {
+  const remedy = answers.find(({ recommended }) => recommended)?.kind;
+  return commits.length === 1 ? `${commits[0]?.sha} ${severity} ${remedy}` : key;
+}
+
+/** One item for each cause, with the next step of the first fleet that has the problem. */
+function problemItems(statuses: Statuses): Item[] {
+  const fleets = statuses.flatMap(([fleet, { reason }]) => {
+    const next = reason?.next;
+    const problem = next?.problem;
+    return problem ? { fleet, next, problem, waits: fleet !== problem.fleet } : [];
+  });
   const items = new Map<string, Item>();
-  for (const [fleet, { reason, missingMasking }] of Object.entries(statuses)) {
-    const problem = reason?.next?.problem;
-    if (!problem) continue;
-    const known = items.get(problem.key);
-    const isOwn = fleet === problem.fleet;
-    items.set(problem.key, {
-      id: problem.key,
+  const byKey = new Map<string, Item>();
+  for (const { fleet, next, problem, waits } of fleets.toSorted((a, b) => +a.waits - +b.waits)) {
+    const id = causeOf(problem, next.answers);
+    const known = byKey.get(problem.key) ?? items.get(id);
+    const item: Item = known ?? {
+      id,
       tone: problem.severity,
       text: sentence(problem.title),
-      to: `/fleets/${encodeURIComponent(problem.fleet)}`,
-      link: 'Open fleet',
+      ...fleetPage(problem.fleet),
       ...(problem.rolloutId && { to: `/rollouts/${problem.rolloutId}`, link: 'Open rollout' }),
-      next: isOwn ? reason?.next : (known?.next ?? reason?.next),
-      waiting: [...(known?.waiting ?? []), ...(isOwn ? [] : [fleet])],
-      missingMasking: isOwn ? missingMasking : known?.missingMasking,
-    });
+      next,
+    };
+    if (waits) item.waiting = [...(item.waiting ?? []), fleet];
+    else if (known) item.alsoIn = [...(item.alsoIn ?? []), fleet];
+    items.set(item.id, item);
+    byKey.set(problem.key, item);
   }
   return [...items.values()];
 }
@@ -107,44 +132,54 @@ function changeItems(
   stats: Pick<Stats, 'activeRollouts' | 'regressions' | 'gitopsStatus' | 'revisionStatuses'>,
 ): Item[] {
   const rollouts = [...(stats.regressions ?? []), ...stats.activeRollouts];
-  const problems = problemItems(stats.revisionStatuses);
+  const statuses = Object.entries(stats.revisionStatuses ?? {}).sort(([a], [b]) =>
+    a.localeCompare(b),
+  );
+  const problems = problemItems(statuses);
   const items = [
     ...problems,
     ...rolloutItems(rollouts).filter(
-      ({ id }) => !problems.some(({ next }) => next?.problem?.rolloutId === id),
+      ({ id }) => !statuses.some(([, { reason }]) => reason?.next?.problem?.rolloutId === id),
     ),
-    ...gitopsItem(stats.gitopsStatus),
+    ...gitopsItem(stats.gitopsStatus, statuses),
   ];
-  for (const [fleet, status] of Object.entries(stats.revisionStatuses ?? {})) {
-    const page = { to: `/fleets/${encodeURIComponent(fleet)}`, link: 'Open fleet' };
-    for (const { code, title, text } of status.warnings ?? []) {
+  for (const [fleet, status] of statuses) {
+    for (const { code, title, text, details } of status.warnings ?? []) {
       const headline = `Fleet ${fleet}: ${title}`;
       if (code === 'export_stopped')
         items.push({
           id: headline,
           tone: 'failed',
           text: headline,
-          details: sentence(text),
-          ...page,
+          details: [text, ...details].map(sentence).join('. '),
+          ...fleetPage(fleet),
         });
     }
-    const { next, rolloutId, code } = status.reason ?? {};
+    const { reason, missingMasking } = status;
     // An approval is routine, and its item already links to the review.
-    if (!next || next.problem || code === 'approval') continue;
-    const own = rollouts.some(({ id, fleetName }) => id === rolloutId && fleetName === fleet);
-    const item = own && items.find(({ id }) => id === rolloutId);
-    if (item) item.next = next;
-    else if (next.kind !== 'wait') {
+    const next = reason?.code === 'approval' ? undefined : reason?.next;
+    const own = rollouts.some((each) => each.id === reason?.rolloutId && each.fleetName === fleet);
+    let item = next?.problem
+      ? problems.find(({ next, alsoIn = [], waiting = [] }) =>
+          [next?.problem?.fleet, ...alsoIn, ...waiting].includes(fleet),
+        )
+      : items.find(({ id }) => own && id === reason?.rolloutId);
+    if (!item && (missingMasking || (next && next.kind !== 'wait'))) {
       const { tone, word } = revisionWord(status);
-      items.push({
+      item = {
         id: `fleet ${fleet}`,
         tone,
         text: `Fleet ${fleet}: ${word.toLowerCase()}`,
-        details: status.reason && sentence(status.reason.text),
-        next,
-        missingMasking: status.missingMasking,
-        ...page,
-      });
+        details: reason && sentence(reason.text),
+        ...fleetPage(fleet),
+      };
+      items.push(item);
+    }
+    if (!item) continue;
+    item.next ??= next;
+    if (missingMasking) {
+      item.missingMasking = { ...item.missingMasking, [fleet]: missingMasking };
+      if (missingMasking.some(({ kind }) => kind === 'lost')) item.tone = 'failed';
     }
   }
   const steps = withoutRepeats(items.map(({ next }) => next));

@@ -7,7 +7,7 @@ import { rolloutKeys, rolloutQuery } from '../../shared/api/queries/rollouts';
 import { meQuery } from '../../shared/api/queries/session';
 import type { CommitSummary, Rollout, RolloutSummary } from '../../shared/api/types';
 import { announceNow } from '../../shared/lib/announce';
-import { commitName } from '../../shared/lib/gitops';
+import { commitLabel } from '../../shared/lib/gitops';
 import { plural } from '../../shared/lib/numbers';
 import { waveLabel } from '../../shared/lib/rollouts';
 import { Dialog } from '../../shared/ui/Dialog';
@@ -33,12 +33,7 @@ export function ApproveCommitDialog({
   const queries = useQueries({ queries: seen.map(({ id }) => rolloutQuery(id)) });
   const missing = queries.find((query) => query.data === undefined);
   return (
-    <Dialog
-      title={`Approve commit ${commit.sha.slice(0, 7)}`}
-      open
-      onClose={onClose}
-      wide="columns"
-    >
+    <Dialog title={`Approve commit ${commitLabel(commit)}`} open onClose={onClose} wide="columns">
       {missing ? (
         <QueryState query={missing} what="the rollouts" skeleton={<Skeleton lines={6} />}>
           {() => null}
@@ -121,7 +116,7 @@ function Form({
       run={run}
     >
       <p className={styles.subject}>
-        <strong>{commitName(commit)}</strong>
+        <code>{commit.sha.slice(0, 7)}</code>
         {commit.author && ` by ${commit.author}`}
       </p>
       <ApprovalWarnings rollouts={rollouts} />

@@ -70,7 +70,10 @@ export function CommitFleets({ sha, detail }: { sha: string; detail: CommitDetai
   return (
     <Panel
       title="Fleets"
-      note={numbers.length > 1 && 'a fleet starts after a clean soak in the fleets before it'}
+      note={
+        numbers.length > 1 &&
+        'a stage starts after a soak: a period without failures in the stage before it'
+      }
     >
       <ol className={styles.stages}>
         {numbers.map((number) => (

@@ -292,3 +292,8 @@ it('says that a rollback of secrets misses new hosts', async () => {
   await show(COMPLETED, () => ({ hostPackage: 'secrets', status: 'rolled_back' }));
   screen.getByText(/Hosts installed during this rollout keep its value/);
 });
+
+it('puts a tolerated failure beside the request for an approval', async () => {
+  await show(PAUSED, () => ({ status: 'waiting_approval', analysis: analysis([LOSS]) }));
+  await within(screen.getByLabelText('State')).findByText(/100 % of logs dropped/);
+});

@@ -2,6 +2,7 @@ import { useRefusal } from '../../shared/api/permissions';
 import type { Rollout } from '../../shared/api/types';
 import { CommitName } from '../../shared/history/Commits';
 import { RunbookLink } from '../../shared/ui/RunbookLink';
+import { Status } from '../../shared/ui/Status';
 import { Time } from '../../shared/ui/Time';
 import { Actions } from './Actions';
 import { chartOf, FindingExtent } from './FindingsPanel';
@@ -9,7 +10,9 @@ import { HeadlinePanel } from './HeadlinePanel';
 import { PERMISSION } from './rolloutActions';
 import {
   droppedText,
+  findingText,
   leadingFinding,
+  openFindings,
   rolledBackText,
   stillChangedText,
   verdictHeadline,
@@ -28,6 +31,10 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
   } = rollout;
   const finding = leadingFinding(rollout);
   const isRegression = finding?.severity === 'regression';
+  // The policy has let the rollout go on, but an approver has to know.
+  const tolerated =
+    status === 'waiting_approval' &&
+    openFindings(rollout).find(({ severity }) => severity === 'fail');
   const allowed = rollout.actions.some((each) => each.action === 'approve' && each.allowed);
   const mayApprove = useRefusal(PERMISSION, { allowed, fleet }) === undefined;
   return (
@@ -39,6 +46,12 @@ export function VerdictPanel({ rollout }: { rollout: Rollout }) {
       facts={
         <>
           {finding && <FindingExtent rollout={rollout} finding={finding} />}
+          {tolerated && (
+            <p>
+              <Status status={{ tone: 'failed', word: 'Failed so far:' }} />{' '}
+              {findingText(tolerated)}
+            </p>
+          )}
           {isRegression && <PrecedingChange rollout={rollout} />}
           {rolledBackAfterFailure && (
             <p>{rolledBackText(rolledBackAfterFailure, rollout.hostPackage)}</p>

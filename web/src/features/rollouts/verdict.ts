@@ -41,7 +41,7 @@ export function stillChangedText(
   const what = isRevert ? 'the earlier revision' : 'the change';
   // Agents can have the same change from an earlier rollout.
   if (counts.pending === counts.total) return 'This rollout has changed no agent yet.';
-  if (agents === 0) return `No agent has ${what} ${isRevert ? 'from this revert' : 'now'}.`;
+  if (agents === 0) return `No agent has ${what} ${isRevert ? 'from this undo' : 'now'}.`;
   const failed = failedAgents > 0 && failedAgents < agents ? ` (${failedAgents} failed)` : '';
   const names = hostsText({ agents, hosts: hosts.slice(0, 3) });
   const noun = ['paused', 'failed', 'aborted'].includes(status) ? 'agent' : 'failed agent';

@@ -71,7 +71,7 @@ export const WORDS: Record<string, Words> = {
   'fleet.connection.clear': ['cleared the connection request of', 'clear the request of', ''],
   'fleet.accept': ['accepted a failure of', 'accept a failure of', 'a fleet'],
   'fleet.approve_moves': ['approved agent moves from', 'approve agent moves from', 'a fleet'],
-  'fleet.revert': ['reverted', 'revert', 'a fleet'],
+  'fleet.revert': ['undid changes in', 'undo changes in', 'a fleet'],
   'fleet.promote': ['promoted a revision to', 'promote a revision to', 'a fleet'],
   'fleet.skip_soak': ['skipped the soak for', 'skip the soak for', 'a fleet'],
   'fleet.unpin': ['unpinned', 'unpin', 'a fleet'],

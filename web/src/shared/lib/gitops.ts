@@ -58,6 +58,12 @@ export function shortRevision(revision: string): string {
     .join(' + ');
 }
 
+/** A commit within a sentence: its subject in quotes, or else its hash. */
+export function commitLabel(commit: GitopsCommit | { sha: string; subject: string }): string {
+  const subject = 'subject' in commit ? commit.subject : commitTitle(commit);
+  return subject ? `“${subject}”` : shortRevision(commit.sha);
+}
+
 /** The subject, or the hash if there is none: a directory has no commit messages. */
 export function commitName({ sha, subject }: { sha: string; subject: string }): string {
   return subject || `Revision ${shortRevision(sha)}`;

@@ -17,13 +17,18 @@ export const COMMIT_STATES: Record<CommitFleetState['commitState'], StatusWord> 
   undone: { tone: 'offline', word: 'Undone' },
 };
 
+/** Whether the fleet has its latest change, and single hosts lack it. */
+export function lacksOnlyHosts(reason: HistoryReason | undefined): boolean {
+  return reason?.code === 'catch_up' || reason?.code === 'not_applied';
+}
+
 /** What is wrong with a revision that runs and is not well. */
 function faultOf(reason: HistoryReason | undefined): StatusWord {
   if (reason?.code === 'regression') return { tone: 'failed', word: 'Regression' };
   if (reason?.code === 'no_agents') return { tone: 'unknown', word: 'No agents' };
   return {
     tone: 'attention',
-    word: reason?.code === 'catch_up' ? 'Partly running' : 'Unconfirmed',
+    word: lacksOnlyHosts(reason) ? 'Partly running' : 'Unconfirmed',
   };
 }
 
@@ -75,9 +80,16 @@ export function revisionWord(status: RevisionStatus): StatusWord {
   return { tone, word };
 }
 
+/** The server's status line, with the subject of the running commit in place of its hash. */
+export function statusText({ text, running }: RevisionStatus): string {
+  return sentence(
+    running?.subject ? text.replace(running.label, () => `“${running.subject}”`) : text,
+  );
+}
+
 /** The lines below an agent in a list: what is wrong with it, and why it is behind. */
 export function agentNotes({ cause = '', state, revisionStatus: status }: AgentSummary): string[] {
-  const behind = status && !status.well ? status.text : '';
-  const repeats = behind && (state === 'waiting' || behind.includes(cause));
+  const behind = status && !status.well ? statusText(status) : '';
+  const repeats = behind && (state === 'waiting' || status?.text.includes(cause));
   return [repeats ? '' : cause, behind].filter(Boolean).map(sentence);
 }

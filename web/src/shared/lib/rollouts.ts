@@ -338,10 +338,7 @@ export function rolloutTitle(rollout: RolloutSummary | Rollout): string {
   const { kind, toRef, causedBy, purpose, expedited } = rollout;
   if (purpose === 'restart') return 'Restart';
   // A revert's revision can be another team's commit, so the title has no hash.
-  if (purpose === 'revert') {
-    const action = rollout.requestReason?.startsWith('undo of ') ? 'undo' : 'revert';
-    return sentence(expedited ? `expedited ${action}` : action);
-  }
+  if (purpose === 'revert') return expedited ? 'Expedited undo' : 'Undo';
   if (rollout.toDistribution) return `Move to ${rollout.toDistribution} ${toRef}`;
   if (rollout.hostPackage)
     return `${HOST_PACKAGE_TITLES[rollout.hostPackage]} ${packageVersion(toRef)}`;

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { historyOf, PRODUCTION, STAGING } from '../../../test-support/fake-api/history.mjs';
+import type { HistoryReason, RevisionStatus } from '../api/types';
 import { healthSegments, syncSegments } from './segments';
 
 const inSync = (count: number) => [{ value: 'in_sync', count }];
@@ -23,4 +24,28 @@ it.each([
 ])('with %i agents queueing shows %s', (queued, text) => {
   const segments = healthSegments([{ value: 'dropping_data', count: 3 }], queued);
   expect(segments.map(({ word, count }) => `${count} ${word}`).join()).toBe(text);
+});
+
+function syncOf(change: Partial<RevisionStatus>) {
+  const revision = { ...historyOf('edge').revisionStatus, ...change };
+  return syncSegments(inSync(9), [{ syncStates: inSync(9), revision }]).map(({ tone }) => tone);
+}
+
+it('casts no doubt on the other agents when one host rejects its configuration', () => {
+  const reason: HistoryReason = {
+    code: 'not_applied',
+    text: '',
+    details: [],
+    hosts: [],
+    actions: [],
+  };
+  expect(syncOf({ well: false, upToDate: false, reason })).toEqual(['ok']);
+});
+
+it.each([
+  ['git_unreadable', 'unknown'],
+  ['restore_hold', 'unknown'],
+  ['export_stopped', 'ok'],
+] as const)('with the warning %s, shows agents in sync as %s', (code, tone) => {
+  expect(syncOf({ warnings: [{ code, title: '', text: '', details: [] }] })).toEqual([tone]);
 });

@@ -1,6 +1,7 @@
 import type { FacetCount, FleetCounts, RevisionStatus } from '../api/types';
 import type { Segment } from '../ui/SplitBar';
 import { segmentsOf } from './facets';
+import { lacksOnlyHosts } from './history';
 import { healthStateStatus, QUEUED, type StatusWord, syncStateStatus } from './status';
 
 type Filter = { fleet?: string };
@@ -40,8 +41,14 @@ export function syncSegments(
 
 /** What the agents that match their fleet's revision are called, unless that is good news. */
 function inSyncStatus(fleet: RevisionStatus | undefined): StatusWord | undefined {
-  // The hosts that have to catch up are not among those in sync.
-  if (!fleet || fleet.well || fleet.reason?.code === 'catch_up') return undefined;
+  if (!fleet) return undefined;
+  // The hosts that lack the configuration are not among those in sync.
+  if (fleet.well || lacksOnlyHosts(fleet.reason)) {
+    const doubt = fleet.warnings?.find(
+      ({ code }) => code === 'git_unreadable' || code === 'restore_hold',
+    );
+    return doubt && { tone: 'unknown', word: 'In sync when Git was last read' };
+  }
   if (fleet.reason?.code === 'regression') return { tone: 'failed', word: 'With a regression' };
   return fleet.upToDate || fleet.commitsBehind === 0 || fleet.reason?.code === 'unavailable'
     ? { tone: 'attention', word: 'Unconfirmed' }

@@ -4,6 +4,7 @@ import { Link } from 'react-router';
 import { post } from '../api/client';
 import { type CommitVerb, commitPlanQuery } from '../api/queries/plans';
 import type { CommitActionPlan, CommitActionResult } from '../api/types';
+import { commitLabel } from '../lib/gitops';
 import { listText, plural } from '../lib/numbers';
 import { sentence } from '../lib/sentence';
 import { Button } from '../ui/Button';
@@ -30,7 +31,7 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
     enabled: kind !== 'promote' || fleet !== '',
   });
   if (rollback) return <RollbackDialog id={rollback} onClose={onClose} />;
-  const subject = query.data?.commit.subject;
+  const subject = query.data?.commit.subject ?? '';
   const delayed = kind === 'undo' && query.data?.fleets.some(({ plan }) => plan?.delays.length);
   const send = async ({ planId, needsConsent }: CommitActionPlan, reason: string) => {
     const body = {
@@ -48,7 +49,7 @@ export function CommitDialog({ action, onClose }: { action: CommitAction; onClos
   };
   return (
     <PlanDialog
-      title={`${ACTION_LABELS[kind]} ${subject ? `“${subject}”` : sha.slice(0, 7)}`}
+      title={`${ACTION_LABELS[kind]} ${commitLabel({ sha, subject })}`}
       submit={ACTION_LABELS[kind]}
       query={query}
       possible={query.data?.planId !== undefined}
@@ -90,7 +91,20 @@ function consentOf(kind: CommitVerb, { fleets }: CommitActionPlan) {
   }
 }
 
-const TAKES_OTHERS = 'This also takes back other commits';
+/** Undefined for a hotfix, because only the server's summary says what that is made of. */
+function outcomeOf(fleets: CommitActionPlan['fleets']) {
+  const by = (wanted: string) => {
+    const names = fleets.filter(({ method }) => method === wanted).map(({ fleet }) => fleet);
+    return names.length > 0 && `${names.length > 1 ? 'Fleets' : 'Fleet'} ${listText(names)}`;
+  };
+  if (by('revert'))
+    return `${by('revert')} will return to a revision before this commit and be pinned. ${PIN}`;
+  return by('promotion') && !by('hotfix')
+    ? `${by('promotion')} will get this commit in waves, without waiting for earlier stages.`
+    : undefined;
+}
+
+const TAKES_OTHERS = 'This also undoes other commits';
 
 function CommitPlan({
   plan: { commit, summary, fleets, otherFleets, gitRevert },
@@ -103,18 +117,10 @@ function CommitPlan({
   const later = new Set(fleets.flatMap(({ laterFleets }) => laterFleets));
   for (const { fleet } of fleets) later.delete(fleet);
   const takesOthers = fleets.some(({ plan }) => plan?.loses.some(({ sha }) => sha !== commit.sha));
-  const reverted = fleets.filter(({ method }) => method === 'revert').map(({ fleet }) => fleet);
   return (
     <>
       {fleets.length === 0 && <p>{sentence(summary)}</p>}
-      <PlanView
-        fleets={fleets}
-        outcome={
-          reverted.length > 0
-            ? `${reverted.length > 1 ? 'Fleets' : 'Fleet'} ${listText(reverted)} will return to a revision before this commit and be pinned. ${PIN}`
-            : undefined
-        }
-      >
+      <PlanView fleets={fleets} outcome={outcomeOf(fleets)}>
         <Warnings texts={fleets.flatMap(({ failures }) => failures)} />
         {takesOthers && (
           <div className={styles.warning}>
@@ -143,7 +149,9 @@ function CommitPlan({
           The commit also changes {plural(otherFleets - later.size, 'other fleet')}.
         </p>
       )}
-      {gitRevert && !takesOthers && <GitRevertAdvice revert={gitRevert} />}
+      {gitRevert && !takesOthers && (
+        <GitRevertAdvice revert={gitRevert} title="To remove it from Git too" />
+      )}
     </>
   );
 }

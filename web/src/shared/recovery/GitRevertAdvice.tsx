@@ -6,10 +6,10 @@ import styles from '../ui/Revert.module.css';
 /** What a `git revert` undoes and which fleets it changes, before the command. */
 export function GitRevertAdvice({
   revert: { text, warnings, command },
-  title = 'In Git',
+  title,
 }: {
   revert: GitRevert;
-  title?: string;
+  title: string;
 }) {
   return (
     <div className={styles.outcome}>

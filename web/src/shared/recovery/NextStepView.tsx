@@ -4,7 +4,7 @@ import type { ChangeProblem, NextAnswer, NextStep } from '../api/types';
 import { Command } from '../history/Command';
 import { Commits } from '../history/Commits';
 import history from '../history/History.module.css';
-import { hostsText } from '../lib/numbers';
+import { agentsLink } from '../lib/facets';
 import { sentence } from '../lib/sentence';
 import { CommitLink } from '../ui/CommitLink';
 import { actionOf } from './action';
@@ -22,17 +22,24 @@ type Context = {
   about?: string | undefined;
 };
 
+const NAMED_HOSTS = 3;
+
 /** What failed and on which hosts, below the title of a problem. */
 export function ProblemCause({ problem: { error, hosts, hostCount } }: { problem: ChangeProblem }) {
-  const where = hosts.length > 0 && hostsText({ hosts: hosts.slice(0, 3), agents: hostCount });
+  const named = hosts.slice(0, NAMED_HOSTS);
+  if (named.length === 0) return error && <p>{sentence(error)}</p>;
   return (
-    (error || where) && (
-      <p>
-        {where && <strong>On {where}</strong>}
-        {where && error && ': '}
-        {where ? error : sentence(error ?? '')}
-      </p>
-    )
+    <p>
+      <strong>On</strong>{' '}
+      {named.map((host, index) => (
+        <strong key={host}>
+          {index > 0 && ', '}
+          <Link to={agentsLink({ q: `host=${JSON.stringify(host)}` })}>{host}</Link>
+        </strong>
+      ))}
+      {hostCount > named.length && ` and ${hostCount - named.length} more`}
+      {error && `: ${error}`}
+    </p>
   );
 }
 
@@ -135,7 +142,9 @@ function AnswerText({
   return (
     <span>
       <strong>Recommended{when && !(hasFailed && kind === 'undo') && ` if ${when}`}:</strong>{' '}
-      {kind === 'undo' && isNamed ? 'undo this commit' : text}. {sentence(consequence)}.
+      {kind === 'undo' && isNamed ? 'undo this commit' : text}.
+      <br />
+      Result: {consequence}.
     </span>
   );
 }

@@ -81,6 +81,9 @@ export function PlanView({
           {omitted > 0 && <p className={styles.note}>{plural(omitted, 'more agent')} not shown</p>}
         </div>
       )}
+      {outcome && plans.length > 0 && plans.every(({ changed }) => changed === 0) && (
+        <p>No agent's configuration has to change now.</p>
+      )}
       <PlanCommits plans={plans} side="loses" />
       <PlanCommits plans={plans} side="gains" />
       {notes.length > 0 && (
@@ -91,7 +94,9 @@ export function PlanView({
           ))}
         </div>
       )}
-      {delays.size > 0 && <p className={styles.note}>Can wait for: {[...delays].join('; ')}</p>}
+      {delays.size > 0 && (
+        <p className={styles.note}>The rollout may have to wait for: {[...delays].join('; ')}</p>
+      )}
     </>
   );
 }

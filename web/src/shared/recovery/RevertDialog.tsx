@@ -32,11 +32,11 @@ export function RevertDialog({
   const plan = mustChoose ? undefined : query.data?.plan;
   const refusal = mustChoose ? 'select a revision to see its plan' : query.data?.refusal;
   const possible = plan !== undefined && !refusal;
-  const submit = plan?.changed ? `Revert ${plural(plan.changed, 'agent')}` : 'Pin the fleet';
+  const submit = plan?.changed ? `Undo on ${plural(plan.changed, 'agent')}` : 'Pin the fleet';
   return (
     <PlanDialog
-      title={`Revert ${name}`}
-      submit={possible ? submit : 'Revert'}
+      title={`Undo changes in ${name}`}
+      submit={possible ? submit : 'Undo'}
       query={query}
       possible={possible}
       consent={planConsent(plan)}

@@ -23,7 +23,7 @@ export const ACTION_LABELS: Record<Action['kind'], string> = {
   accept: 'Accept',
   promote: 'Promote',
   rollback: 'Roll back',
-  revert: 'Revert',
+  revert: 'Undo to a revision',
   skip_soak: 'Promote waiting commits',
   unpin: 'Unpin',
   accept_failures: 'Accept failures',

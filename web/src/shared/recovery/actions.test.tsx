@@ -108,7 +108,7 @@ it.each<[Action, string, RegExp | undefined, object]>([
       BAD.subject,
       URGENT.subject,
       'One agent is offline',
-      /^Can wait for: wave 2 needs/,
+      /may have to wait for: wave 2 needs/,
       /^\+compression/,
     ])
       screen.getByText(text);
@@ -370,7 +370,9 @@ it('leads with the recommended answer and its consequence, and folds the others'
   await startApi();
   renderPage(<NextStepView next={STOPPED} />, '/');
   expect((await usableButton('Undo…')).className).toContain('primary');
-  expect(screen.getByRole('list', { name: 'Next step' }).textContent).toContain('The hosts return');
+  expect(screen.getByRole('list', { name: 'Next step' }).textContent).toContain(
+    'Result: the hosts return',
+  );
   screen.getByRole('link', { name: BAD.subject });
   expect(screen.getByText('Accept…').closest('details')?.open).toBe(false);
   expect(screen.queryByText('Is 9f8e7d6 the cause?')).toBeNull();

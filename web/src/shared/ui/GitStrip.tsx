@@ -78,7 +78,7 @@ function ActiveRevision({ status }: { status: GitopsStatus }) {
   return (
     <span className={styles.node} data-tone="unknown">
       <Icon name="commit" size={15} />
-      <span>Active</span>
+      <span>Synced</span>
       <Commit commit={status.appliedCommit} />
       <Hash value={status.appliedCommit.sha} what="active revision" />
       <span className={styles.state}>

@@ -7,11 +7,6 @@ const OF_CHANGE = {
   gained: 'Gains masking',
 };
 
-const OF_FLEET = {
-  lost: 'Lacks masking that Git has, so data may be exported unmasked',
-  altered: 'Masks differently than Git says',
-};
-
 type Props = { changes?: readonly MaskingChange[] | undefined };
 
 /** The masking that a change loses, alters and gains. A gain is never shown as a warning. */
@@ -19,9 +14,14 @@ export function MaskingChanges({ changes }: Props) {
   return <Groups titles={OF_CHANGE} changes={changes} />;
 }
 
-/** The masking that a pinned or rolled-back fleet lacks. */
-export function MissingMasking({ changes }: Props) {
-  return <Groups titles={OF_FLEET} changes={changes} />;
+/** The masking that a pinned, rolled-back or held fleet lacks. */
+export function MissingMasking({ fleet, changes }: Props & { fleet?: string }) {
+  const name = fleet ? `Fleet ${fleet}` : 'It';
+  const titles = {
+    lost: `${name} lacks masking that Git has, so data may be exported unmasked`,
+    altered: `${name} masks differently than Git says`,
+  };
+  return <Groups titles={titles} changes={changes} />;
 }
 
 function Groups({ titles, changes = [] }: Props & { titles: Record<string, string> }) {
