@@ -14,12 +14,13 @@ import { toneIcon } from '../../shared/ui/Status';
 import { type Item, itemsOf, worstFirst } from './attention';
 import styles from './NeedsYou.module.css';
 import { releaseItems } from './releaseItems';
-import { certificateItems, channelItems } from './serverItems';
+import { certificateItems, channelItems, restoreItems } from './serverItems';
 import { tokenItems } from './tokenItems';
 
 export function NeedsYou({ stats }: { stats: Stats }) {
   const now = useNow();
   const items = worstFirst([
+    ...restoreItems(stats.server.readOnly),
     ...certificateItems(stats.server.certificateExpiresAt, now),
     ...itemsOf(stats, mayFollowRestore(stats.server.readOnly)),
     ...channelItems(stats.failingChannels ?? []),

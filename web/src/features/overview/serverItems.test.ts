@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { certificateItems, channelItems } from './serverItems';
+import { certificateItems, channelItems, restoreItems } from './serverItems';
 
 it('warns of the certificate from a week before it expires', () => {
   const tones = (end?: string) =>
@@ -13,4 +13,9 @@ it('warns of the certificate from a week before it expires', () => {
 it('names the channels that are failing', () => {
   const items = channelItems([{ name: 'on-call', problem: 'refused' }]);
   expect(items.map(({ text }) => text)).toEqual(['Notifications to on-call are failing']);
+});
+
+it('lists a restore hold, but not a stop that an operator chose', () => {
+  expect(restoreItems({ enabled: true, restoreHold: true })).toHaveLength(1);
+  expect(restoreItems({ enabled: true })).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import type { ChannelInfo } from '../../shared/api/types';
+import type { ChannelInfo, SystemInfo } from '../../shared/api/types';
 import { relativeText } from '../../shared/lib/time';
 import type { Item } from './attention';
 
@@ -17,6 +17,20 @@ export function certificateItems(expiresAt: string | undefined, now: number): It
       runbook: 'certificate',
       to: '/system',
       link: 'Open System',
+    },
+  ];
+}
+
+/** Without it, the backup's data could read as "All clear". */
+export function restoreItems({ restoreHold }: SystemInfo['readOnly']): Item[] {
+  if (!restoreHold) return [];
+  return [
+    {
+      id: 'restore',
+      tone: 'attention',
+      text: 'Hosts get no change until the restored database is reviewed',
+      to: '/runbooks/restore',
+      link: 'Open runbook',
     },
   ];
 }

@@ -110,6 +110,8 @@ export function chartOf({ waves }: Rollout, finding: AnalysisFinding) {
 
 /** Where and since when. Failing senders and regressions belong to no wave. */
 export function FindingExtent({ rollout, finding }: Props) {
+  if (finding.code === 'pipeline_changed' && rollout.counts.pending === rollout.counts.total)
+    return <p>Found in the configuration for {hostsText(finding)}</p>;
   const wave =
     finding.code === 'senders_failing' || finding.severity === 'regression'
       ? undefined

@@ -76,7 +76,7 @@ export function verdictHeadline(rollout: Rollout): Headline {
       tone: finding.severity === 'pause' ? 'attention' : 'failed',
       text,
       ...(advice && {
-        verdict: `${sentence(advice)}. A declaration goes into a Change object in Git, and marks the effect as intended.`,
+        verdict: `A declaration, in a Change object in Git, marks an effect as intended. ${sentence(advice)}.`,
       }),
       error,
     };

@@ -1,4 +1,5 @@
 import { render } from '@testing-library/react';
+import { MemoryRouter } from 'react-router';
 import { expect, test } from 'vitest';
 import type { RevisionStatus } from '../api/types';
 import { isConfirmed, revisionWord } from '../lib/history';
@@ -12,7 +13,7 @@ const well: RevisionStatus = {
   commitsBehind: 0,
 };
 
-test('a warning takes the place of "Up to date", and is shown with its details', () => {
+test('a warning takes the place of "Up to date", and is shown with a link', () => {
   const status: RevisionStatus = {
     ...well,
     warnings: [
@@ -28,7 +29,7 @@ test('a warning takes the place of "Up to date", and is shown with its details',
   expect(revisionWord(well)).toEqual({ tone: 'ok', word: 'Up to date' });
   expect(revisionWord(status)).toEqual({ tone: 'attention', word: 'Config differs' });
   expect([well, status].map(isConfirmed)).toEqual([true, false]);
-  expect(render(<StatusWarnings status={status} />).container.textContent).toBe(
-    'It differs on 1 agent. myrctl lists it.',
-  );
+  const { container } = render(<StatusWarnings status={status} />, { wrapper: MemoryRouter });
+  expect(container.textContent).toBe('It differs on 1 agent. Show such agents');
+  expect(container.querySelector('a')?.search).toBe('?syncState=config_differs');
 });

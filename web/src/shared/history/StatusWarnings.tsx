@@ -1,4 +1,6 @@
+import { Link } from 'react-router';
 import type { RevisionStatus } from '../api/types';
+import { agentsLink } from '../lib/facets';
 import { sentence } from '../lib/sentence';
 import styles from '../ui/Revert.module.css';
 
@@ -9,7 +11,12 @@ export function StatusWarnings({ status }: { status: RevisionStatus | undefined 
       code !== 'restore_hold' && (
         <p key={text} className={styles.warning}>
           {sentence(text)}.{' '}
-          {details.map((each) => `${code === 'config_differs' ? each : sentence(each)}.`).join(' ')}
+          {code === 'config_differs' ? (
+            // Its details are a command that lists them.
+            <Link to={agentsLink({ syncState: code })}>Show such agents</Link>
+          ) : (
+            details.map((each) => `${sentence(each)}.`).join(' ')
+          )}
         </p>
       ),
   );

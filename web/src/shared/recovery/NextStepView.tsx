@@ -131,14 +131,19 @@ function AnswerText({
   title,
   about,
 }: Context & { answer: NextAnswer; hasFailed: boolean }) {
-  const { kind, when, text, consequence, commit } = answer;
+  const { kind, when, consequence, commit } = answer;
+  const isNamed =
+    commit && (commit.sha === about || (commit.subject !== '' && title?.includes(commit.subject)));
+  const text =
+    isNamed && kind === 'accept'
+      ? answer.text.replace(commit.sha.slice(0, 7), 'this commit')
+      : answer.text;
   if (!consequence)
     return (
       <span>
         <strong>{when ? `If ${when}` : 'Next'}:</strong> {text}
       </span>
     );
-  const isNamed = commit && (commit.sha === about || title?.includes(commit.subject));
   return (
     <span>
       <strong>Recommended{when && !(hasFailed && kind === 'undo') && ` if ${when}`}:</strong>{' '}
