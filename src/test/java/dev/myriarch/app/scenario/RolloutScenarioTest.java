@@ -3,16 +3,22 @@ package dev.myriarch.app.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.lib.json.Json;
 import dev.myriarch.testing.ApiClient;
 import dev.myriarch.testing.DevServer;
+import dev.myriarch.testing.InitPolicy;
 import dev.myriarch.testing.Skip;
 import dev.myriarch.testing.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,6 +52,8 @@ class RolloutScenarioTest {
                     waves: [{name: canary, count: 1}, {name: half, percent: 50, requireApproval: true},
                       {name: all, percent: 100}]\
                     """,
+                    "small",
+                    "healthWait: 3s, waves: " + Json.write(InitPolicy.spec().at("waves")),
                     "refused",
                     CANARY_FIRST,
                     "returned",
@@ -122,6 +130,30 @@ class RolloutScenarioTest {
                 .containsExactly("succeeded", "succeeded", "succeeded");
         fleet.awaitRunning("timeout: 2s", 3);
         assertThat(rollouts().count("good")).isEqualTo(1);
+    }
+
+    @Test
+    void theWavesOfInitChangeThreeHostsOneAfterTheOther() {
+        RealFleet fleet = fleet("small");
+        fleet.start("small-3");
+        fleet.awaitRunning("timeout: 1s", 3);
+
+        fleet.commit("timeout: 2s");
+
+        List<Value> targets = rollouts().targetList(rollouts().await("small", "completed"));
+        fleet.awaitRunning("timeout: 2s", 3);
+        assertThat(
+                        targets.stream()
+                                .sorted(Comparator.comparing(each -> time(each, "startedAt")))
+                                .flatMap(each ->
+                                        Stream.of(
+                                                time(each, "startedAt"), time(each, "finishedAt"))))
+                .hasSize(6)
+                .isSorted();
+    }
+
+    private static Instant time(Value target, String field) {
+        return Instant.parse(ApiClient.text(target, field));
     }
 
     @Test
