@@ -49,3 +49,10 @@ it.each([
 ] as const)('with the warning %s, shows agents in sync as %s', (code, tone) => {
   expect(syncOf({ warnings: [{ code, title: '', text: '', details: [] }] })).toEqual([tone]);
 });
+
+it('does not count the changed agents of a rollout as lacking its commit', () => {
+  const reason: HistoryReason = { code: 'approval', text: '', details: [], hosts: [], actions: [] };
+  expect(syncOf({ well: false, upToDate: false, commitsBehind: 1, reason })).toEqual([
+    'progressing',
+  ]);
+});

@@ -1,10 +1,17 @@
-import type { FacetCount, FleetCounts, RevisionStatus } from '../api/types';
+import type { FacetCount, FleetCounts, HistoryReason, RevisionStatus } from '../api/types';
 import type { Segment } from '../ui/SplitBar';
 import { segmentsOf } from './facets';
 import { lacksOnlyHosts } from './history';
 import { healthStateStatus, QUEUED, type StatusWord, syncStateStatus } from './status';
 
 type Filter = { fleet?: string };
+
+const ROLLOUTS: HistoryReason['code'][] = [
+  'rollout',
+  'rollout_paused',
+  'approval',
+  'stopped_rollout',
+];
 
 /** Agents by health. The `queued` ones count as dropping data, but have lost nothing. */
 export function healthSegments(
@@ -50,6 +57,9 @@ function inSyncStatus(fleet: RevisionStatus | undefined): StatusWord | undefined
     return doubt && { tone: 'unknown', word: 'In sync when Git was last read' };
   }
   if (fleet.reason?.code === 'regression') return { tone: 'failed', word: 'With a regression' };
+  // These agents have the change that the others are waiting for.
+  if (fleet.reason && ROLLOUTS.includes(fleet.reason.code))
+    return { tone: 'progressing', word: 'In sync, rollout unfinished' };
   return fleet.upToDate || fleet.commitsBehind === 0 || fleet.reason?.code === 'unavailable'
     ? { tone: 'attention', word: 'Unconfirmed' }
     : { tone: 'waiting', word: 'Without the latest commit' };

@@ -135,7 +135,7 @@ function AnswerText({
   const isNamed =
     commit && (commit.sha === about || (commit.subject !== '' && title?.includes(commit.subject)));
   const text =
-    isNamed && kind === 'accept'
+    isNamed && (kind === 'accept' || kind === 'undo')
       ? answer.text.replace(commit.sha.slice(0, 7), 'this commit')
       : answer.text;
   if (!consequence)
