@@ -116,9 +116,9 @@ record:
       - auth: ['auth[\\"'']*(?::|<EQUALS>)\W*[\w+/]{16}']
       - sig: ['sig(?:nature)?<EQUALS>[\w%+/\\-]{16}']
       - sess: [jsessionid, phpsessid]
-      - key: ['key<EQUALS>[\w%./\\-]{20}']
+      - key: ['key\W+[\w%./\\-]{20}']
       - code: ['code<EQUALS>[\w%./\\-]{20}']
-    pattern: '(?i)(auth)(<QUOTE>?(?::|<EQUALS>) ?<QUOTE>?[\w+/]{16})|((?:\b|u0026)sig|signature|jsessionid|phpsessid)(<EQUALS>[\w%+/\\-]{16})|((?:[?&]|u0026)(?:key|code)|(?-i:_KEY))(<EQUALS>[\w%./\\-]{20})'
+    pattern: '(?i)(auth)(<QUOTE>?(?::|<EQUALS>) ?<QUOTE>?[\w+/]{16})|((?:\b|u0026)sig|signature|jsessionid|phpsessid)(<EQUALS>[\w%+/\\-]{16})|((?:[?&]|u0026)(?:key|code)|(?-i:_KEY))(<QUOTE>?(?::|<EQUALS>) ?<QUOTE>?[\w%./\\-]{20})'
     replacement: $1$3$5<NAMED>$2$4$6
   - pattern: '<NAMED>{2,}'
     replacement: <NAMED>
