@@ -13,9 +13,9 @@ import java.util.Set;
 /**
  * Invariant 13: a change that a person rolled back or undid reaches no host without a person. As
  * after a pause, a commit that edits a part of a rolled-back change releases the rest. The rollback
- * of a pinned revision is no rollback of a commit, and holds nothing. A person who rolls the undo
- * itself back returns its hosts to what they had, and one who resumes a rollout agrees to its
- * values.
+ * of an undo or a pinned revision is no rollback of a commit, and holds nothing. A person who rolls
+ * the undo itself back returns its hosts to what they had, and one who resumes a rollout agrees to
+ * its values.
  */
 final class RollbackInvariant implements Invariant {
     private final World world;
@@ -52,10 +52,10 @@ final class RollbackInvariant implements Invariant {
         if (request.takesBack()) {
             returning.keySet().removeIf(host -> host.fleet == fleet);
         }
-        if (request.kind() == Request.Kind.ROLLBACK) {
+        boolean isRollback = request.kind() == Request.Kind.ROLLBACK;
+        if (isRollback && isUndo(world.rollouts(fleet).getLast())) {
             noteRollbackOfUndo(fleet);
-        }
-        if (request.kind() == Request.Kind.ROLLBACK && world.pinned(fleet).isEmpty()) {
+        } else if (isRollback && world.pinned(fleet).isEmpty()) {
             rolledBack.put(fleet, StoppedChange.ofLatestRollout(world, fleet));
         } else if (request.endsPause()) {
             rolledBack.remove(fleet);
@@ -67,12 +67,14 @@ final class RollbackInvariant implements Invariant {
     /** Its plan names no revision if the hosts had different ones. */
     private void noteRollbackOfUndo(FleetId fleet) {
         Value rollout = world.rollouts(fleet).getLast();
-        if (text(rollout, "purpose").equals("revert")) {
-            for (Host host : world.hosts(fleet)) {
-                StoppedChange.previous(world, rollout, host)
-                        .forEach(settings -> returning.put(host, settings));
-            }
+        for (Host host : world.hosts(fleet)) {
+            StoppedChange.previous(world, rollout, host)
+                    .forEach(settings -> returning.put(host, settings));
         }
+    }
+
+    private static boolean isUndo(Value rollout) {
+        return text(rollout, "purpose").equals("revert");
     }
 
     /** Without the older values that the commit has only uncovered or restored. */
