@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -51,7 +52,7 @@ final class ExporterWaitsPg {
     private static final String CHANGED_HOSTS =
             """
             WITH changed AS MATERIALIZED (
-              SELECT t.agent_id, t.host_name, t.from_ref, t.to_ref, t.started_at,
+              SELECT t.rollout_id, t.agent_id, t.host_name, t.from_ref, t.to_ref, t.started_at,
                 COALESCE(t.verified_at,
                   CASE WHEN r.id <> own.id OR t.status <> 'in_progress' THEN t.started_at END) AS confirmed_at,
                 a.desired_config_hash, a.assigned_config_hash, COALESCE(a.connected_at, t.started_at) AS connected_at
@@ -71,6 +72,9 @@ final class ExporterWaitsPg {
               ORDER BY since DESC, agent_id LIMIT 20)
             ORDER BY started_at, agent_id
             """;
+
+    private static final String PLANNED =
+            "SELECT agent_id, to_ref FROM rollout_targets WHERE rollout_id = ? AND agent_id = ANY(?)";
 
     private final Jdbc jdbc;
     private final FlowStore flows;
@@ -104,15 +108,17 @@ final class ExporterWaitsPg {
         if (waits.isEmpty() && ofReplaced.isEmpty() && own.isEmpty()) {
             return targets;
         }
+        Map<AgentId, String> plannedWithReplaced =
+                ofReplaced.isEmpty() ? Map.of() : plannedWith(replaced.getFirst(), targets);
         BiFunction<TargetView, Restart, Stream<ExporterWait>> candidates =
                 (view, restart) ->
                         Stream.concat(
                                 Stream.concat(
                                         waits.values().stream(),
                                         Stream.ofNullable(own.get(view.target().agent()))),
-                                replaced.stream()
-                                        .flatMap(host ->
-                                                keptIn(restart.to(), host, ofReplaced.keySet())
+                                Stream.ofNullable(plannedWithReplaced.get(view.target().agent()))
+                                        .flatMap(planned ->
+                                                keptIn(restart.to(), planned, ofReplaced.keySet())
                                                         .stream())
                                         .map(ofReplaced::get));
         return targets.stream()
@@ -122,6 +128,22 @@ final class ExporterWaitsPg {
                                         .flatMap(restart ->
                                                 longest(restart, candidates.apply(each, restart)))))
                 .toList();
+    }
+
+    /**
+     * What each target was to get from the rollout that changed {@code host}, or else what that
+     * host got. The two differ if the exporter has a value per host.
+     */
+    private Map<AgentId, String> plannedWith(Started host, List<TargetView> targets) {
+        Map<AgentId, String> planned = new HashMap<>();
+        targets.forEach(each -> planned.put(each.target().agent(), host.change().to()));
+        List<UUID> agents = planned.keySet().stream().map(AgentId::uuid).toList();
+        jdbc.list(
+                        PLANNED,
+                        parameters -> parameters.uuid(host.rollout()).uuids(agents),
+                        row -> Map.entry(new AgentId(row.uuid("agent_id")), row.text("to_ref")))
+                .forEach(each -> planned.put(each.getKey(), each.getValue()));
+        return planned;
     }
 
     private Map<AgentId, ExporterWait> beforeNewPaths(Rollout rollout, List<TargetView> targets) {
@@ -185,6 +207,7 @@ final class ExporterWaitsPg {
     }
 
     private record Started(
+            UUID rollout,
             AgentId agent,
             String host,
             Restart change,
@@ -195,6 +218,7 @@ final class ExporterWaitsPg {
             Instant connectedAt) {
         static Started read(Row row) {
             return new Started(
+                    row.uuid("rollout_id"),
                     new AgentId(row.uuid("agent_id")),
                     row.text("host_name"),
                     new Restart(row.text("from_ref"), row.text("to_ref")),
@@ -248,17 +272,18 @@ final class ExporterWaitsPg {
 
     /** An edit that the host no longer has shows nothing. */
     private Set<String> stillDesired(Started host) {
-        return keptIn(host.desired(), host, edited(host.change().from(), host.change().to()));
+        Restart change = host.change();
+        return keptIn(host.desired(), change.to(), edited(change.from(), change.to()));
     }
 
     /** An edit that Git has corrected since shows nothing about the correction. */
     private Set<String> stillAssigned(Started host) {
-        return keptIn(host.assigned(), host, stillDesired(host));
+        return keptIn(host.assigned(), host.change().to(), stillDesired(host));
     }
 
-    private Set<String> keptIn(String later, Started host, Set<String> exporters) {
+    private Set<String> keptIn(String later, String earlier, Set<String> exporters) {
         return exporters.stream()
-                .filter(each -> !edited(later, host.change().to()).contains(each))
+                .filter(each -> !edited(later, earlier).contains(each))
                 .collect(Collectors.toSet());
     }
 
