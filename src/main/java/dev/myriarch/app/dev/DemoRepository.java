@@ -53,35 +53,47 @@ record DemoRepository(Path directory, Path quickstart, boolean isTemporary)
         }
     }
 
-    /**
-     * @param sync runs after each new commit, so that the server has a history, or else once
-     */
-    void prepare(Runnable sync) {
+    /** Commits the quickstart. Returns false for an existing repository. */
+    boolean create() {
         if (exists()) {
-            sync.run();
-            return;
+            return false;
         }
         try {
-            List<Path> patches = list(quickstart.resolveSibling("demo"));
             copyQuickstart();
             git("init", "--quiet");
             git("symbolic-ref", "HEAD", "refs/heads/" + BRANCH);
             git("add", "--all");
             git("commit", "--quiet", "--message", "Add the Linux, Windows and gateway fleets");
+            ensureAuthor();
+            return true;
+        } catch (IOException | GitException e) {
+            throw failed(e);
+        }
+    }
+
+    /**
+     * @param sync runs for the first commit and after each later one, so that the server has a
+     *     history
+     */
+    void addHistory(Runnable sync) {
+        try {
             sync.run();
-            for (Path patch : patches) {
+            for (Path patch : list(quickstart.resolveSibling("demo"))) {
                 if (patch.toString().endsWith(".patch")) {
                     git("am", "--quiet", patch.toString());
                     sync.run();
                 }
             }
-            ensureAuthor();
         } catch (IOException | GitException e) {
-            throw new StartupException(
-                    "cannot create the demo's repository (%s): delete %s and start again, or use --gitops %s"
-                            .formatted(e.getMessage(), directory, quickstart),
-                    e);
+            throw failed(e);
         }
+    }
+
+    private StartupException failed(Exception cause) {
+        return new StartupException(
+                "cannot create the demo's repository (%s): delete %s and start again, or use --gitops %s"
+                        .formatted(cause.getMessage(), directory, quickstart),
+                cause);
     }
 
     private boolean exists() {

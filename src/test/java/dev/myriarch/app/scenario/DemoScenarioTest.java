@@ -47,6 +47,14 @@ final class DemoScenarioTest {
             assertThat(texts(api, "/fleets", "name"))
                     .containsExactlyInAnyOrder(
                             "k8s-gateways", "linux-hosts", "linux-staging", "windows-hosts");
+            assertThat(api.get("/fleets/linux-hosts/history").at("items").elementsOrEmpty())
+                    .as("an entry for each commit that changes the configuration")
+                    .allMatch(each -> each.at("commits").elementsOrEmpty().size() == 1)
+                    .extracting(each -> ApiClient.text(each, "title.subject"))
+                    .endsWith(
+                            "Mask secrets and email addresses",
+                            "Parse JSON logs and drop health checks",
+                            "Add the Linux, Windows and gateway fleets");
             CommandRun check = CommandRun.in(repository, "validate", ".", "--strict");
             assertThat(check.exitCode()).as(check.transcript()).isZero();
 
