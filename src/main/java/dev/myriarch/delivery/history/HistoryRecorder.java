@@ -47,6 +47,10 @@ public final class HistoryRecorder {
      */
     private static final Duration RECHECK = Duration.ofMinutes(1);
 
+    /** Why a pin stays also depends on agents and rollbacks, which the inputs do not show. */
+    private static final Set<HistoryReason.Code> TIMED =
+            Set.of(HistoryReason.Code.PENDING, HistoryReason.Code.PINNED);
+
     private final FleetObserver observer;
     private final Sources sources;
     private final RevertedMasking masking;
@@ -213,8 +217,8 @@ public final class HistoryRecorder {
                                         .anyMatch(each ->
                                                 each.status().state()
                                                                 == HistoryEntry.State.ROLLING_OUT
-                                                        || each.status().reason().code()
-                                                                == HistoryReason.Code.PENDING);
+                                                        || TIMED.contains(
+                                                                each.status().reason().code()));
                 decided.put(
                         name,
                         new Decided(

@@ -10,6 +10,8 @@ import dev.myriarch.fleet.assignment.Pin;
 import dev.myriarch.fleet.gitops.model.Fleet;
 import dev.myriarch.fleet.gitops.model.FleetCommit;
 import dev.myriarch.fleet.gitops.model.Snapshot;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +26,15 @@ import java.util.stream.Collectors;
 public final class RepairedUndos {
     private static final String UNKNOWN_COMMITS = "the server does not know the commits exactly";
 
+    /** The inputs lack what is costly to compare, such as the attributes of agents. */
+    private static final Duration MAX_AGE = Duration.ofSeconds(30);
+
     private final PinPlanner pins;
 
     /** By fleet; it only saves work. */
     private final Map<String, Explained> explained = new ConcurrentHashMap<>();
 
-    private record Explained(List<?> inputs, Optional<String> obstacle) {}
+    private record Explained(List<?> inputs, Instant expiry, Optional<String> obstacle) {}
 
     public RepairedUndos(PinPlanner pins) {
         this.pins = pins;
@@ -63,8 +68,13 @@ public final class RepairedUndos {
         }
         Explained last = explained.get(pin.fleet());
         List<?> inputs = inputs(pin, active);
-        if (last == null || !last.inputs().equals(inputs)) {
-            last = new Explained(inputs, obstacle(undone.get(), pin, active, fleet.get()));
+        Instant now = pins.planner().context().clock().instant();
+        if (last == null || !last.inputs().equals(inputs) || now.isAfter(last.expiry())) {
+            last =
+                    new Explained(
+                            inputs,
+                            now.plus(MAX_AGE),
+                            obstacle(undone.get(), pin, active, fleet.get()));
             explained.put(pin.fleet(), last);
         }
         return last.obstacle();
@@ -125,7 +135,7 @@ public final class RepairedUndos {
         if (!PinPlanner.areOnlyLaterCommits(others, pin, commits.of(reverted), own)
                 || !own.revertedBefore(pin).isEmpty()) {
             return Optional.of(
-                    "the undo also took back %s, and the fault may be there too"
+                    "the undo also covered %s, and the fault may be there too"
                             .formatted(CommitDelta.titles(others)));
         }
         if (own.fixesOf(pin).stream().anyMatch(context.renderer()::isRolledBack)) {
