@@ -6132,7 +6132,7 @@ components:
           type: string
           description: "wait has no answers, command has one that is safe, and question has several, each with its condition"
           enum: [wait, command, question]
-        text: {type: string, description: "The advice or the question, without a capital letter or a full stop"}
+        text: {type: string, description: "The advice, the question or the title of the problem, without a capital letter or a full stop"}
         answers:
           type: array
           items: {$ref: "#/components/schemas/NextAnswer"}
@@ -6510,7 +6510,7 @@ components:
       properties:
         revision: {type: string, description: The commit or directory revision of one sync}
         state: {type: string, description: As in a promotion stage, enum: [promoted, waiting, soaking, held, replaced]}
-        failed: {type: boolean, description: "Its own change is failing, has failed or was reverted"}
+        failed: {type: boolean, description: "Its own change is failing or has failed, or was undone or edited, in an upstream fleet"}
         message: {type: string, description: "Why it waits, and what failed"}
         commits:
           type: array

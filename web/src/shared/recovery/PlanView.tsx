@@ -19,7 +19,7 @@ export type FleetPlan = {
 const MAX_OPEN_LINES = 24;
 
 /** These warnings say what the list of commits shows. */
-const REPEATS_COMMITS = /^this (also takes back|brings back what was undone)/;
+const REPEATS_COMMITS = /^this (also undoes|also takes back|brings back what was undone)/;
 
 function isShort({ steps, diff = '' }: RolloutChange): boolean {
   return steps !== undefined || diff.split('\n').length <= MAX_OPEN_LINES;

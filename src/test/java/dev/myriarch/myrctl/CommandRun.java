@@ -34,6 +34,18 @@ public record CommandRun(int exitCode, String out, String err) {
         return run(folder, environment, input, true, args);
     }
 
+    /** For code that only asks whether it runs on a terminal. */
+    public static CliContext context(boolean isTerminal) {
+        var nowhere = new PrintWriter(new StringWriter());
+        return new CliContext(
+                nowhere,
+                nowhere,
+                new ByteArrayInputStream(new byte[0]),
+                isTerminal,
+                Path.of(""),
+                Map.of());
+    }
+
     private static CommandRun run(
             Path folder,
             Map<String, String> environment,

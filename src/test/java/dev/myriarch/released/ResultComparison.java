@@ -134,16 +134,22 @@ record ResultComparison(VaryingValues varying) {
         return varying.isAge(cell) ? "<age>" : varying.mask(cell);
     }
 
+    /** Goes on after an element that was only reworded; after a shift, all others would differ. */
     private static List<String> firstDifference(
             String unit, List<String> was, List<String> is, int count) {
+        List<String> differences = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             String before = i < was.size() ? quoted(was.get(i)) : "missing";
             String after = i < is.size() ? quoted(is.get(i)) : "missing";
             if (!before.equals(after)) {
-                return List.of(changed(unit + " " + (i + 1), after, before));
+                differences.add(changed(unit + " " + (i + 1), after, before));
+                if (i + 1 >= Math.min(was.size(), is.size())
+                        || !was.get(i + 1).equals(is.get(i + 1))) {
+                    break;
+                }
             }
         }
-        return List.of();
+        return differences;
     }
 
     private static String quoted(String text) {

@@ -80,7 +80,14 @@ final class ChangeProblemPgTest {
         Value next = next("web-staging");
         assertThat(suspects(next)).as(Json.write(next)).containsExactly(bad);
         assertThat(text(recommended(next), "commit.sha")).startsWith(bad);
-        assertThat(text(next, "text")).isEqualTo("is \"web.retry=v1-drops\" (%s) bad?", bad);
+        assertThat(text(next, "text")).isEqualTo(text(next, "problem.title"));
+        assertThat(status("web-staging"))
+                .containsSubsequence(
+                        "Problem: \"web.retry=v1-drops\" failed in fleet web-staging\n",
+                        "  Commit: \"web.retry=v1-drops\" (%s) by ".formatted(bad),
+                        "  Evidence: only hosts with the change fail\nNext: choose one\n",
+                        "myrctl commit undo " + bad,
+                        "Recommended; ");
         assertThat(list(next, "answers").getFirst()).isEqualTo(recommended(next));
         assertThat(list(next, "answers")).extracting(each -> text(each, "kind")).contains("fix");
     }
@@ -95,6 +102,19 @@ final class ChangeProblemPgTest {
                 .isEqualTo("the failed hosts deliver again with their previous configuration");
         assertThat(suspects(next)).containsExactly(bad);
         assertThat(text(recommended(next), "kind")).isEqualTo("undo");
+    }
+
+    @Test
+    void undoAdvisesARollbackOnlyWhileAHostHasTheChange() {
+        String bad =
+                run(
+                        "start pay-staging-policy.restore=on web-staging-policy.canary=on; push pay.retry=v1-drops; wait 7");
+        assertThat(myrctl("commit undo %s --dry-run".formatted(bad)))
+                .contains("note: an undo pins the fleet")
+                .doesNotContain("rollout rollback");
+
+        String kept = run("push web.retry=v2-drops; wait 4");
+        assertThat(myrctl("commit undo %s --dry-run".formatted(kept))).contains("rollout rollback");
     }
 
     @Test

@@ -71,11 +71,11 @@ final class CommitActionsPgTest {
         assertThat(myrctl(0, "commit undo %s --dry-run", bad))
                 .contains(
                         "pay-production gets " + kept,
-                        "it loses " + bad,
-                        "also takes back " + later,
+                        "it loses " + title(bad),
+                        "also undoes " + title(later),
                         "to keep that, revert or correct only the bad commit in Git")
                 .startsWith(
-                        "this takes back other commits too; to keep them, use Git instead:\n  git revert --no-edit "
+                        "this undoes other commits too; to keep them, use Git instead:\n  git revert --no-edit "
                                 + bad)
                 .containsPattern("git revert --no-edit " + bad + "\\w+\\s+[^0-9a-f]")
                 .containsOnlyOnce("--- now")
@@ -86,7 +86,7 @@ final class CommitActionsPgTest {
         run("wait 1; expect pay.queue=v2");
 
         assertThat(myrctl(0, "commit undo %s --reason test", bad))
-                .contains("undoing " + bad, "together with " + later);
+                .contains("undoing " + title(bad), "together with " + title(later));
         run("wait 3; expect pay.queue=v0; expect pay.batch=v0; expect pay.retry=v1");
         assertThat(myrctl(1, "commit undo %s --reason test", bad))
                 .contains("does not run the commit");
@@ -352,10 +352,10 @@ final class CommitActionsPgTest {
         assertThat(myrctl(0, "status pay-production")).doesNotContain("git revert --no-edit");
         run("git-revert v2; wait 8; expect pay-production.batch=v0");
         assertThat(myrctl(0, "status pay-production"))
-                .contains("reverted %s earlier".formatted(first.substring(0, 7)));
+                .contains("undid %s earlier".formatted(first.substring(0, 7)));
 
         assertThat(myrctl(0, "fleet unpin pay-production --dry-run"))
-                .contains("brings back what was undone: " + first.substring(0, 7));
+                .contains("brings back what was undone: " + title(first));
     }
 
     @Test
@@ -417,7 +417,7 @@ final class CommitActionsPgTest {
         assertThat(first.commit()).startsWith(bad);
         assertThat(first.kind()).isEqualTo(kind);
         assertThat(myrctl(0, "status pay-staging"))
-                .contains(bad + ") in fleet pay-staging also took back 1 other commit there")
+                .contains("is undone in fleet pay-staging, but not in Git\n  Commit: ")
                 .contains(
                         kind.equals("fix")
                                 ? "by hand, keeping the later commits; if it added masking"
@@ -435,7 +435,7 @@ final class CommitActionsPgTest {
         run("wait 2; git-revert v1");
 
         assertThat(myrctl(0, "fleet unpin pay-staging --dry-run"))
-                .contains("brings back what was undone: " + second);
+                .contains("brings back what was undone: " + title(second));
     }
 
     @Test
@@ -485,7 +485,7 @@ final class CommitActionsPgTest {
         run("wait 2");
 
         assertThat(myrctl(0, "fleet unpin pay-production --dry-run"))
-                .contains("brings back what was undone: " + bad)
+                .contains("brings back what was undone: " + title(bad))
                 .doesNotContain("no setting of");
     }
 
@@ -497,7 +497,7 @@ final class CommitActionsPgTest {
         assertThat(myrctl(0, "fleet unpin pay-production --dry-run"))
                 .contains(
                         "redact.v1",
-                        "brings back what was undone: " + bad,
+                        "brings back what was undone: " + title(bad),
                         "awaits promotion: " + fix)
                 .doesNotContain("redact.v2");
         assertThat(post("/fleets/pay-production/actions/unpin", "\"planId\": \"other\""))
@@ -514,12 +514,12 @@ final class CommitActionsPgTest {
         String good = world.git.head().shortSha();
         String bad = run("push web-staging.queue=v1-drops-late; wait 5; peak; wait 4");
         assertThat(myrctl(0, "fleet revert web-staging --dry-run"))
-                .contains("to " + good, "loses  " + bad);
+                .contains("to " + good, "loses  " + title(bad));
 
         run("fix web-staging; wait 20");
 
         assertThat(myrctl(0, "fleet revert web-staging --reason test"))
-                .contains("pinned to " + good, "loses  " + bad);
+                .contains("pinned to " + good, "loses  " + title(bad));
     }
 
     @Test
@@ -537,9 +537,9 @@ final class CommitActionsPgTest {
         assertThat(myrctl(0, "commit accept %s --dry-run", bad)).contains("stays paused");
         assertThat(myrctl(0, "commit undo %s --dry-run", bad)).contains("myrctl rollout rollback");
         assertThat(myrctl(0, "rollout rollback pay-staging --dry-run"))
-                .contains("loses  " + bad)
+                .contains("loses  " + title(bad))
                 .containsPattern("\n- +value: redact.v1");
-        assertThat(myrctl(0, "rollout rollback pay-staging")).contains("it loses " + bad);
+        assertThat(myrctl(0, "rollout rollback pay-staging")).contains("it loses " + title(bad));
         run("wait 2");
         assertThat(myrctl(1, "commit undo %s --dry-run", bad))
                 .contains("only Git can undo", "git revert");
@@ -595,14 +595,16 @@ final class CommitActionsPgTest {
         String promote = "commit promote %s --fleet pay-production --reason test";
         assertThat(myrctl(2, "commit promote %s --reason test", fix)).contains("--fleet");
 
-        assertThat(myrctl(0, promote, fix)).contains("it gains " + fix).doesNotContain(waiting);
+        assertThat(myrctl(0, promote, fix))
+                .contains("it gains " + title(fix))
+                .doesNotContain(waiting);
         run("wait 2; expect pay-production.queue=v2; expect pay-production.batch=v0");
         assertThat(myrctl(1, promote, fix)).contains("does not await promotion");
 
         String sameFile = run("push pay.retry=v3");
         assertThat(myrctl(0, promote, sameFile))
-                .contains("cannot be promoted alone", "together with " + waiting)
-                .doesNotContain(fix + " (");
+                .contains("cannot be promoted alone", "together with " + title(waiting))
+                .doesNotContain(fix + " (", title(fix));
         run("wait 1; expect pay-production.batch=v1; expect pay-production.retry=v3");
     }
 
@@ -667,7 +669,7 @@ final class CommitActionsPgTest {
         String fix = run("push pay.retry=v3");
 
         assertThat(myrctl(0, "commit promote %s --fleet pay-production --dry-run", fix))
-                .contains("it gains " + fix)
+                .contains("it gains " + title(fix))
                 .doesNotContain("promoted too");
     }
 
@@ -941,6 +943,12 @@ final class CommitActionsPgTest {
     private int post(String token, String path, String fields) {
         return new ApiClient(world.leader().url(), token)
                 .post(path, "{\"reason\": \"test\", " + fields + "}");
+    }
+
+    /** As a terminal names the commit. */
+    private String title(String commit) {
+        GitBranch.Entry entry = world.git.find(commit);
+        return "\"%s\" (%s)".formatted(entry.subject(), entry.shortSha());
     }
 
     private String myrctl(int exitCode, String command, Object... values) {

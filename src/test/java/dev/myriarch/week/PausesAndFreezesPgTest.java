@@ -137,7 +137,7 @@ final class PausesAndFreezesPgTest {
 
         assertThat(status())
                 .contains(
-                        "there is no fix yet, and \"web.filter=v1\" is bad: commit an edit that undoes "
+                        "there is no fix yet, and \"web.filter=v1\" is bad: commit an edit that undoes \"web.filter=v1\" ("
                                 + bad);
     }
 

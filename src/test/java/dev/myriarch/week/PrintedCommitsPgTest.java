@@ -157,7 +157,7 @@ final class PrintedCommitsPgTest {
         run("until web-production.batch=v1; wait 5; undo v1");
 
         assertThat(myrctl("fleet promote web-production --dry-run"))
-                .contains("applies again if the promoted revision has the reverted change");
+                .contains("applies again if the promoted revision has the undone change");
     }
 
     @Test
@@ -206,12 +206,13 @@ final class PrintedCommitsPgTest {
     }
 
     @Test
-    void undoCountsNoCommitThatGitHadReverted() {
+    void undoBlamesNoOtherCommitThatWentWithIt() {
         run("push web-staging.queue=v1; wait 5; push web-staging.batch=v2; wait 5");
         run("git-revert v2; wait 5; push web-staging.retry=v3; wait 5; undo v1; wait 4");
 
         assertThat(myrctl("status web-staging"))
-                .contains("in fleet web-staging also took back 1 other commit there;");
+                .contains("Problem: \"web-staging.queue=v1\" is undone in fleet web-staging")
+                .containsOnlyOnce("  Commit: ");
     }
 
     @Test
@@ -259,8 +260,9 @@ final class PrintedCommitsPgTest {
                 "push web-staging.queue=v1; wait 5; revert web-staging; wait 4; push web.batch=v2; wait 1");
 
         assertThat(myrctl("status web-production"))
-                .contains("because fleet web-staging is pinned", "(web-staging.queue=v1) in Git")
-                .doesNotContain("was reverted", "(web.batch=v2) in Git");
+                .contains(
+                        "because fleet web-staging is pinned", "revert \"web-staging.queue=v1\" (")
+                .doesNotContain("was reverted", "was undone", "revert \"web.batch=v2\"");
         assertThat(myrctl("fleet promote web-production --dry-run")).doesNotContain("FAILED");
 
         run("follow web-staging git_revert; until web-production.batch=v2");

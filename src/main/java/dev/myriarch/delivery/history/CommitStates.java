@@ -258,13 +258,6 @@ public final class CommitStates {
                 .toList();
     }
 
-    /** Whether it reverts a commit of these entries. */
-    public boolean revertsCommitOf(OwnCommit commit, List<HistoryEntry> entries) {
-        return revertedBy(commit)
-                .filter(target -> entries.stream().anyMatch(each -> of(each).contains(target)))
-                .isPresent();
-    }
-
     /**
      * Whether it reverts a change. The revert of a revert applies the change again, and is no undo.
      */

@@ -132,7 +132,7 @@ public final class ExportStops {
             return "version " + change.to();
         }
         if (rollout.purpose() != RolloutPurpose.CHANGE) {
-            return rollout.isRestart() ? "a restart" : "a revert";
+            return rollout.isRestart() ? "a restart" : "an undo";
         }
         FleetHistory history = view.of(change.fleet());
         return history.at(history.indexOf(change.to(), Instant.MAX, Map.of()))

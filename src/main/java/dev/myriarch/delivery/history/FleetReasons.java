@@ -137,15 +137,12 @@ final class FleetReasons {
                                                 .findFirst()
                                                 .map(HistoryEntry.OwnCommit::title)
                                                 .orElse(ShortRevision.compact(prefix)))
-                        .orElse("reverted the fleet");
+                        .orElse("undid the change");
         HistoryReason reason =
                 index <= last
                         ? Code.REVERTED.because(
                                 "an operator %s, and %s%s".formatted(action, git, warning))
-                        : Code.PINNED.because(
-                                "the fleet is pinned after "
-                                        + (undone.isPresent() ? "an undo" : "a revert")
-                                        + warning);
+                        : Code.PINNED.because("the fleet is pinned after an undo" + warning);
         List<HistoryAction> partialUndos =
                 first == last || last - first >= MAX_PARTIAL_UNDOS
                         ? List.of()
@@ -169,7 +166,7 @@ final class FleetReasons {
                 .flatMap(each -> history.at(each).stream())
                 .forEach(each ->
                         details.add(
-                                "an operator reverted %s earlier; unpin only if Git has a fix for that too"
+                                "an operator undid %s earlier; unpin only if Git has a fix for that too"
                                         .formatted(each.label())));
         boolean isRolledBack =
                 facts.rollouts().stream()
@@ -181,8 +178,7 @@ final class FleetReasons {
                                         <= history.indexOf(
                                                 each.change().to(), Instant.MAX, facts.syncs()));
         String unpin =
-                "let fleet %s follow Git again, including the reverted change"
-                        .formatted(pin.fleet());
+                "let fleet %s follow Git again, including the undone change".formatted(pin.fleet());
         return reason.with(Outlook.BLOCKED)
                 .with(Cause.of(pin.reverted().revision()))
                 .with(

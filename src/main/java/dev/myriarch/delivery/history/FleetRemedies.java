@@ -140,10 +140,13 @@ final class FleetRemedies implements FleetFacts.Remedies {
         return commits.stream()
                         .limit(MAX_TITLES)
                         .map(each ->
-                                "%s (%s)"
-                                        .formatted(
-                                                ShortRevision.compact(each.sha()),
-                                                Ellipsis.inMiddle(each.subject(), MAX_SUBJECT)))
+                                each.subject().isEmpty()
+                                        ? ShortRevision.compact(each.sha())
+                                        : "\"%s\" (%s)"
+                                                .formatted(
+                                                        Ellipsis.inMiddle(
+                                                                each.subject(), MAX_SUBJECT),
+                                                        ShortRevision.compact(each.sha())))
                         .collect(Collectors.joining(", "))
                 + (commits.size() > MAX_TITLES
                         ? " and " + Plural.of(commits.size() - MAX_TITLES, "more commit")

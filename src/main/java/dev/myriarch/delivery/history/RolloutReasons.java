@@ -169,7 +169,11 @@ public final class RolloutReasons {
                 && UndoReason.commitIn(rollout.request().reason()).isPresent()) {
             return "undo";
         }
-        return rollout.purpose() == RolloutPurpose.CHANGE ? "rollout" : rollout.purpose().text();
+        return switch (rollout.purpose()) {
+            case CHANGE -> "rollout";
+            case REVERT -> "undo";
+            case RESTART -> "restart";
+        };
     }
 
     private static String state(Rollout rollout, Optional<Waiting> wait) {

@@ -158,7 +158,7 @@ public final class Notices {
         return NextSteps.ofRollout(histories, FleetScope.EVERYTHING, rollout, Optional.empty())
                 .map(step ->
                         step.kind() == NextStep.Kind.QUESTION
-                                ? " %s For the answers, run: myrctl rollout show %s"
+                                ? " %s For your options, run: myrctl rollout show %s"
                                         .formatted(sentence(step.text()), rollout.id())
                                 : " For the next step, run: myrctl rollout show " + rollout.id())
                 .orElseGet(() -> seeStatus(rollout.change().fleet()));
@@ -175,7 +175,7 @@ public final class Notices {
     private static String cause(Rollout rollout, String target) {
         return switch (rollout.purpose()) {
             case RESTART -> "a restart";
-            case REVERT -> "the revert to " + target;
+            case REVERT -> "the undo that returned it to " + target;
             case CHANGE ->
                     (isConfig(rollout) ? "commit" : rollout.change().kind().text()) + " " + target;
         };

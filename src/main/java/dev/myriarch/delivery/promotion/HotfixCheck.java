@@ -120,7 +120,7 @@ public final class HotfixCheck {
         }
         if (releasesOthers(promotion, index)) {
             return Optional.of(
-                    "it is a reverted hotfix, and other revisions that wait only for it would follow at once; promote it with them");
+                    "it is an undone hotfix, and other revisions that wait only for it would follow at once; promote it with them");
         }
         return steps.subList(index + 1, steps.size()).stream()
                 .filter(later ->

@@ -111,7 +111,7 @@ public final class HotfixRules {
                                 promotion.fleet(),
                                 Stage.Reason.REVERTED,
                                 step.revision(),
-                                "an operator reverted this hotfix, and Git still has it",
+                                "an operator undid this hotfix, and Git still has it",
                                 Optional.empty()));
     }
 

@@ -71,9 +71,9 @@ public record Stage(
                 "which has an open failure or finding in fleet %s"),
         /** The change came after the revert, so nothing is known against it. */
         PINNED(
-                "fleet %s is pinned after the revert of an earlier change",
+                "fleet %s is pinned after the undo of an earlier change",
                 "which cannot soak, because fleet %s is pinned"),
-        REVERTED("the change was reverted in fleet %s", "which was undone or edited in fleet %s"),
+        REVERTED("the change was undone in fleet %s", "which was undone or edited in fleet %s"),
         FAILED("the change failed in fleet %s", "which failed in fleet %s");
 
         private final String ofItself;

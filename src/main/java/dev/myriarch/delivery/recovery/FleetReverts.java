@@ -100,7 +100,7 @@ public final class FleetReverts {
                         .anyMatch(each -> !own.marksOn(each.revision()).isEmpty())) {
             refusal =
                     Optional.of(
-                            "every earlier revision of fleet %s has failed or was reverted; choose one with --to, or fix the change in Git"
+                            "every earlier revision of fleet %s has failed or was undone; choose one with --to, or fix the change in Git"
                                     .formatted(name));
         } else if (revision.isEmpty()) {
             refusal =

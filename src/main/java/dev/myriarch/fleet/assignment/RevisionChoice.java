@@ -64,7 +64,7 @@ public record RevisionChoice(
                     case ON_LAST_GOOD, BEHIND -> true;
                 };
         if (fleet.pin().isPresent()) {
-            String why = "fleet %s is pinned after a revert".formatted(fleet.fleet());
+            String why = "fleet %s is pinned after an undo".formatted(fleet.fleet());
             return needsRollout
                     ? none(why)
                     : new RevisionChoice(Source.PINNED, fleet.pin().map(Pin::revision), why);
@@ -128,7 +128,7 @@ public record RevisionChoice(
             return Optional.of(
                     "the rollout of a change to fleet %s failed or was stopped".formatted(name));
         }
-        return Optional.of("a change to fleet %s was reverted".formatted(name))
+        return Optional.of("a change to fleet %s was undone".formatted(name))
                 .filter(_ -> fleet.isReverted() || fleet.pin().isPresent());
     }
 

@@ -70,7 +70,7 @@ public final class ActionPlanText {
                         .map(each -> "! data may be exported unmasked: " + each + "\n")
                         .collect(Collectors.joining())
                 + (takesOthers && !git.isEmpty()
-                        ? "this takes back other commits too; to keep them, use Git instead:\n"
+                        ? "this undoes other commits too; to keep them, use Git instead:\n"
                                 + String.join("\n", git).indent(2)
                         : "");
     }

@@ -7,6 +7,7 @@ import dev.myriarch.myrctl.cli.ConfirmationPrompt;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.PlanSteps;
+import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.platform.gen.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -87,15 +88,20 @@ public final class CommitActionOptions {
             query.add(new RestClient.Parameter("expedite", "true"));
         }
         Value plan = server.get(action.plan(), Map.of("sha", sha), query);
-        String summary = ActionPlanText.line(plan, "summary").strip();
+        String summary =
+                TerminalText.subjectsFirst(cli, plan, ActionPlanText.line(plan, "summary").strip());
         if (PlanRequests.id(plan).isEmpty()) {
             return new Outcome(plan, summary + "\n" + ActionPlanText.gitRevert(plan), false);
         }
         boolean lacksConsent =
                 plan.at("needsConsent").equals(Value.of(true)) && !action.has("allowUnmasked");
         boolean isUndo = action.operation() == Operation.UNDO_COMMIT;
-        String warnings = isUndo ? ActionPlanText.beforeUndo(plan) : "";
+        String warnings =
+                isUndo
+                        ? TerminalText.subjectsFirst(cli, plan, ActionPlanText.beforeUndo(plan))
+                        : "";
         String text = PlanSteps.first(cli, ActionPlanText::ofCommit).apply(plan);
+        text += isUndo && cli.hasPerson() ? TerminalText.PIN : TerminalText.notes(cli, text);
         if (isDryRun) {
             return new Outcome(
                     plan,

@@ -30,7 +30,7 @@ public final class PromotionPlanText {
                 .filter(PromotionPlanText::hasFailed)
                 .forEach(each ->
                         out.append(
-                                "! revision %s has failed: %s\n"
+                                "! revision %s did not pass an earlier stage: %s\n"
                                         .formatted(label(each), plain(each, "message"))));
         if (!revisions.isEmpty() && revisions.stream().noneMatch(PromotionPlanText::hasFailed)) {
             Value last = revisions.getLast();

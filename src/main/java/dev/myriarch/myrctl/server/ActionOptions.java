@@ -8,6 +8,7 @@ import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.MaskingText;
 import dev.myriarch.myrctl.view.PlanSteps;
+import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.platform.gen.Operation;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,9 @@ public final class ActionOptions {
         cli.out()
                 .println(
                         OutputText.structured(output, PlanSteps.without(result))
-                                .orElseGet(() -> text.apply(result).stripTrailing()));
+                                .orElseGet(() ->
+                                        TerminalText.subjectsFirst(cli, result, text.apply(result))
+                                                .stripTrailing()));
         cli.out().flush();
     }
 

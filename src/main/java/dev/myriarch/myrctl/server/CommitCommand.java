@@ -41,7 +41,7 @@ public final class CommitCommand {
     @Command(
             name = "undo",
             description =
-                    "Shows the plan, then reverts each fleet that runs a bad commit to its latest good revision without it. Works without Git.")
+                    "Shows the plan, then returns each fleet that runs a bad commit to its latest good revision without it. Works without Git.")
     int undo(
             @Option(
                             names = "--allow-unmasked",

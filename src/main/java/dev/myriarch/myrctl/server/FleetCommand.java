@@ -15,6 +15,7 @@ import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.view.FailureFormatter;
 import dev.myriarch.myrctl.view.PlanSteps;
+import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.platform.gen.Operation;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class FleetCommand {
     @Command(
             name = "revert",
             description =
-                    "Shows the diff, then rolls a fleet back to an earlier revision and pins it there. Works without Git.")
+                    "Shows the diff, then undoes a fleet's latest commits: it returns to an earlier revision, and is pinned there until Git has a fix. Works without Git.")
     int revert(
             @Parameters(paramLabel = "FLEET", description = "Fleet name.") String fleet,
             @Option(
@@ -91,10 +92,11 @@ public final class FleetCommand {
                                                 cli,
                                                 each -> RevertFormatter.plan(fleet, each, expedite))
                                         .apply(plan));
+                cli.err().print(cli.hasPerson() ? TerminalText.PIN : "");
                 cli.err().flush();
                 confirmation.ask(
                         cli,
-                        "Revert fleet "
+                        "Undo this in fleet "
                                 + fleet
                                 + ActionPlanText.despiteLostMasking(List.of(plan.at("plan"))));
                 body.put("to", plan.at("to"));
@@ -171,7 +173,7 @@ public final class FleetCommand {
     @Command(
             name = "unpin",
             description =
-                    "Shows the commits and the diff, then gives a reverted fleet the revision that it follows, also if that has the reverted change.")
+                    "Shows the commits and the diff, then lets a fleet follow Git again after an undo, also if Git still has the undone change.")
     int unpin(
             @Parameters(paramLabel = "FLEET", description = "Fleet name.") String fleet,
             @Option(names = "--dry-run", description = PlanRequests.DRY_RUN) boolean dryRun,

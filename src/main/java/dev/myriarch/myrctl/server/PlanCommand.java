@@ -17,6 +17,7 @@ import dev.myriarch.myrctl.repo.RepositoryFiles;
 import dev.myriarch.myrctl.view.MaskingText;
 import dev.myriarch.myrctl.view.PlanDiffs;
 import dev.myriarch.myrctl.view.PlanSteps;
+import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.platform.domain.IssueCode;
 import dev.myriarch.platform.gen.GitOpsPlanFileDto;
 import dev.myriarch.platform.gen.GitOpsPlanRequestDto;
@@ -116,7 +117,10 @@ public final class PlanCommand implements Callable<Integer> {
                                 case "markdown" -> PlanFormatter.markdown(plan, detail(isFull));
                                 default ->
                                         cli.hasPerson()
-                                                ? PlanFormatter.text(plan, detail(isFull))
+                                                ? TerminalText.of(
+                                                        cli,
+                                                        plan,
+                                                        PlanFormatter.text(plan, detail(isFull)))
                                                 : PlanFormatter.forScripts(plan, detail(true));
                             });
             if (form.equals("json") || (form.equals("text") && !cli.hasPerson())) {

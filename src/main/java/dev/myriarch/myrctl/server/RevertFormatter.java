@@ -54,7 +54,7 @@ final class RevertFormatter {
             gates.add("maintenance windows");
         }
         out.append(
-                "reverting %s to %s changes %d of %s, in the waves of the policy %s%s\n"
+                "returning %s to %s changes %d of %s, in the waves of the policy %s%s\n"
                         .formatted(
                                 OutputText.plain(fleet),
                                 ShortRevision.withLabel(plain(plan, "to"), plain(plan, "toLabel")),

@@ -82,7 +82,7 @@ public final class RolloutCommand {
                             description = "How long to watch, such as 30m (default: 24h).")
                     String timeout,
             @Mixin ActionOptions options) {
-        VerdictTracker verdicts = new VerdictTracker();
+        VerdictTracker verdicts = new VerdictTracker(cli);
         if (!watch) {
             return options.run(
                     cli,
@@ -118,7 +118,7 @@ public final class RolloutCommand {
             @Parameters(paramLabel = "ROLLOUT", description = RolloutResolver.HELP) String rollout,
             @Mixin ServerOptions options) {
         try (RestClient server = options.connect(cli)) {
-            cli.out().print(DescribeCommand.describe(server, ResourceTable.ROLLOUTS, rollout));
+            cli.out().print(DescribeCommand.describe(cli, server, ResourceTable.ROLLOUTS, rollout));
             return 0;
         }
     }
@@ -213,7 +213,7 @@ public final class RolloutCommand {
                         "Accepted finding %s\n%s%s"
                                 .formatted(
                                         OutputText.plain(finding),
-                                        new VerdictTracker().news(after),
+                                        new VerdictTracker(cli).news(after),
                                         VerdictTracker.line(after)));
     }
 

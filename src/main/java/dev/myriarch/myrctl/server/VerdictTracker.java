@@ -1,8 +1,10 @@
 package dev.myriarch.myrctl.server;
 
 import dev.myriarch.lib.base.Value;
+import dev.myriarch.myrctl.cli.CliContext;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import dev.myriarch.myrctl.view.RolloutVerdict;
+import dev.myriarch.myrctl.view.TerminalText;
 import java.util.List;
 import java.util.Set;
 
@@ -14,8 +16,13 @@ final class VerdictTracker {
      */
     private static final Set<String> MOVING = Set.of("pending", "running");
 
+    private final CliContext cli;
     private List<?> printed = List.of();
     private List<String> printedFindings = List.of();
+
+    VerdictTracker(CliContext cli) {
+        this.cli = cli;
+    }
 
     /** The rollout's verdict with a line end; empty if it is no news. */
     String news(Value rollout) {
@@ -30,10 +37,10 @@ final class VerdictTracker {
         }
         printed = verdict.identity();
         if (verdict.findingsIdentity().equals(printedFindings)) {
-            return verdict.textWithoutFindings();
+            return TerminalText.of(cli, rollout, verdict.textWithoutFindings());
         }
         printedFindings = verdict.findingsIdentity();
-        return verdict.text();
+        return TerminalText.of(cli, rollout, verdict.text());
     }
 
     /** The status line that follows a verdict: it refers to the findings by their numbers. */

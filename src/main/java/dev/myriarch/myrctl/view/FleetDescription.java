@@ -34,7 +34,7 @@ public final class FleetDescription {
                 out.text("status.pin.reason"));
         out.field(
                 "Held back",
-                out.phrase("a later commit still has the reverted %s", "status.pin.remaining"));
+                out.phrase("a later commit still has the undone %s", "status.pin.remaining"));
         out.field("Selector", out.text("fleet.conditions"));
         out.field("Priority", out.text("fleet.priority"));
         out.field("Blueprints", out.text("blueprintChain"));

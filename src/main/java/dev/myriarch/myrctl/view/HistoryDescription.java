@@ -130,11 +130,11 @@ public final class HistoryDescription {
     static void addStatus(DescriptionBuilder out, Value status) {
         ResponseFields.list(status, "warnings")
                 .forEach(each -> out.field("Warning", WarningText.text(each)));
-        out.field("Git", ResponseFields.text(status, "text"));
         out.field(
                 "Running",
                 ResponseFields.text(status, "running.subject"),
                 DescriptionBuilder.around("by %s", ResponseFields.text(status, "running.author")));
+        out.field("Git", ResponseFields.text(status, "text"));
         out.lines("Compared with Git", MaskingText.warnings(status.at("missingMasking")));
         out.lines("Details", details(status.at("reason")));
         out.next(status.at("reason").at("next"));

@@ -4,19 +4,36 @@ import dev.myriarch.lib.base.Value;
 import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.ResponseFields;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Prints the server's {@code NextStep}. The client gives no advice of its own. */
 public final class NextStepText {
     private NextStepText() {}
 
-    /** The advice or question, then the answers; empty if the server sent none. */
+    /**
+     * The problem, or else the advice or question; then the answers, the recommended one first.
+     * Empty if the server sent none.
+     */
     public static List<String> of(Value step) {
+        Value problem = step.at("problem");
+        String title = ResponseFields.text(problem, "title");
+        String text = ResponseFields.text(step, "text");
         List<String> lines = new ArrayList<>();
+        lines.add(DescriptionBuilder.around("Problem: %s", title));
+        CommitLines.of(ResponseFields.list(problem, "commits"))
+                .forEach(each -> lines.add("  Commit: " + each));
         lines.add(
-                OutputText.plain(
-                        DescriptionBuilder.around("Next: %s", ResponseFields.text(step, "text"))));
-        ResponseFields.list(step, "answers")
+                DescriptionBuilder.around(
+                        "  Evidence: %s", ResponseFields.text(problem, "evidence")));
+        lines.add(
+                DescriptionBuilder.around(
+                        "Next: %s", !title.isEmpty() && text.equals(title) ? "choose one" : text));
+        lines.replaceAll(OutputText::plain);
+        ResponseFields.list(step, "answers").stream()
+                .sorted(
+                        Comparator.comparing(
+                                each -> !each.at("recommended").equals(Value.of(true))))
                 .forEach(each -> answer(each).forEach(line -> lines.add("  " + line)));
         lines.removeIf(String::isEmpty);
         return lines;

@@ -25,7 +25,8 @@ public final class PlanSteps {
         return cli.hasPerson()
                 ? plan ->
                         summary(plan).text("--dry-run --output json")
-                                + formatter.apply(folded(plan))
+                                + TerminalText.subjectsFirst(
+                                        cli, plan, formatter.apply(folded(plan)))
                 : formatter;
     }
 

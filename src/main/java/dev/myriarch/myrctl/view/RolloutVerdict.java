@@ -184,7 +184,7 @@ public final class RolloutVerdict {
                     + FindingDescription.hosts(changed);
         }
         long failed = ResponseFields.number(changed, "failedAgents");
-        return (isRevert ? "Reached by the revert: " : "Still running the change: ")
+        return (isRevert ? "Reached by the undo: " : "Still running the change: ")
                 + (ResponseFields.number(changed, "agents") == 0
                         ? "no host"
                         : FindingDescription.hosts(changed)

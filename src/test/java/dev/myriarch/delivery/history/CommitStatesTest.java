@@ -118,7 +118,7 @@ final class CommitStatesTest {
         NextStep step =
                 choose(Code.REGRESSION, "", revision, Fact.CONFIGURATION, Fact.RETRYABLE_EXPORT);
 
-        assertThat(step.text()).isEqualTo("is the destination down?");
+        assertThat(step.text()).endsWith("the destination may be down");
         assertThat(kinds(step)).startsWith(NextAnswer.Kind.WAIT, NextAnswer.Kind.UNDO);
         assertThat(step.answers().get(1).when()).isEqualTo("it is up, and \"second\" is bad");
         NextStep paused =
@@ -177,7 +177,7 @@ final class CommitStatesTest {
         assertThat(NextSteps.urgentFailure(view, FleetScope.EVERYTHING, "f", status))
                 .contains(failure);
         assertThat(NextSteps.choose(view, FleetScope.EVERYTHING, "f", failure).text())
-                .isEqualTo("is \"second\" (c1) bad?");
+                .isEqualTo("\"second\" is failing in fleet f");
         assertThat(waits.withFindingOf(failure).details())
                 .startsWith("the running revision has failed: why");
     }

@@ -296,7 +296,7 @@ final class FleetHistoryPgTest {
                 .as("before the leader has seen the pin")
                 .isEqualTo("COMING PENDING");
         settle();
-        assertThat(fleet()).isEqualTo("runs r2; the revert awaits approval");
+        assertThat(fleet()).isEqualTo("runs r2; the undo awaits approval");
         assertThat(outcome("r1")).isEqualTo("COMING APPROVAL");
         assertThat(agents())
                 .contains(fleet())
@@ -304,7 +304,7 @@ final class FleetHistoryPgTest {
 
         act(OperatorAction.APPROVE);
         commit("r3", BOTH);
-        assertThat(fleet()).startsWith("runs r1; 2 commits behind, because an operator reverted");
+        assertThat(fleet()).startsWith("runs r1; 2 commits behind, because an operator undid");
         assertThat(agents()).containsOnly(fleet());
         assertThat(Stream.of("r1", "r2", "r3").map(this::outcome))
                 .containsExactly("ran", "ran", "BLOCKED PINNED");

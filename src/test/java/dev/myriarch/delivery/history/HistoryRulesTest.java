@@ -197,7 +197,8 @@ final class HistoryRulesTest {
                         List.of());
 
         assertThat(FleetRemedies.undoByEdit("f", "pay", revert).text())
-                .startsWith("commit an edit that undoes web (Batch more); git revert may conflict")
+                .startsWith(
+                        "commit an edit that undoes \"Batch more\" (web); git revert may conflict")
                 .endsWith("correct that masking instead of removing it");
         var withoutMasking =
                 new GitRevert(

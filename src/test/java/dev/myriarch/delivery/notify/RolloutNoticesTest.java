@@ -63,7 +63,11 @@ class RolloutNoticesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CHANGE, commit 0e1f2a3", "REVERT, the revert to 0e1f2a3", "RESTART, a restart"})
+    @CsvSource({
+        "CHANGE, commit 0e1f2a3",
+        "REVERT, the undo that returned it to 0e1f2a3",
+        "RESTART, a restart"
+    })
     void aRegressionNamesTheFleetsOwnCommitAndNoCommandThatActs(
             RolloutPurpose purpose, String cause) {
         Notification notice =

@@ -47,8 +47,7 @@ final class PromotionForecastPgTest {
         assertThat(planned("production").after()).containsExactly("staging");
 
         lab.revert("staging");
-        assertThat(planned("production").held())
-                .contains("the change was reverted in fleet staging");
+        assertThat(planned("production").held()).contains("the change was undone in fleet staging");
         assertThat(lab.stage(lab.commit())).isEqualTo("held reverted");
     }
 
@@ -120,7 +119,7 @@ final class PromotionForecastPgTest {
         String revision = lab.commit();
 
         assertThat(warnings(revision, false))
-                .anyMatch(each -> each.contains("still has the reverted change"));
+                .anyMatch(each -> each.contains("still has the undone change"));
         assertThat(warnings(revision, true))
                 .anyMatch(each -> each.contains("only if you also unpin"));
         lab.promote(revision, true);

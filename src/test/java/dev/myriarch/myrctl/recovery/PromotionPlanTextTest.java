@@ -19,7 +19,7 @@ final class PromotionPlanTextTest {
     @Test
     void aFailureNamesTheFleetsOwnCommit() {
         assertThat(text(true, "logs are dropped"))
-                .endsWith("! revision bbbbbbb has failed: logs are dropped\n")
+                .endsWith("! revision bbbbbbb did not pass an earlier stage: logs are dropped\n")
                 .doesNotContain("ccccccc");
     }
 

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.myriarch.lib.base.Value;
 import dev.myriarch.lib.json.Json;
+import dev.myriarch.myrctl.CommandRun;
 import org.junit.jupiter.api.Test;
 
 final class VerdictTrackerTest {
-    private final VerdictTracker verdicts = new VerdictTracker();
+    private final VerdictTracker verdicts = new VerdictTracker(CommandRun.context(false));
 
     @Test
     void aFindingThatPausesIsPrintedOnceWithItsCommand() {

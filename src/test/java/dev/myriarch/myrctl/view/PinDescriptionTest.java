@@ -14,7 +14,7 @@ class PinDescriptionTest {
                 {"status": {"pin": {"heldRevision": "8409c57", "remaining": ["a::b", "a::c"]}}}\
                 """;
         assertThat(FleetDescription.of(Json.read(fleet), Json.read("{}")))
-                .containsPattern("Held back: +a later commit still has the reverted a::b, ?a::c");
+                .containsPattern("Held back: +a later commit still has the undone a::b, ?a::c");
         assertThat(FleetDescription.of(Json.read("{}"), Json.read("{}")))
                 .doesNotContain("Held back");
     }

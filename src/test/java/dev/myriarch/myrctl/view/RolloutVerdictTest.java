@@ -130,8 +130,7 @@ class RolloutVerdictTest {
                 "stillChanged": {"agents": 1, "hosts": ["web-1"], "failedAgents": 1}
                 """;
 
-        assertThat(text("paused", "", revert))
-                .contains("Reached by the revert: web-1 (1 failed)\n");
+        assertThat(text("paused", "", revert)).contains("Reached by the undo: web-1 (1 failed)\n");
         assertThat(text("completed", "", revert))
                 .contains("Failed with the earlier revision: web-1\n");
     }

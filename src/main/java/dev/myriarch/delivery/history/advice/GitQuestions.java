@@ -9,7 +9,6 @@ import dev.myriarch.delivery.history.HistoryReader.View;
 import dev.myriarch.delivery.history.HistoryReason;
 import dev.myriarch.delivery.history.HistoryReason.Code;
 import dev.myriarch.delivery.history.advice.NextAnswer.Kind;
-import dev.myriarch.lib.base.Plural;
 import dev.myriarch.lib.base.names.ShortRevision;
 import dev.myriarch.lib.base.output.ShellWords;
 import java.util.ArrayList;
@@ -41,8 +40,7 @@ final class GitQuestions {
                 at.plain(Kind.FIX, "move them back in Git before the pin ends")
                         .onlyIf("they should not");
         return NextStep.ask(
-                "the hosts that moved in change when the pin ends, and myrctl plan shows what they lose, such as masking; should they stay in the fleet?"
-                        + (step.kind() == NextStep.Kind.QUESTION ? " If so, " + step.text() : ""),
+                "the hosts that moved in change when the pin ends, and myrctl plan shows what they lose, such as masking; should they stay in the fleet?",
                 Stream.concat(
                                 Stream.of(moveBack),
                                 otherwise.stream()
@@ -61,42 +59,22 @@ final class GitQuestions {
      */
     private static NextStep ofRevertedChange(Situation at) {
         CommitStates commits = at.commits();
-        List<HistoryEntry> undone = commits.withReason(Code.REVERTED);
-        List<OwnCommit> inGit = commits.standing(undone);
+        List<OwnCommit> inGit = commits.standing(commits.withReason(Code.REVERTED));
         List<OwnCommit> promoted = possibleFixes(at, Code.PINNED);
         List<HistoryEntry> waiting = commits.withReason(Code.PROMOTION);
         if (promoted.isEmpty() && !waiting.isEmpty() && (inGit.isEmpty() || isBlocked(waiting))) {
             return at.stepFor(waiting.getLast().status().reason());
         }
+        Optional<String> undone = at.reason().circumstances().undoneCommit();
         Optional<OwnCommit> chosen =
-                at.reason()
-                        .circumstances()
-                        .undoneCommit()
-                        .flatMap(prefix ->
-                                inGit.stream()
-                                        .filter(each -> each.sha().startsWith(prefix))
-                                        .findFirst());
-        boolean isGone =
-                inGit.isEmpty()
-                        || (chosen.isEmpty()
-                                && at.reason().circumstances().undoneCommit().isPresent());
-        NextStep step = ofPinnedCommits(at, undone, chosen);
-        // Only the operator knows whether a later commit is the fix.
-        boolean mayBeFixed = step.answers().stream().anyMatch(each -> !each.isRepair());
-        return step.about(
+                undone.flatMap(prefix ->
+                        inGit.stream().filter(each -> each.sha().startsWith(prefix)).findFirst());
+        boolean isGone = inGit.isEmpty() || (chosen.isEmpty() && undone.isPresent());
+        List<OwnCommit> suspects = isGone ? List.of() : chosen.map(List::of).orElse(inGit);
+        String title =
                 isGone
-                        ? at.problem("fleet %2$s is still pinned after an undo", false, List.of())
-                        : at.problem(
-                                "%s is undone in fleet %s, but not in Git",
-                                false, chosen.map(List::of).orElse(inGit)),
-                _ -> !mayBeFixed && (chosen.isPresent() || inGit.size() == 1));
-    }
-
-    private static NextStep ofPinnedCommits(
-            Situation at, List<HistoryEntry> undone, Optional<OwnCommit> chosen) {
-        CommitStates commits = at.commits();
-        List<OwnCommit> inGit = commits.standing(undone);
-        List<OwnCommit> promoted = possibleFixes(at, Code.PINNED);
+                        ? "fleet %2$s is still pinned after an undo"
+                        : "%s is undone in fleet %s, but not in Git";
         List<NextAnswer> answers = new ArrayList<>();
         if (!promoted.isEmpty()) {
             answers.add(
@@ -106,54 +84,41 @@ final class GitQuestions {
         }
         awaitFix(at, "wait for its promotion; if the pin is still there then, unpin")
                 .ifPresent(answers::add);
-        boolean hasLater = !answers.isEmpty();
-        Optional<NextAnswer> revert = at.gitRevert(inGit);
-        if (!hasLater && revert.isPresent() && isOwnSingleCommit(at, inGit)) {
-            return NextStep.only(revert.get());
-        }
-        String unfixed = hasLater ? "there is no fix yet, and " : "";
-        if (hasLater
-                && chosen.isEmpty()
-                && at.reason().circumstances().undoneCommit().isPresent()) {
+        // Only the operator knows whether a later commit is the fix.
+        boolean mayBeFixed = !answers.isEmpty();
+        if (mayBeFixed && isGone) {
             // Git has reverted the undone commit; nothing is known against those that went with it.
             answers.add(fix(at, List.of(), thenUnpin(at)).onlyIf("the fault is still in Git"));
-            return NextStep.ask("does a later commit fix the fault?", answers);
+        } else {
+            String unfixed = mayBeFixed ? "there is no fix yet, and " : "";
+            repairsAfterUndo(at, inGit, chosen, mayBeFixed)
+                    .forEach(each -> answers.add(each.onlyIf(unfixed + each.when())));
         }
+        return NextStep.of(
+                at.problem(title, false, suspects),
+                answers,
+                _ -> !mayBeFixed && (chosen.isPresent() || inGit.size() == 1));
+    }
+
+    private static List<NextAnswer> repairsAfterUndo(
+            Situation at, List<OwnCommit> inGit, Optional<OwnCommit> chosen, boolean mayBeFixed) {
+        Optional<NextAnswer> revert = at.gitRevert(inGit);
+        if (!mayBeFixed && revert.isPresent() && isOwnSingleCommit(at, inGit)) {
+            return List.of(revert.get());
+        }
+        List<NextAnswer> answers = new ArrayList<>();
         List<OwnCommit> suspects = chosen.map(List::of).orElse(inGit);
         if (inGit.size() > 1) {
             for (OwnCommit suspect : suspects.reversed()) {
+                String condition = "only %s is bad".formatted(suspect.headline());
                 revertAlone(at, suspect)
                         .or(() -> chosen.map(each -> undoByEdit(at, each)))
-                        .map(each ->
-                                each.about(suspect)
-                                        .onlyIf(
-                                                unfixed
-                                                        + "only %s is bad"
-                                                                .formatted(suspect.headline())))
-                        .ifPresent(answers::add);
+                        .ifPresent(each -> answers.add(each.about(suspect).onlyIf(condition)));
             }
         }
-        revert.ifPresent(each -> answers.add(each.onlyIf(unfixed + allBad(inGit))));
-        answers.add(fix(at, suspects, thenUnpin(at)).onlyIf(unfixed + "you can correct the fault"));
-        String question =
-                hasLater ? "does a later commit fix the fault?" : "what should change in Git?";
-        // If the undo took back both a commit and its revert, the fleet has lost neither change.
-        long others =
-                inGit.stream()
-                        .filter(each -> !chosen.equals(Optional.of(each)))
-                        .filter(each -> !commits.revertsCommitOf(each, undone))
-                        .count();
-        return NextStep.ask(
-                chosen.filter(_ -> others > 0)
-                        .map(each ->
-                                "the undo of %s in fleet %s also took back %s there; %s"
-                                        .formatted(
-                                                each.title(),
-                                                at.fleet(),
-                                                Plural.of(others, "other commit"),
-                                                question))
-                        .orElse(question),
-                answers);
+        revert.ifPresent(each -> answers.add(each.onlyIf(allBad(inGit))));
+        answers.add(fix(at, suspects, thenUnpin(at)).onlyIf("you can correct the fault"));
+        return answers;
     }
 
     private static NextAnswer deliver(Situation at, OwnCommit fix) {
@@ -220,23 +185,19 @@ final class GitQuestions {
                 reason.cause().detailCode().equals("rolled_back")
                         && !reason.has(Fact.MOVED_HOSTS)
                         && !reason.has(Fact.RETRYABLE_EXPORT);
-        boolean hasFailed = reason.cause().detailCode().equals("completed");
-        String end =
-                hasFailed
-                        ? "succeeded on no host of"
-                        : reason.cause().detailCode().equals("aborted")
-                                ? "was aborted in"
-                                : "was rolled back in";
+        String title =
+                switch (reason.cause().detailCode()) {
+                    case "completed" -> "%s succeeded on no host of fleet %s";
+                    case "aborted" -> "%s was aborted in fleet %s";
+                    default -> "%s was rolled back in fleet %s";
+                };
         ChangeProblem problem =
                 at.problem(
-                        "%s "
-                                + end
-                                + " fleet %s"
-                                + (inGit.isEmpty() ? "" : ", and Git still has it"),
-                        hasFailed,
+                        title + (inGit.isEmpty() ? "" : ", and Git still has it"),
+                        reason.cause().detailCode().equals("completed"),
                         inGit);
         if (isKnownBad && waiting.isEmpty() && revert.isPresent() && isOwnSingleCommit(at, inGit)) {
-            return NextStep.only(revert.get()).about(problem, NextAnswer::isRepair);
+            return NextStep.of(problem, List.of(revert.get()), NextAnswer::isRepair);
         }
         List<NextAnswer> answers = new ArrayList<>();
         if (reason.has(Fact.MOVED_HOSTS)) {
@@ -256,8 +217,8 @@ final class GitQuestions {
                         answers.add(each.onlyIf("you have repaired the hosts or the destination")));
         answers.add(
                 fix(at, inGit, ", which starts a new rollout").onlyIf("you can correct the fault"));
-        return NextStep.ask("what should become of %s?".formatted(Situation.names(inGit)), answers)
-                .about(problem, each -> each.isRepair() && !reason.has(Fact.RETRYABLE_EXPORT));
+        return NextStep.of(
+                problem, answers, each -> each.isRepair() && !reason.has(Fact.RETRYABLE_EXPORT));
     }
 
     /** The ways to end a stopped change in Git: a later commit that waits, or else an undo. */

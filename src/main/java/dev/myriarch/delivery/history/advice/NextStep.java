@@ -55,13 +55,15 @@ public record NextStep(
                 : new NextStep(question, answers, Optional.empty(), Optional.empty());
     }
 
-    /** Recommends the first answer that passes the test. */
-    NextStep about(ChangeProblem cause, Predicate<NextAnswer> isRecommended) {
+    /** The problem's title is the headline. Recommends the first answer that passes the test. */
+    static NextStep of(
+            ChangeProblem problem, List<NextAnswer> answers, Predicate<NextAnswer> isRecommended) {
+        NextStep step = ask(problem.title(), answers);
         return new NextStep(
-                text,
-                answers,
-                Optional.of(cause),
-                recommended.or(() -> answers.stream().filter(isRecommended).findFirst()));
+                step.text,
+                step.answers,
+                Optional.of(problem),
+                step.recommended.or(() -> step.answers.stream().filter(isRecommended).findFirst()));
     }
 
     NextStep plus(NextAnswer last) {

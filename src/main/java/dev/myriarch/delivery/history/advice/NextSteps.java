@@ -112,17 +112,17 @@ public final class NextSteps {
         if (answers.isEmpty()) {
             return NextStep.waiting("wait for the host");
         }
-        NextStep step = NextStep.ask("is the fault in the configuration, or on the host?", answers);
         if (at.fault().hosts().isEmpty()) {
-            return step;
+            return NextStep.ask("is the fault in the configuration, or on the host?", answers);
         }
         String hosts = Plural.of(at.fault().hostCount(), "host");
         String title =
                 at.reason().code() == Code.RENDER_ERROR
                         ? "the configuration does not render for " + hosts + " of fleet %2$s"
                         : hosts + " of fleet %2$s rejected the configuration";
-        return step.about(
+        return NextStep.of(
                 at.problem(title, true, List.of()),
+                answers,
                 each ->
                         each.kind() != Kind.FIX
                                 && at.fault().evidence() != HostFault.Evidence.NONE);

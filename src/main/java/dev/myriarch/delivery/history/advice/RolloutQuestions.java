@@ -166,12 +166,8 @@ final class RolloutQuestions {
                 answers.add(each);
             }
         }
-        return NextStep.ask("is %s bad?".formatted(Situation.names(held)), answers)
-                .about(
-                        at.problem(
-                                "the rollout in fleet %2$s is paused, because it still has %1$s",
-                                false, held),
-                        NextAnswer::isRepair);
+        String title = "the rollout in fleet %2$s is paused, because it still has %1$s";
+        return NextStep.of(at.problem(title, false, held), answers, NextAnswer::isRepair);
     }
 
     private NextStep ofStop(boolean isPaused) {
@@ -211,7 +207,7 @@ final class RolloutQuestions {
                                             : "the remaining hosts can stay as they are"));
         }
         PromotionQuestions.ofHeldFix(at).ifPresent(answers::add);
-        return ask(answers);
+        return withProblem(answers);
     }
 
     NextStep ofOpenFailure() {
@@ -254,7 +250,7 @@ final class RolloutQuestions {
                     wait.onlyIf("a later commit fixes it")
                             .about(CommitStates.of(all.getLast()).getFirst()));
         }
-        return ask(answers);
+        return withProblem(answers);
     }
 
     /** Whether an outage explains the failure as well as the change does. */
@@ -275,14 +271,11 @@ final class RolloutQuestions {
                         .anyMatch(reason::has);
     }
 
-    private NextStep ask(List<NextAnswer> answers) {
+    private NextStep withProblem(List<NextAnswer> answers) {
         if (mayBeOutage()) {
-            return NextStep.ask("is the destination down?", answers)
-                    .about(
-                            at.problem(
-                                    "exports are failing in fleet %2$s, and the destination may be down",
-                                    true, List.of()),
-                            each -> each.kind() == Kind.WAIT);
+            String title = "exports are failing in fleet %2$s, and the destination may be down";
+            return NextStep.of(
+                    at.problem(title, true, List.of()), answers, each -> each.kind() == Kind.WAIT);
         }
         String state =
                 isOver
@@ -299,10 +292,10 @@ final class RolloutQuestions {
                 repair = each;
             }
         }
-        return NextStep.ask("is %s bad?".formatted(subject()), answers)
-                .about(
-                        at.problem("%s " + state + " in fleet %s", isFailure(), blamed),
-                        hasFinding() ? repair::equals : _ -> false);
+        return NextStep.of(
+                at.problem("%s " + state + " in fleet %s", isFailure(), blamed),
+                answers,
+                hasFinding() ? repair::equals : _ -> false);
     }
 
     private String subject() {

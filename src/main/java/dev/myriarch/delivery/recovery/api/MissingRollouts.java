@@ -102,7 +102,7 @@ record MissingRollouts(HistoryReader.View histories, Map<String, HistoryStore.Sy
                             body(
                                     fleet,
                                     "pinned",
-                                    "the fleet is pinned after a revert",
+                                    "the fleet is pinned after an undo",
                                     Optional.empty()));
             case ROLLOUT, ROLLOUT_PAUSED, APPROVAL -> Optional.of(later(fleet, rollout));
             case RUNNING,

@@ -50,7 +50,9 @@ record RevertProgress(FleetContext context) {
         boolean isRequested = isRequested(pin);
         Optional<Rollout> rollout = context.rollouts().find(new RolloutId(pin.id()));
         String outcome =
-                rollout.map(each -> "reverting " + Plural.of(each.counts().total(), "agent"))
+                rollout.map(each ->
+                                "undoing the change on "
+                                        + Plural.of(each.counts().total(), "agent"))
                         .orElse(
                                 isRequested
                                         ? "the rollout will start once the leader has planned it"
@@ -70,6 +72,6 @@ record RevertProgress(FleetContext context) {
     private static String withoutRollout(FleetDiff diff) {
         return diff.complete() && diff.changed() == 0
                 ? "no agent has to change"
-                : "the revert started no rollout, but another one may change the agents, so check the fleet's status";
+                : "the undo started no rollout, but another one may change the agents, so check the fleet's status";
     }
 }

@@ -89,7 +89,7 @@ public record CommitPromotion(SoakSkips skips, PromotionPlanner planner) {
         }
         if (!failed.isEmpty()) {
             notes.add(
-                    "this promotes %s, which has failed or was reverted in an upstream fleet"
+                    "this promotes %s, which has failed, or was undone or edited, in an upstream fleet"
                             .formatted(labels.label(fleet, revision)));
         }
         Fleet declared = active.fleet(fleet).orElseThrow();

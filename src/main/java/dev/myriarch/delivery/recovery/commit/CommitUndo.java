@@ -102,7 +102,7 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
         }
         if (!others.isEmpty()) {
             notes.addFirst(
-                    "this also takes back %s; to keep that, revert or correct only the bad commit in Git instead"
+                    "this also undoes %s; to keep that, revert or correct only the bad commit in Git instead"
                             .formatted(CommitDelta.titles(others)));
         }
         if (parts.size() > 1) {
@@ -112,7 +112,10 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                 fleet,
                 revert,
                 new PinPlanner(planner).revert(active, fleet, revert, isExpedited, notes),
-                revert.replaces().filter(id -> canRollBack(id, commits, commit.commit())));
+                revert.replaces()
+                        // Where no agent has to change, nothing is faster.
+                        .filter(_ -> revert.diff().changed() > 0 || !revert.diff().complete())
+                        .filter(id -> canRollBack(id, commits, commit.commit())));
     }
 
     /**
@@ -174,7 +177,7 @@ public record CommitUndo(FleetReverts reverts, ActionPlanner planner) {
                 .filter(each -> !each.good())
                 .ifPresent(each ->
                         notes.add(
-                                "this goes back further than %s, which had a failure or was reverted; a revert of the fleet can choose that revision"
+                                "this goes back further than %s, which had a failure or was undone; myrctl fleet revert can choose that revision"
                                         .formatted(
                                                 planner.labels()
                                                         .label(commits.fleet(), each.revision()))));

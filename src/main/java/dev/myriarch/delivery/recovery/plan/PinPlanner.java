@@ -35,7 +35,7 @@ public record PinPlanner(ActionPlanner planner) {
         String to = revert.to().orElseThrow();
         List<String> warnings = new ArrayList<>(notes);
         revert.replaces()
-                .ifPresent(_ -> warnings.add("the revert ends the fleet's rollout in progress"));
+                .ifPresent(_ -> warnings.add("the undo ends the fleet's rollout in progress"));
         AssignmentHistory history = planner.context().revisions().before(active);
         if (active.fleets().stream()
                 .filter(each -> each.upstreams().contains(fleet))
@@ -45,14 +45,14 @@ public record PinPlanner(ActionPlanner planner) {
         }
         if (!revert.policy().gates().freezes().isEmpty()) {
             warnings.add(
-                    "the policy's freezes also hold an expedited revert; override them on the rollout");
+                    "the policy's freezes also hold an expedited undo; override them on the rollout");
         }
         HotfixId.parse(active.revisionOf(fleet)).stream()
                 .flatMap(id -> id.fixes().stream())
                 .filter(fix -> HotfixId.parse(to).filter(id -> id.hasFix(fix)).isEmpty())
                 .forEach(fix ->
                         warnings.add(
-                                "the revert drops hotfix %s, and can undo a version that it sets; later commits wait until you revert it in Git too"
+                                "the undo drops hotfix %s, and can drop a version that it sets; later commits wait until you revert it in Git too"
                                         .formatted(fix)));
         lossAfterRestore(active, fleet, to).ifPresent(warnings::add);
         return planner.plan(
@@ -112,7 +112,7 @@ public record PinPlanner(ActionPlanner planner) {
                                 restored, pin, commits.of(to), stored.of(fleet.name()));
         if (isRepaired) {
             warnings.add(
-                    "this brings back what the undo of an earlier commit also took back: "
+                    "this brings back what was only undone together with an earlier commit: "
                             + CommitDelta.titles(restored));
         }
         if (!waiting.isEmpty()) {

@@ -51,7 +51,7 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
                 .filter(Pin::isSuspended)
                 .ifPresent(pin ->
                         warnings.add(
-                                "the fleet's pin to %s applies again if the promoted revision has the reverted change"
+                                "the fleet's pin to %s applies again if the promoted revision has the undone change"
                                         .formatted(ShortRevision.of(pin.revision()))));
         if (diff.isEmpty()) {
             warnings.add(ActionTarget.UNREADABLE);
@@ -148,9 +148,9 @@ public record PromotionPlanner(ActionPlanner planner, HotfixCheck hotfixes) {
                 .formatted(
                         ShortRevision.of(pin.revision()),
                         staysWithdrawn
-                                ? "while the promotion of %s is withdrawn; its agents get this change only if you also unpin the fleet, so check the diff for reverted settings"
+                                ? "while the promotion of %s is withdrawn; its agents get this change only if you also unpin the fleet, so check the diff for undone settings"
                                         .formatted(ShortRevision.of(reverted))
-                                : "if the promoted revision still has the reverted change");
+                                : "if the promoted revision still has the undone change");
     }
 
     /** What the fleet's own state means for the promotion. */

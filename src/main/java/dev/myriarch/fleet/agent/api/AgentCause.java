@@ -226,7 +226,7 @@ final class AgentCause {
         String subject =
                 switch (stopped) {
                     case CHANGE -> "its rollout";
-                    case REVERT -> "the revert of its fleet";
+                    case REVERT -> "an undo in its fleet";
                 };
         return "%s was aborted or rolled back; for the next step, run \"myrctl status %s\""
                 .formatted(subject, assignment.fleet().orElse("FLEET"));

@@ -9,6 +9,7 @@ import dev.myriarch.myrctl.cli.OutputText;
 import dev.myriarch.myrctl.remote.RestClient;
 import dev.myriarch.myrctl.server.ServerOptions;
 import dev.myriarch.myrctl.view.HistoryDescription;
+import dev.myriarch.myrctl.view.TerminalText;
 import dev.myriarch.myrctl.view.WarningText;
 import dev.myriarch.platform.gen.Operation;
 import java.util.List;
@@ -93,8 +94,10 @@ public final class FleetStatusCommand implements Callable<Integer> {
     }
 
     private String text(Value history) {
-        return fleet == null
-                ? HistoryDescription.ofAll(history)
-                : HistoryDescription.ofFleet(history, limit);
+        if (fleet != null) {
+            return TerminalText.of(cli, history, HistoryDescription.ofFleet(history, limit));
+        }
+        String table = HistoryDescription.ofAll(history);
+        return table + TerminalText.notes(cli, table);
     }
 }

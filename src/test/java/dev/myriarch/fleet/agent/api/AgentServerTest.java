@@ -250,7 +250,7 @@ final class AgentServerTest {
                 .containsExactly("drift", "waiting", "waiting");
         stopped = Map.of(id(2), StoppedRollout.REVERT);
         String advice =
-                "the revert of its fleet was aborted or rolled back; for the next step, run \"myrctl status a\"";
+                "an undo in its fleet was aborted or rolled back; for the next step, run \"myrctl status a\"";
         assertThat(matching("q=held-2").getFirst().cause().orElseThrow()).endsWith(advice);
         stored.offline(id(2));
         assertThat(matching("q=held-2").getFirst().cause().orElseThrow())
