@@ -33,7 +33,8 @@ final class StarterRepositoryScenarioTest {
 
         follow(page("test-a-change"), repository);
         follow(page("declare-a-change"), repository);
-        follow(page("promote").split("\n## The rules\n", -1)[0], repository);
+        // The later sections of that guide show another repository.
+        follow(page("promote").split("\n## Preview the stages\n", -1)[0], repository);
 
         CommandRun last = myrctl(checkout(), "myrctl validate gitops --strict");
         assertThat(last.exitCode()).as(last.transcript()).isZero();
