@@ -104,6 +104,7 @@ await onFirstScreen(
   panel('Changes').locator('[data-sign="+"]'),
   panel('Fleets').getByRole('list', { name: /^Earlier waves/ }),
   page.getByRole('button', { name: /^Approve/ }),
+  page.getByRole('button', { name: 'Undo…' }),
 );
 await examineAll('commit');
 

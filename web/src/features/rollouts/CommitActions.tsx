@@ -18,8 +18,11 @@ export function CommitActions({ sha, detail }: { sha: string; detail: CommitDeta
     .filter(({ visible, state }) => visible && (state === 'waiting_promotion' || state === 'held'))
     .map((each) => each.fleetName)
     .filter((fleet) => fleets.includes(fleet));
-  const isOffered = fleetStates.some(({ next }) =>
-    next.answers.some((answer) => answer.kind === 'undo' && answer.commit?.sha === sha),
+  // The page does not show the question of an approval, and so not its undo either.
+  const isOffered = fleetStates.some(
+    ({ next: { answers } }) =>
+      !answers.some(({ kind }) => kind === 'approve') &&
+      answers.some((answer) => answer.kind === 'undo' && answer.commit?.sha === sha),
   );
   const isSuspect = fleetStates.some(
     ({ next: { problem } }) =>
