@@ -138,9 +138,7 @@ function Fleet({
       {next?.problem && <ProblemCause problem={next.problem} />}
       <NextStepView next={next} about={sha} />
       {promotion?.skippedBy && (
-        <p>
-          {promotion.skippedBy} skipped the wait: “{promotion.skipReason}”
-        </p>
+        <p title={promotion.skippedBy}>An operator skipped the wait: “{promotion.skipReason}”</p>
       )}
       <p className={styles.facts}>
         {after.length > 0 && <span>After {listText(after)}</span>}
