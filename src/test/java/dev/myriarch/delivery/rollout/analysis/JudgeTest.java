@@ -216,6 +216,39 @@ final class JudgeTest {
     }
 
     @Test
+    void anUnchangedAgentThatHasAlwaysLostDataExcusesNoNewLoss() {
+        unchanged = List.of(peer(4, _ -> flow(100, 0, 100)));
+
+        Judgement judgement = judge(4, report -> report < 0 ? steady(100) : flow(100, 0, 100));
+
+        assertThat(certain(judgement)).containsExactly("FAIL exports_fail:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void anOutageBeforeTheChangeExcusesNoLossOnceUnchangedAgentsHaveRecovered() {
+        unchanged =
+                List.of(
+                        peer(
+                                4,
+                                report ->
+                                        report >= -3 && report < 0
+                                                ? flow(100, 0, 100)
+                                                : steady(100)));
+
+        Judgement judgement = judge(4, report -> report < -3 ? steady(100) : flow(100, 0, 100));
+
+        assertThat(certain(judgement)).containsExactly("FAIL exports_fail:exporter:otlp_http:logs");
+    }
+
+    @Test
+    void afterOneRestartTheAgentWaitsUntilASecondCrashWouldShow() {
+        restarts = Set.of(3);
+
+        assertThat(judge(7, _ -> steady(100)).result()).isEqualTo(CheckResult.PENDING);
+        assertThat(judge(9, _ -> steady(100)).result()).isEqualTo(CheckResult.PASSED);
+    }
+
+    @Test
     void withoutAControlGroupOnlyALossThatLastsPauses() {
         status = TargetStatus.SUCCEEDED;
         IntFunction<FlowFigures> late =
